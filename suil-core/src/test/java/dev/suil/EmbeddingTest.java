@@ -58,7 +58,7 @@ class EmbeddingTest {
 
     @Test
     void theJarsThatComeAlongAreTheOnesThatAreListed() throws IOException {
-        String page = Files.readString(ROOT.resolve("docs/dependencies.md"));
+        String page = Files.readString(ROOT.resolve("docs/development/dependencies.md"));
         String table = first(page, "## What suil-core brings along\n(.*?)\n## ");
         List<String> listed = Pattern.compile("(?m)^\\| `([^`]+)` \\|")
                 .matcher(table)
@@ -67,7 +67,7 @@ class EmbeddingTest {
                 .toList();
         List<String> jars = jars().map(EmbeddingTest::name).toList();
         assertThat(listed)
-                .as("docs/dependencies.md, 'What suil-core brings along'")
+                .as("docs/development/dependencies.md, 'What suil-core brings along'")
                 .containsExactlyInAnyOrderElementsOf(jars);
     }
 

@@ -1,6 +1,6 @@
 /**
  * The commands, one file each. To add a command, write a class that implements {@link dev.suil.cli.command.Subcommand},
- * and add a line to {@link dev.suil.cli.command.Commands} and to {@code docs/cli.md}.
+ * and add a line to {@link dev.suil.cli.command.Commands} and to {@code docs/reference/cli.md}.
  */
 @NullMarked
 package dev.suil.cli.command;

@@ -30,7 +30,7 @@ final class CommandsInDocumentsTest {
     Path scratch;
 
     static Stream<String> operations() throws IOException {
-        return indented(Pages.DOCS.resolve("operations.md"));
+        return indented(Pages.DOCS.resolve("reference/operations.md"));
     }
 
     static Stream<String> example() throws IOException {

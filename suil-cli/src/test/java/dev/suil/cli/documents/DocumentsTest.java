@@ -62,7 +62,7 @@ final class DocumentsTest {
 
     @Test
     void everyKeyOfADeploymentIsInTheReference() throws IOException {
-        String reference = Pages.text(Pages.DOCS.resolve("data.md"));
+        String reference = Pages.text(Pages.DOCS.resolve("reference/data.md"));
         for (DeploymentKey key : DeploymentKey.values()) {
             assertThat(reference)
                     .contains("| `" + key.key() + "` | " + key.takes().words() + " |");

@@ -15,7 +15,7 @@ final class Pages {
     private Pages() {}
 
     static List<Path> all() throws IOException {
-        try (Stream<Path> all = Files.list(DOCS)) {
+        try (Stream<Path> all = Files.walk(DOCS)) {
             return Stream.concat(Stream.of(Path.of("../README.md")), all)
                     .filter(file -> file.toString().endsWith(".md"))
                     .sorted()

@@ -31,7 +31,7 @@ final class SettingsInDocumentsTest {
 
     @Test
     void settingsOfAnEditorKnowEverySchema() throws IOException {
-        String page = Pages.text(Pages.DOCS.resolve("cli.md"));
+        String page = Pages.text(Pages.DOCS.resolve("reference/cli.md"));
         JsonNode settings = new ObjectMapper().readTree(fence(page, "json"));
         TreeSet<String> names = new TreeSet<>();
         settings.get("yaml.schemas").fieldNames().forEachRemaining(names::add);
@@ -53,7 +53,7 @@ final class SettingsInDocumentsTest {
 
     @Test
     void inventoryScriptPrintsWhatAnsibleTakes() throws Exception {
-        List<String> words = started(fence(Pages.text(Pages.DOCS.resolve("cli.md")), "sh"), Map.of());
+        List<String> words = started(fence(Pages.text(Pages.DOCS.resolve("reference/cli.md")), "sh"), Map.of());
         assertThat(words).startsWith("-C", "/path/to/workspace");
 
         SuilCommand.Result result = SuilCommand.in(Pages.DOCS.resolve("example"), scratch)

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the examples of {@code docs/resources.md} in the order of the page, because an example can need those before it.
+ * Runs the examples of {@code docs/reference/resources.md} in the order of the page, because an example can need those before it.
  * The examples are unchanged, except that addresses of other machines are replaced by services on the host itself.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -27,7 +27,7 @@ final class RealNodesExamplesTest {
 
     private static final String HOST = "web-01.example.com";
     private static final Path PREPARED = Path.of("src/test/resources/nodes/examples");
-    private static final Path PAGE = Path.of("../docs/resources.md");
+    private static final Path PAGE = Path.of("../docs/reference/resources.md");
 
     private final RealNodes nodes = RealNodes.orSkip(HOST);
     private final ExampleSite site;

@@ -109,7 +109,7 @@ final class RealNodesRolloutTest {
         write("modules/health/module.yaml", "resources: []");
         assertThat(suil("apply", "--role", "lb", "--confirm")).isZero();
 
-        FollowedPage.of(Path.of("../docs/operations.md")).follow(SuilCommand.in(workspace, scratch), true);
+        FollowedPage.of(Path.of("../docs/reference/operations.md")).follow(SuilCommand.in(workspace, scratch), true);
     }
 
     @BeforeEach

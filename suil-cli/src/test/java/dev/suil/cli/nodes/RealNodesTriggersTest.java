@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the database user of {@code docs/resources.md} on a host with PostgreSQL: its password follows the data. */
+/** Tests the database user of {@code docs/reference/resources.md} on a host with PostgreSQL: its password follows the data. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class RealNodesTriggersTest {
@@ -43,7 +43,7 @@ final class RealNodesTriggersTest {
 
     private static String recipe() throws Exception {
         Matcher fences =
-                Pattern.compile("(?s)```yaml\n(.*?)```").matcher(Files.readString(Path.of("../docs/resources.md")));
+                Pattern.compile("(?s)```yaml\n(.*?)```").matcher(Files.readString(Path.of("../docs/reference/resources.md")));
         return fences.results()
                 .map(fence -> fence.group(1))
                 .filter(yaml -> yaml.contains("ALTER ROLE shop"))

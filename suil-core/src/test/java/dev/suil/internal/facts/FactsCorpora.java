@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What facts make of the files and outputs of real hosts, compared with what two other parsers made of them. The counts
- * are those of docs/facts-corpora.md.
+ * are those of docs/development/facts-corpora.md.
  */
 @Tag("slow")
 abstract class FactsCorpora {

@@ -63,7 +63,7 @@ class MergeCasesTest {
     private static final String WHOLE = "a layer as a whole replaces nothing";
     private static final String BY_VALUE = "nothing deletes items by their value";
 
-    /** Where our result is another, and why. {@code docs/data-corpora.md} says the same. */
+    /** Where our result is another, and why. {@code docs/development/data-corpora.md} says the same. */
     private static final Map<String, String> DECIDED = Map.ofEntries(
             Map.entry("deep_merge-gem/line-0159", OTHER_TYPE),
             Map.entry("reclass-parameters/test_merge_dict_over_scalar_allow", OTHER_TYPE),

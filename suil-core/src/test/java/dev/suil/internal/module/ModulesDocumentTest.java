@@ -19,10 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples of {@code docs/modules.md} do what is said there. */
+/** The examples of {@code docs/reference/modules.md} do what is said there. */
 class ModulesDocumentTest {
 
-    private static final Path DOCUMENT = Path.of("..", "docs", "modules.md");
+    private static final Path DOCUMENT = Path.of("..", "docs", "reference", "modules.md");
     private static final Pattern FILE = Pattern.compile("`(modules/[^`]+)`:\n\n```[a-z]*\n(.*?)```", Pattern.DOTALL);
 
     @TempDir

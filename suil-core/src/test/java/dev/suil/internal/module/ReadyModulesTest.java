@@ -31,11 +31,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The modules that come with suil: their examples, their tests and their manual, {@code docs/ready-modules.md}. */
+/** The modules that come with suil: their examples, their tests and their manual, {@code docs/reference/ready-modules.md}. */
 class ReadyModulesTest {
 
     private static final Path MODULES = Path.of("src/main/resources/dev/suil/modules");
-    private static final Path PAGE = Path.of("..", "docs", "ready-modules.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "ready-modules.md");
 
     /** Whether to write the manual and the golden files. */
     private static final boolean WRITE =

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A module with the example of a resource type in {@code docs/resources.md} can be tested without a host. */
+/** A module with the example of a resource type in {@code docs/reference/resources.md} can be tested without a host. */
 class ResourcesPageTest {
 
     private static final Pattern EXAMPLE = Pattern.compile("(?ms)^## (\\w+)\n.*?```yaml\n(.*?)```");
@@ -27,7 +27,7 @@ class ResourcesPageTest {
     Path folder;
 
     static Stream<List<String>> examples() throws IOException {
-        return EXAMPLE.matcher(Files.readString(Path.of("../docs/resources.md")))
+        return EXAMPLE.matcher(Files.readString(Path.of("../docs/reference/resources.md")))
                 .results()
                 .map((MatchResult found) -> List.of(found.group(1), found.group(2)));
     }

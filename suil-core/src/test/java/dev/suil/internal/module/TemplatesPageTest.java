@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 class TemplatesPageTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "templates.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "templates.md");
 
     @Test
     void thePageListsWhatTheCodeKnows() throws IOException {

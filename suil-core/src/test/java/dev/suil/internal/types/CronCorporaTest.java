@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 
-/** Jobs of real crontabs, declared as {@code cron}: the file says the same. The counts are those of docs/facts-corpora.md. */
+/** Jobs of real crontabs, declared as {@code cron}: the file says the same. The counts are those of docs/development/facts-corpora.md. */
 class CronCorporaTest {
 
     private static final NodeContext NODE =

@@ -30,7 +30,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /** The reference of the resource types says what the types say, and its examples are ones that they take. */
 class ReferenceTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "resources.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "resources.md");
 
     static final NodeContext DEBIAN =
             new NodeContext("n", "r", new OsFacts("debian", "12", "debian", "bookworm", null), Map.of());

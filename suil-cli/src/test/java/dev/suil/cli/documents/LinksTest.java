@@ -1,0 +1,60 @@
+package dev.suil.cli.documents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Checks the links between the pages. */
+final class LinksTest {
+
+    private static final Pattern LINK = Pattern.compile("]\\(([^)#:\\s]*)(?:#([^)]+))?\\)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+
+    private record Link(Path file, String heading) {}
+
+    @Test
+    void everyLinkLeadsToAFileAndItsHeading() throws IOException {
+        List<String> broken = new ArrayList<>();
+        for (Path page : Pages.all()) {
+            for (Link link : links(page)) {
+                if (!Files.exists(link.file())
+                        || !(link.heading().isEmpty() || headings(link.file()).contains(link.heading()))) {
+                    broken.add(page + ": " + link);
+                }
+            }
+        }
+        assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void theIndexHasEveryPage() throws IOException {
+        Path index = Pages.DOCS.resolve("README.md");
+
+        assertThat(Pages.all())
+                .filteredOn(page -> page.startsWith(Pages.DOCS) && !page.equals(index))
+                .isSubsetOf(links(index).stream().map(Link::file).toList());
+    }
+
+    private static List<Link> links(Path page) {
+        return LINK.matcher(Pages.text(page))
+                .results()
+                .map(link -> new Link(
+                        link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)).normalize(),
+                        link.group(2) == null ? "" : link.group(2)))
+                .toList();
+    }
+
+    private static List<String> headings(Path page) {
+        return HEADING.matcher(Pages.text(page))
+                .results()
+                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
+                .toList();
+    }
+}
