@@ -1,6 +1,7 @@
 package dev.suil.ssh;
 
 import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.record.RecordReader;
 import java.io.IOException;
@@ -70,7 +71,7 @@ public record LogEntry(
 
     /** The line for the journal of the host: {@code web changed 2 resources, by ann, commit 3f1c9a7}. */
     public String journal() {
-        return role + " " + outcome() + ", by " + by + (commit == null ? "" : ", commit " + workspace());
+        return Messages.text("LogEntry.journalLine", role, outcome(), by, commit == null ? "" : Messages.text("LogEntry.commit", workspace()));
     }
 
     /** The commit of the workspace and whether there were uncommitted changes; empty without a commit. */
@@ -81,11 +82,11 @@ public record LogEntry(
     /** A short summary: {@code changed 2 resources}. */
     public String outcome() {
         return switch (result) {
-            case "unchanged" -> "needed no changes";
-            case "changed" -> changes == 0 ? "ran " + count(handlers.size(), "handler") : "changed " + resources();
-            case "failed" -> "failed after changing " + resources();
-            case "interrupted" -> "was interrupted after changing " + resources();
-            default -> "did not finish, may have changed " + resources();
+            case "unchanged" -> Messages.text("LogEntry.unchanged");
+            case "changed" -> changes == 0 ? Messages.text("LogEntry.ranHandlers", count(handlers.size(), "handler")) : Messages.text("LogEntry.changed", resources());
+            case "failed" -> Messages.text("LogEntry.failed", resources());
+            case "interrupted" -> Messages.text("LogEntry.interrupted", resources());
+            default -> Messages.text("LogEntry.unfinished", resources());
         };
     }
 

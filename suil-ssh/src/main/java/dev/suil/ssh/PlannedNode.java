@@ -147,7 +147,9 @@ public record PlannedNode(
         boolean secrets = other.stream().anyMatch(Resource::hasSecret);
         List<String> differences = new ArrayList<>(other.stream()
                 .filter(resource -> resource.hasSecret() || !secrets)
-                .map(resource -> resource.resource() + (secrets ? " has another secret" : " would do something else"))
+                .map(resource -> secrets
+                        ? Messages.text("PlannedNode.otherSecret", resource.resource())
+                        : Messages.text("PlannedNode.otherOperations", resource.resource()))
                 .toList());
         for (int i = 0; i < handlers.size(); i++) {
             if (!Objects.equals(handlers.get(i).digest(), now.handlers.get(i).digest())) {
@@ -161,7 +163,7 @@ public record PlannedNode(
     /** The visible part of all steps, by a name for the user. */
     private Map<String, Object> steps() {
         Map<String, Object> steps = new LinkedHashMap<>();
-        commands.forEach(command -> steps.put("the command '" + command.when() + "'", command));
+        commands.forEach(command -> steps.put(Messages.text("PlannedNode.phaseCommand", command.when()), command));
         resources.forEach(resource -> steps.put(resource.resource(), resource.shown()));
         handlers.forEach(handler -> steps.put("handler " + handler.handler(), handler.module()));
         return steps;

@@ -4,6 +4,7 @@ import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
+import dev.suil.internal.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
@@ -79,7 +80,7 @@ public final class SuilRun {
      * @throws dev.suil.SuilException if the data for the connection is wrong
      */
     public RunResult exec(String script, @Nullable String user, RunListener listener) {
-        Operation command = Operation.of("the command", "set +e\n" + script);
+        Operation command = Operation.of(Messages.text("SuilRun.commandTitle"), "set +e\n" + script);
         return finish(() -> eachHost(listener).exec(user == null ? command : command.as(user)));
     }
 

@@ -72,7 +72,7 @@ final class EncryptCommand implements Subcommand {
             return Files.readAllBytes(FileArguments.path(invocation, name));
         } catch (IOException e) {
             throw CommandException.usage(
-                    Messages.text("EncryptCommand.cannotRead", name, FileArguments.reason(e)), null);
+                    Messages.text("DatabaseEntries.cannotRead", name, FileArguments.reason(e)), null);
         }
     }
 

@@ -34,7 +34,7 @@ final class FileArguments {
                     : path.toString();
             return SecretFile.read(path, shown);
         } catch (IOException e) {
-            throw CommandException.usage(Messages.text("FileArguments.cannotRead", name, reason(e)), null);
+            throw CommandException.usage(Messages.text("DatabaseEntries.cannotRead", name, reason(e)), null);
         }
     }
 
@@ -43,7 +43,7 @@ final class FileArguments {
         if (e instanceof NoSuchFileException) {
             return Messages.text("FileArguments.noSuchFile");
         } else if (e instanceof java.nio.file.AccessDeniedException) {
-            return Messages.text("FileArguments.permissionDenied");
+            return Messages.text("WorkspaceFiles.permissionDenied");
         }
         return e instanceof FileSystemException system && system.getReason() != null
                 ? system.getReason()

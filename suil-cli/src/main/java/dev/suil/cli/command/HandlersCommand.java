@@ -40,7 +40,7 @@ final class HandlersCommand implements Subcommand {
         Optional<String> handler = invocation.argument(0);
         if (handler.isPresent() && !drop) {
             throw CommandException.usage(
-                    Messages.text("HandlersCommand.unexpectedArgument", handler.get()),
+                    Messages.text("Arguments.unexpectedArgument", handler.get()),
                     Messages.text("HandlersCommand.discardAdd", DROP));
         }
         Run run = drop ? RunOptions.of(invocation) : RunOptions.orAll(invocation);

@@ -118,7 +118,7 @@ final class ImportAnsible {
                         Files.readString(FileArguments.path(invocation, name)).strip());
             } catch (IOException e) {
                 throw CommandException.usage(
-                        Messages.text("ImportAnsible.cannotRead", name, FileArguments.reason(e)), null);
+                        Messages.text("DatabaseEntries.cannotRead", name, FileArguments.reason(e)), null);
             }
         }
         return new Vault(

@@ -56,7 +56,7 @@ final class ImportHost {
     private int run() {
         if (!Names.isModule(module)) {
             throw CommandException.usage(
-                    Messages.text("ImportHost.cannotModuleName", module),
+                    Messages.text("ModuleHomes.cannotModuleName", module),
                     Messages.text("ImportHost.chooseOne", MODULE));
         } else if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
             throw new CommandException(

@@ -49,15 +49,15 @@ final class NewModuleCommand implements Subcommand {
         String name = invocation.argument(0).orElseThrow();
         if (!Names.isModule(name)) {
             throw CommandException.usage(
-                    Messages.text("NewModuleCommand.cannotModuleName", name),
-                    Messages.text("NewModuleCommand.lettersDigitsNotStarting"));
+                    Messages.text("ModuleHomes.cannotModuleName", name),
+                    Messages.text("Labels.lettersDigitsNotStarting"));
         }
         Path folder = invocation.workspace().resolve("modules").resolve(name);
         if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
             throw new CommandException(
                     ExitCode.DATA,
-                    Messages.text("NewModuleCommand.modulesAlreadyExists", name),
-                    Messages.text("NewModuleCommand.nothingWritten"));
+                    Messages.text("ImportHost.modulesAlreadyExists", name),
+                    Messages.text("ImportHost.nothingWritten"));
         }
         Optional<String> copied = invocation.option(COPY);
         List<String> files;
@@ -76,7 +76,7 @@ final class NewModuleCommand implements Subcommand {
             throw new CommandException(
                     ExitCode.FAILED,
                     Messages.text("NewModuleCommand.moduleCannotWritten", e.getMessage()),
-                    Messages.text("NewModuleCommand.checkFolderPermissions"));
+                    Messages.text("InitCommand.checkFolderPermissions"));
         }
         if (invocation.json()) {
             printWritten(
@@ -117,7 +117,7 @@ final class NewModuleCommand implements Subcommand {
         Path source = ReadyModules.folder(cache).resolve(from);
         if (!Names.isModule(from) || !Files.isDirectory(source)) {
             throw CommandException.usage(
-                    Messages.text("NewModuleCommand.suilNoModuleOwn", from),
+                    Messages.text("ModuleHomes.suilNoModuleOwn", from),
                     Suggest.hint(from, ReadyModules.names(cache)));
         }
         List<String> written = new ArrayList<>();

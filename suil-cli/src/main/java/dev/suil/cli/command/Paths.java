@@ -20,7 +20,7 @@ final class Paths {
     static KeyPath parse(String text) {
         return KeyPath.parse(text)
                 .orElseThrow(() -> CommandException.usage(
-                        Messages.text("Paths.notValidPath", text), Messages.text("Paths.writeLikeNginxSites")));
+                        Messages.text("FileArguments.notValidPath", text), Messages.text("Paths.writeLikeNginxSites")));
     }
 
     /** Suggests the most similar key in the same mapping if no node has a value at {@code path}; null for none. */

@@ -54,8 +54,8 @@ final class SourceFiles {
             return Optional.of(Files.readString(file));
         } catch (IOException e) {
             problems.add(
-                    IniSource.bad(Origin.file(shown(file)), Messages.text("SourceFiles.fileCannotRead", e.getMessage()))
-                            .withHint(Messages.text("SourceFiles.mustTextFileUtf")));
+                    IniSource.bad(Origin.file(shown(file)), Messages.text("ModulesFile.fileCannotRead", e.getMessage()))
+                            .withHint(Messages.text("Recipients.mustTextFileUtf")));
             return Optional.empty();
         }
     }

@@ -65,7 +65,7 @@ final class YamlSource {
                 for (int i = 0; i < entries.size(); i++) {
                     if (!Inventory.nest(group, group(entries, i))) {
                         problems.add(IniSource.bad(
-                                entries.keyOrigin(i), Messages.text("YamlSource.groupBelowItself", entries.key(i))));
+                                entries.keyOrigin(i), Messages.text("IniSource.groupBelowItself", entries.key(i))));
                     }
                 }
             }

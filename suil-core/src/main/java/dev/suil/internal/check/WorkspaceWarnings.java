@@ -220,7 +220,7 @@ final class WorkspaceWarnings {
                 warnings.add(Problem.of(
                                 ProblemCode.WORKSPACE_UNUSED_ROLE,
                                 Origin.file(data.roleFile(role)),
-                                Messages.text("WorkspaceWarnings.noNodeRole", role))
+                                Messages.text("Selection.noNodeRole", role))
                         .withHint(Messages.text("WorkspaceWarnings.addRoleFileNode", role)));
             }
         }

@@ -152,7 +152,7 @@ final class JavaResources implements Resources {
                                         ProblemCode.MODULE_RESOURCE,
                                         one.place(),
                                         Messages.text(
-                                                "JavaResources.thereNoHandler",
+                                                "ItemReader.thereNoHandler",
                                                 content.variables().confidential() ? "..." : name))
                                 .withHint(hint)));
             }
@@ -222,7 +222,7 @@ final class JavaResources implements Resources {
             if (known == null) {
                 refuse(
                         list,
-                        Messages.text("JavaResources.unknownResourceType", type),
+                        Messages.text("ItemReader.unknownResourceType", type),
                         Suggest.hint(type, types.keySet()));
             } else if (!withoutValue.isEmpty()) {
                 withoutValue.forEach(field -> refuse(

@@ -106,7 +106,7 @@ record ModuleYaml(
                 problems.add(Problem.of(
                                 ProblemCode.MODULE_RESOURCE,
                                 entries.keyOrigin(i),
-                                Messages.text("ModuleYaml.unknownKey", key))
+                                Messages.text("ModulesFile.unknownKey", key))
                         .withPath(KeyPath.of(key))
                         .withHint(Suggest.hint(key, ModuleKeys.FILE)));
             }
@@ -255,7 +255,7 @@ record ModuleYaml(
                     problems.add(Problem.of(
                                     ProblemCode.MODULE_RESOURCE,
                                     entries.keyOrigin(i),
-                                    Messages.text("ModuleYaml.unknownKey", entries.key(i)))
+                                    Messages.text("ModulesFile.unknownKey", entries.key(i)))
                             .withPath(path.child(entries.key(i)))
                             .withHint(Suggest.hint(entries.key(i), known)));
                 }

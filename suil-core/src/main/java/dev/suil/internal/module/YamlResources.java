@@ -182,7 +182,7 @@ record YamlResources(
             if (rendered.texts().equals(List.of(""))) {
                 wrong(
                         typed.names(),
-                        Messages.text("YamlResources.empty", typed.type().name()));
+                        Messages.text("JavaResources.empty", typed.type().name()));
             }
             // A value in the path is empty. Without this check the item would change the folder above, such as /home.
             boolean written = typed.names().parts().stream().allMatch(Text.Literal.class::isInstance);
@@ -249,7 +249,7 @@ record YamlResources(
             if (rendered.texts().size() != 1 || rendered.texts().get(0).isEmpty()) {
                 return Optional.empty();
             } else if (!ResourceList.isUser(rendered.texts().get(0))) {
-                wrong(as, Messages.text("YamlResources.takesNameUser"));
+                wrong(as, Messages.text("JavaResources.takesNameUser"));
                 return Optional.empty();
             }
             return Optional.of(rendered.texts().get(0));

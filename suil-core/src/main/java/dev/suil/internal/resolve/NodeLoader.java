@@ -78,7 +78,7 @@ final class NodeLoader {
                             Messages.text("NodeLoader.notValidRoleName", role.text()))
                     .withNode(name)
                     .withPath(KeyPath.of("role"))
-                    .withHint(Messages.text("NodeLoader.lettersDigitsNotStarting")));
+                    .withHint(Messages.text("Labels.lettersDigitsNotStarting")));
             return broken(name, "", problems);
         }
         OwnFile roleFile = layers.own(data.roleFile(role.text()));
@@ -138,7 +138,7 @@ final class NodeLoader {
                             .withNode(node)
                             .withPath(KeyPath.of("labels", name))
                             .withOther(pattern.origin())
-                            .withHint(Messages.text("NodeLoader.lettersDigitsNotStarting")));
+                            .withHint(Messages.text("Labels.lettersDigitsNotStarting")));
                 }
             }
         }

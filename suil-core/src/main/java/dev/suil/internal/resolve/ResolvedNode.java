@@ -197,8 +197,8 @@ public record ResolvedNode(
                 : present(new KeyPath(segments.subList(0, known))).orElseThrow();
         Value empty = get(new KeyPath(segments.subList(0, known + 1))).orElse(null);
         return empty != null
-                ? problem(empty.origin(), Messages.text("ResolvedNode.empty", key), path)
-                : problem(holder.origin(), Messages.text("ResolvedNode.missing", key), path)
+                ? problem(empty.origin(), Messages.text("JavaResources.empty", key), path)
+                : problem(holder.origin(), Messages.text("Binder.missing", key), path)
                         .withHint(
                                 holder instanceof Mapping mapping
                                         ? Suggest.hint(key, mapping.entries().keys())

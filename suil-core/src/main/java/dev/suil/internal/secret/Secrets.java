@@ -114,13 +114,13 @@ public final class Secrets {
     private static Problem problem(Use use, Kind kind) {
         return switch (kind) {
             case NO_KEY ->
-                problem(use, ProblemCode.SECRET_NO_KEY, Messages.text("Secrets.noKeyDecryptSecret"))
+                problem(use, ProblemCode.SECRET_NO_KEY, Messages.text("Identities.noKeyDecryptSecret"))
                         .withHint(Messages.text("Secrets.setSuilAgeKey"));
             case WRONG_KEY ->
-                problem(use, ProblemCode.SECRET_WRONG_KEY, Messages.text("Secrets.noneKeysCanDecrypt"))
+                problem(use, ProblemCode.SECRET_WRONG_KEY, Messages.text("Identities.noneKeysCanDecrypt"))
                         .withHint(Messages.text("Secrets.addKeyCanDecrypt"));
             default ->
-                problem(use, ProblemCode.SECRET_MALFORMED, Messages.text("Secrets.secretNotValidAge"))
+                problem(use, ProblemCode.SECRET_MALFORMED, Messages.text("Identities.secretNotValidAge"))
                         .withHint(Messages.text("Secrets.encryptValueAgainSuil"));
         };
     }

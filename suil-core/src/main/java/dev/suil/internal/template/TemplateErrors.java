@@ -71,7 +71,7 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
     TemplateException noValue(Origin place, String name) {
         return problem(
                 place,
-                Messages.text("TemplateErrors.noValue", name),
+                Messages.text("ItemReader.noValue", name),
                 Messages.text("TemplateErrors.giveOneWriteDefault"));
     }
 

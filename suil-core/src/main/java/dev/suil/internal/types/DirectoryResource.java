@@ -117,7 +117,7 @@ public record DirectoryResource(
         FileState state = facts.get(FilesSource.attributes(path));
         switch (state.type()) {
             case FILE, LINK, SPECIAL ->
-                throw new PlanException(Messages.text("DirectoryResource.existsNotDirectory", path));
+                throw new PlanException(Messages.text("ArchiveResource.existsNotDirectory", path));
             default -> {}
         }
         return absent ? planAbsent(state, facts, force) : planPresent(state, facts, force);

@@ -232,7 +232,7 @@ public record FileResource(
         } else if (state.type() == Type.LINK) {
             throw new PlanException(Messages.text("FileResource.linkFollowTrueManages", path));
         } else if (state.type() == Type.SPECIAL) {
-            throw new PlanException(Messages.text("FileResource.notRegularFile", path));
+            throw new PlanException(Messages.text("Fetched.notRegularFile", path));
         }
     }
 }

@@ -97,7 +97,7 @@ public record KeyFile(String user, String path) {
         if (is.link()) {
             throw new PlanException(Messages.text("KeyFile.folderLinkSuilNot", shown()));
         } else if (is.bytes().size() > SshFiles.LIMIT) {
-            throw new PlanException(Messages.text("KeyFile.largerThanKibToo", shown(), SshFiles.LIMIT / 1024));
+            throw new PlanException(Messages.text("EditedFile.largerThanKibToo", shown(), SshFiles.LIMIT / 1024));
         }
         KeysEdit edit = edit(wanted, is.bytes());
         if (edit.removes() && !facts.get(UsersSource.of(user, false)).exists()) {

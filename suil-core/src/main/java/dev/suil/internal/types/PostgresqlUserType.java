@@ -134,7 +134,7 @@ public record PostgresqlUserType(
         List<Need> needs = new ArrayList<>(List.of(DatabaseEdit.answers(fact(server(), name))));
         memberOf.orElse(List.of())
                 .forEach(role -> needs.add(
-                        DatabaseEdit.exists(fact(server(), role), Messages.text("PostgresqlUserType.role", role))));
+                        DatabaseEdit.exists(fact(server(), role), Messages.text("PostgresqlDatabaseType.role", role))));
         inDatabases()
                 .forEach(one -> needs.add(DatabaseEdit.exists(
                         PostgresqlDatabaseType.fact(server(), one.database()),

@@ -17,7 +17,7 @@ final class SystemdUnitName {
     static String full(String name) {
         // A name must not be a pattern or an option for a shell or for systemctl.
         if (!name.matches("[A-Za-z0-9:_.@\\\\][A-Za-z0-9:_.@\\\\-]*") || name.length() > LONGEST) {
-            throw new BadResource(Messages.text("SystemdUnitName.cannotNameService", name));
+            throw new BadResource(Messages.text("OpenRcServiceResource.cannotNameService", name));
         }
         String full = KINDS.contains(name.substring(name.lastIndexOf('.') + 1)) ? name : name + ".service";
         if (full.contains("@.")) {

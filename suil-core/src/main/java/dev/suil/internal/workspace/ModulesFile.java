@@ -175,9 +175,9 @@ public record ModulesFile(
         KeyPath path = KeyPath.of("modules", name);
         if (!Names.isModule(name)) {
             problems.add(
-                    Problem.of(ProblemCode.WORKSPACE_NAME, place, Messages.text("ModulesFile.cannotModuleName", name))
+                    Problem.of(ProblemCode.WORKSPACE_NAME, place, Messages.text("ModuleHomes.cannotModuleName", name))
                             .withPath(path)
-                            .withHint(Messages.text("ModulesFile.lettersDigitsNotStarting")));
+                            .withHint(Messages.text("Labels.lettersDigitsNotStarting")));
             return;
         }
         Value value = modules.value(position);

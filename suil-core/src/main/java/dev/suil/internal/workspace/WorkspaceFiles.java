@@ -94,7 +94,7 @@ public final class WorkspaceFiles {
                             place(other, path),
                             Messages.text("WorkspaceFiles.layerExistsTwice"))
                     .withOther(place(first, path))
-                    .withHint(Messages.text("WorkspaceFiles.keepOneTwo")));
+                    .withHint(Messages.text("MappingBuilder.keepOneTwo")));
         }
         return new ReadFile(first.root(), problems);
     }
@@ -194,7 +194,7 @@ public final class WorkspaceFiles {
                     shown(path),
                     isFolder(path)
                             ? Messages.text("WorkspaceFiles.folderNotFile")
-                            : Messages.text("WorkspaceFiles.cannotRead", reason(e)));
+                            : Messages.text("ModuleTests.cannotRead", reason(e)));
         }
     }
 
@@ -208,7 +208,7 @@ public final class WorkspaceFiles {
 
     private static ReadFile read(byte[] bytes, String name, BiFunction<byte[], String, ReadFile> reader) {
         return bytes.length > LIMIT
-                ? failed(ProblemCode.YAML_LIMIT, name, Messages.text("WorkspaceFiles.fileLargerThanMib"))
+                ? failed(ProblemCode.YAML_LIMIT, name, Messages.text("SourceText.fileLargerThanMib"))
                 : reader.apply(bytes, name);
     }
 

@@ -64,7 +64,7 @@ public record RecordBinding(Binder binder, Class<?> type, Mapping mapping, KeyPa
     }
 
     private void unknown(String key, Origin place, Map<String, RecordComponent> components) {
-        binder.problem(Problem.of(ProblemCode.MODULE_CONFIG, place, Messages.text("RecordBinding.unknownKey", key))
+        binder.problem(Problem.of(ProblemCode.MODULE_CONFIG, place, Messages.text("ModulesFile.unknownKey", key))
                 .withPath(path.child(key))
                 .withHint(Suggest.hint(key, components.keySet())));
     }

@@ -49,7 +49,7 @@ final class Scalars {
             return Messages.text("Scalars.yesNo");
         } else if (WHOLE.containsKey(type)) {
             return type == BigInteger.class
-                    ? Messages.text("Scalars.wholeNumber")
+                    ? Messages.text("Binder.wholeNumber")
                     : Messages.text("Scalars.wholeNumberFits", type.getSimpleName());
         } else if (FRACTIONS.contains(type)) {
             return "a number";

@@ -183,13 +183,13 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
             return switch (error.getKeyword()) {
                 case "type" -> notOfType(wanted());
                 case "additionalProperties", "unevaluatedProperties" ->
-                    Messages.text("Violations.unknownKey", property);
-                case "required" -> Messages.text("Violations.missing", property);
+                    Messages.text("ModulesFile.unknownKey", property);
+                case "required" -> Messages.text("Binder.missing", property);
                 case "dependentRequired" ->
                     Messages.text("Violations.missingWhichNeeds", error.getArguments()[0], error.getArguments()[1]);
                 case "propertyNames" -> Messages.text("Violations.key", property, error.getArguments()[1]);
                 case "enum" -> Messages.text("Violations.mustOne", String.join(", ", texts(error.getSchemaNode())));
-                case "const" -> Messages.text("Violations.must", said);
+                case "const" -> Messages.text("Binder.must", said);
                 case "minimum" -> Messages.text("Violations.mustLeast", said);
                 case "maximum" -> Messages.text("Violations.mustMost", said);
                 case "exclusiveMinimum" -> Messages.text("Violations.mustMoreThan", said);
@@ -261,8 +261,8 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
                 case "object" -> "a mapping";
                 case "array" -> "a list";
                 case "string" -> "a string";
-                case "integer" -> Messages.text("Violations.wholeNumber");
-                case "boolean" -> Messages.text("Violations.yesNo");
+                case "integer" -> Messages.text("Binder.wholeNumber");
+                case "boolean" -> Messages.text("Scalars.yesNo");
                 case "null" -> "empty";
                 default -> "a " + type;
             };

@@ -180,7 +180,7 @@ record TestCase(
                 found.add(bad(
                                 entries.keyOrigin(i),
                                 path.child(entries.key(i)),
-                                Messages.text("TestCase.unknownKey", entries.key(i)))
+                                Messages.text("ModulesFile.unknownKey", entries.key(i)))
                         .withHint(Suggest.hint(entries.key(i), known)));
             }
         }

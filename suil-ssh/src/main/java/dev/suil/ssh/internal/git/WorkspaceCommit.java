@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.git;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -54,6 +55,6 @@ public record WorkspaceCommit(String id, boolean dirty) {
     /** A short form for the user: {@code 3f1c9a7}, and whether there are uncommitted changes. */
     @Override
     public String toString() {
-        return id.substring(0, Math.min(SHORT, id.length())) + (dirty ? " with uncommitted changes" : "");
+        return id.substring(0, Math.min(SHORT, id.length())) + (dirty ? " " + Messages.text("WorkspaceCommit.uncommitted") : "");
     }
 }

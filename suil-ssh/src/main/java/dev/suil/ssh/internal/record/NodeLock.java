@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.record;
 
+import dev.suil.internal.text.Messages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -78,7 +79,7 @@ public final class NodeLock implements AutoCloseable {
         try {
             return Files.readString(file(workspace, node)).strip();
         } catch (IOException e) {
-            return "it does not say who";
+            return Messages.text("NodeLock.unknownHolder");
         }
     }
 

@@ -38,7 +38,7 @@ public final class ApplyChannel implements AutoCloseable {
     private static final Duration SIGN = Duration.ofSeconds(10);
 
     private static final Duration UNDO_LIMIT = Duration.ofMinutes(10);
-    private static final Operation UNDO = Operation.of("undo the apply", """
+    private static final Operation UNDO = Operation.of(Messages.text("ApplyChannel.undoTitle"), """
             for undo in "${SUIL_NODE_STATE:-/var/lib/suil}"/undo.*/undo.sh; do
               exec /bin/sh "$undo" now
             done

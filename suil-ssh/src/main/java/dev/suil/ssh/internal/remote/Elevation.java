@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.remote;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ public record Elevation(
     /** Rejects a user name that a shell could read as more than one word. */
     public Elevation {
         if (user != null && !user.matches("[A-Za-z0-9_][A-Za-z0-9_.@-]*")) {
-            throw new IllegalArgumentException("deployment.sudo_user '" + user + "' is not a valid user name");
+            throw new IllegalArgumentException(Messages.text("Elevation.invalidSudoUser", user));
         }
     }
 

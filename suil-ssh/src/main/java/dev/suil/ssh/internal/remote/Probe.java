@@ -4,6 +4,7 @@ import dev.suil.OsFacts;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
+import dev.suil.internal.text.Messages;
 import dev.suil.plan.HandlerRef;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,14 +33,14 @@ public record Probe(
     /** The sections to read. {@link #parse} expects the answers in the same order. */
     public static List<Section> sections() {
         List<Section> sections = new ArrayList<>(Machine.sections());
-        sections.add(new Section("the state of earlier applies", Scripts.load("memory.sh")));
+        sections.add(new Section(Messages.text("Probe.state"), Scripts.load("memory.sh")));
         sections.add(lastApply());
         return sections;
     }
 
     /** Reads whether the host will undo the last apply, or already did, because it was not confirmed. */
     public static Section lastApply() {
-        return new Section("whether the last apply was confirmed", Scripts.load("unconfirmed.sh"));
+        return new Section(Messages.text("Probe.confirmation"), Scripts.load("unconfirmed.sh"));
     }
 
     /**
@@ -65,7 +66,7 @@ public record Probe(
         try {
             memory = state.length == 0 ? HostMemory.NONE : HostMemory.parse(state);
         } catch (IOException e) {
-            damage = "ignored /var/lib/suil/state.json on the host, because it is damaged; the next apply replaces it";
+            damage = Messages.text("Probe.damagedState");
         }
         Answer last = answers.get(4);
         return new Probe(Machine.parse(answers), memory, damage, !last.text().isEmpty(), undone(last));

@@ -71,7 +71,7 @@ public final class Reading {
                 throw shell.ended();
             } else if (!begin.equals("begin") || !end.matches("end [0-9]{1,3}")) {
                 throw new BadAnswerException(
-                        Messages.text("Reading.invalidStatus", begin.equals("begin") ? end : begin));
+                        Messages.text("ApplyChannel.invalidStatus", begin.equals("begin") ? end : begin));
             }
             return new Answer(section, Integer.parseInt(end.substring(4)), Bytes.of(output.toByteArray()));
         } catch (IOException e) {

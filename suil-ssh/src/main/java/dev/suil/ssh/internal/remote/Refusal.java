@@ -9,7 +9,7 @@ import java.util.Locale;
 final class Refusal {
 
     private static final String GIVE_PASSWORD =
-            "set SUIL_SUDO_PASSWORD, or deployment.sudo_password as a secret, or allow it without a password (NOPASSWD, nopass)";
+            Messages.text("Refusal.setPassword");
 
     private static final int LONGEST = 2000;
 

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.remote;
 
+import dev.suil.internal.text.Messages;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -36,6 +37,6 @@ final class Tail {
         int newline = text.indexOf('\n');
         return newline >= 0 && newline < text.length() - 1
                 ? text.substring(newline + 1)
-                : "(a line of more than " + ring.length / 1024 + " KiB, left out)";
+                : Messages.text("Tail.longLine", ring.length / 1024);
     }
 }

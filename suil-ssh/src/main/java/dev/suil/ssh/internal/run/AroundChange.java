@@ -140,7 +140,7 @@ final class AroundChange {
         } catch (TransportException | ApplyRefusedException e) {
             NodeFailure cause = NodeFailure.of(e);
             if (!started.get()) {
-                return failure(when, resource + ": cannot run on " + host.name() + ": " + cause.getMessage());
+                return failure(when, Messages.text("AroundChange.cannotRun", resource, host.name(), cause.getMessage()));
             }
             outcome = new Outcome(0, -1, String.valueOf(cause.getMessage()), Duration.ZERO);
         }
@@ -160,8 +160,8 @@ final class AroundChange {
         state.operations =
                 Stream.concat(state.operations.stream(), Stream.of(operation)).toList();
         String how = status == -1
-                ? "has an unknown outcome"
-                : status == -2 ? "took too long and was stopped" : "failed with status " + status;
+                ? Messages.text("AroundChange.unknownOutcome")
+                : status == -2 ? Messages.text("AroundChange.timedOut") : Messages.text("AroundChange.failed", status);
         String reason = Reason.in(output).map(line -> ": " + line).orElse("");
         return status == 0 ? null : failure(when, resource + ": '" + summary + "' " + how + reason);
     }

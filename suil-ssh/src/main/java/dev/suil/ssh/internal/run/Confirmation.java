@@ -87,7 +87,7 @@ final class Confirmation {
         }
         @Nullable String rest = login.answer() == null ? null : Probe.undone(login.answer());
         if (rest == null) {
-            throw alone(login.refusal() == null ? "" : "the next run cannot log in: " + login.refusal() + "\n");
+            throw alone(login.refusal() == null ? "" : Messages.text("Confirmation.cannotLogIn", login.refusal()) + "\n");
         }
         undone = true;
         context.stop();
@@ -105,10 +105,9 @@ final class Confirmation {
 
     private NodeFailure undone(Outcome undo, String refusal) {
         undone = undo.status() == 0;
-        String first = "after these changes the next run cannot log in: " + refusal + "\n"
-                + (undone
-                        ? "the host undid them" + except(undo.output())
-                        : "the host cannot undo them: " + undo.output());
+        String first = Messages.text("Confirmation.lockedOut", refusal, undone
+                        ? Messages.text("Confirmation.undone", except(undo.output()))
+                        : Messages.text("Confirmation.cannotUndo", undo.output()));
         @Nullable String still = login().refusal();
         return still == null
                 ? new NodeFailure(

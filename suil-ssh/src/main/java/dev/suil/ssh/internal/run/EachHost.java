@@ -107,7 +107,7 @@ public final class EachHost {
      */
     public RunResult read(String script, BiConsumer<String, Bytes> outputs) {
         return visit((host, link, safe) -> {
-            List<Section> section = List.of(new Section("the output of the script", script));
+            List<Section> section = List.of(new Section(Messages.text("EachHost.scriptOutput"), script));
             Answer answer = Reading.read(link.connection(), link.elevation(), section, settings.timeout())
                     .get(0);
             if (answer.status() != 0) {

@@ -53,7 +53,7 @@ final class HostLock {
                 if (holder == null || !hasEnded(holder, operator)) {
                     throw NodeFailure.of(e);
                 }
-                String locked = "the node is still locked by an apply that has ended: " + holder;
+                String locked = Messages.text("HostLock.staleLock", holder);
                 if (System.nanoTime() > end || interruption.asked()) {
                     throw new NodeFailure(locked, Messages.text("HostLock.hostNotNoticedYet"));
                 } else if (!waiting) {

@@ -91,7 +91,7 @@ final class NodeRun {
         }
         if (failure != null && state.afterPending) {
             String phase = state.node.phase();
-            String message = "'after' of phase " + phase + " is pending: it runs once an apply of this node succeeds";
+            String message = Messages.text("NodeRun.afterPending", phase);
             context.listener().on(new RunEvent.Notice(name, message));
         }
         context.listener()
@@ -112,8 +112,8 @@ final class NodeRun {
         NodeLock lock = NodeLock.take(
                         context.workspace(), name, context.operator().holder())
                 .orElseThrow(() -> new NodeFailure(
-                        Messages.text("NodeRun.nodeLockedAnotherApply", NodeLock.holder(context.workspace(), name)),
-                        Messages.text("NodeRun.waitUntilEndedThen")));
+                        Messages.text("ApplyChannel.nodeLockedAnotherApply", NodeLock.holder(context.workspace(), name)),
+                        Messages.text("ApplyChannel.waitUntilEndedThen")));
         try {
             return connected();
         } finally {
@@ -291,7 +291,7 @@ final class NodeRun {
             recorder.ended(result, channel);
         } catch (TransportException | ApplyRefusedException e) {
             NodeFailure cause = NodeFailure.of(e);
-            String done = result == NodeResult.INTERRUPTED ? "the run was interrupted" : "all changes were made";
+            String done = result == NodeResult.INTERRUPTED ? Messages.text("NodeRun.interrupted") : Messages.text("NodeRun.allChangesMade");
             throw new NodeFailure(Messages.text("NodeRun.butHostCouldNot", done, cause.getMessage()), cause.hint());
         }
     }

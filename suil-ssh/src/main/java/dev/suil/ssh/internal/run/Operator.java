@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.internal.text.Messages;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ record Operator(String name, String machine, Instant since) {
             try {
                 return InetAddress.getLocalHost().getHostName();
             } catch (IOException unknown) {
-                return "unknown host";
+                return Messages.text("Operator.unknownHost");
             }
         }
     }

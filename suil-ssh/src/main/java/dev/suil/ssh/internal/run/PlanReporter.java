@@ -49,7 +49,7 @@ final class PlanReporter {
         changedCode.stream()
                 .sorted()
                 .forEach(module -> notice(node, Messages.text("PlanReporter.codeChangedSinceLast", module)));
-        plan.warnings().forEach(warning -> notice(node, Messages.text("PlanReporter.warningOptional", warning)));
+        plan.warnings().forEach(warning -> notice(node, Messages.text("Applier.warningOptional", warning)));
         List<NodeRecord.Planned> planned = new ArrayList<>();
         for (Node.NodeModule module : node.modules()) {
             if (context.declarer().isTouched(module.name())) {

@@ -52,7 +52,7 @@ final class PlanReview {
         PlannedNode now = PlannedNode.of(node.name(), node.phase(), "", null, reported);
         List<String> differences = plan.node(node.name())
                 .map(reviewed -> reviewed.differences(now))
-                .orElse(List.of("the node is not in the plan"));
+                .orElse(List.of(Messages.text("PlanReview.nodeNotInPlan")));
         if (!differences.isEmpty()) {
             int more = differences.size() - SHOWN;
             throw new NodeFailure(

@@ -21,7 +21,7 @@ final class Rebooter {
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final Section BOOT =
-            new Section("when it was started", "cat /proc/sys/kernel/random/boot_id || uptime -s");
+            new Section(Messages.text("Rebooter.bootTime"), "cat /proc/sys/kernel/random/boot_id || uptime -s");
     /** Reboots in the background, so that the shell can still report the end of the operation. */
     private static final Operation REBOOT = Operation.of(
             "reboot",

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import java.lang.System.Logger.Level;
@@ -31,7 +32,7 @@ final class Reports implements RunListener {
             call.run();
         } catch (Throwable e) { // also failed assertions of tests, and exceptions of other languages
             System.getLogger(RunListener.class.getName())
-                    .log(failed ? Level.DEBUG : Level.WARNING, "the listener of a run failed; the run goes on", e);
+                    .log(failed ? Level.DEBUG : Level.WARNING, Messages.text("Reports.listenerFailed"), e);
             failed = true;
         }
         if (Thread.interrupted()) { // the thread belongs to the run, and an interrupt would break its connection

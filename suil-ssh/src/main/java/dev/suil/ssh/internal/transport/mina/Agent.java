@@ -82,7 +82,7 @@ final class Agent extends AbstractAgentProxy {
         ByteBuffer in = ByteBuffer.allocate(length);
         while (in.hasRemaining()) {
             if (socket.read(in) < 0) {
-                throw new EOFException("the ssh agent hung up");
+                throw new EOFException(Messages.text("Agent.hungUp"));
             }
         }
         return in.flip();

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.transport.mina;
 
+import dev.suil.internal.text.Messages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,11 +72,11 @@ final class ConfigFile {
 
     private static @Nullable String problem(String keyword, List<String> values) {
         if (values.isEmpty()) {
-            return "has no value";
+            return Messages.text("ConfigFile.noValue");
         }
         return switch (keyword) {
-            case "match", "include" -> "cannot be read without an ssh client";
-            case "port" -> values.get(0).matches("[0-9]{1,5}") ? null : "'" + values.get(0) + "' is not a valid port";
+            case "match", "include" -> Messages.text("ConfigFile.needsSshClient");
+            case "port" -> values.get(0).matches("[0-9]{1,5}") ? null : Messages.text("ConfigFile.invalidPort", values.get(0));
             default -> null;
         };
     }

@@ -102,7 +102,7 @@ final class Dialer {
         if (before.isEmpty()) {
             before = ProxyJump.parse(config.proxyJump());
         }
-        String label = "jump host " + last.host() + " (on the way to " + deployment.node() + ")";
+        String label = Messages.text("Dialer.jumpHost", last.host(), deployment.node());
         Target host = new Target(label, deployment, config, true);
         return new ProxyJump(label, open(host, before, password, passphrase, depth + 1));
     }

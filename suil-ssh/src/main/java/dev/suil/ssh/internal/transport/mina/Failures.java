@@ -21,7 +21,7 @@ final class Failures {
     /** Explains why there is no TCP connection. */
     static TransportException connect(Target target, String address, Throwable cause) {
         String where =
-                target.label() + " at " + address + " port " + target.config().port();
+                Messages.text("Failures.address", target.label(), address, target.config().port());
         Throwable root = root(cause);
         String text = root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
         if (root instanceof TimeoutException || isTimeout(root)) {
@@ -102,7 +102,7 @@ final class Failures {
         }
         List<String> tried = new ArrayList<>(attempt.keys.tried());
         if (passwordSet) {
-            tried.add("the password");
+            tried.add(Messages.text("Failures.password"));
         }
         String farewell = attempt.farewell;
         if (farewell == null && session.isClosed()) {
@@ -124,17 +124,15 @@ final class Failures {
                     cause);
         }
         String message = farewell == null
-                ? who + " does not accept the login with: " + list(tried)
-                : who + " disconnects (" + farewell + ") after: " + list(tried);
+                ? Messages.text("Failures.loginRejected", who, list(tried))
+                : Messages.text("Failures.disconnectedAtLogin", who, farewell, list(tried));
         List<String> skipped = attempt.keys.skipped();
         if (!skipped.isEmpty()) {
-            message += "; not tried: " + String.join("; ", skipped);
+            message += Messages.text("Failures.notTried", String.join("; ", skipped));
         }
         String hint = farewell != null && tried.size() > 1
-                ? "set ssh_key to the right key, and set ssh_allow_agent: false or IdentitiesOnly so that no others are"
-                        + " offered before it"
-                : "check ssh_user; set ssh_key or ssh_password, or add the key to an ssh agent; its public key must be"
-                        + " in the user's ~/.ssh/authorized_keys on the host";
+                ? Messages.text("Failures.tooManyKeysHint")
+                : Messages.text("Failures.loginHint");
         return new TransportException(Kind.AUTHENTICATION, message, hint, cause);
     }
 
@@ -175,7 +173,7 @@ final class Failures {
     }
 
     private static String list(List<String> tried) {
-        return tried.isEmpty() ? "no key and no password" : String.join(", ", tried);
+        return tried.isEmpty() ? Messages.text("Failures.nothingOffered") : String.join(", ", tried);
     }
 
     private static boolean isTimeout(Throwable thrown) {

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.transport.mina;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.TransportException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -185,7 +186,7 @@ final class OfferedKeys implements AutoCloseable {
                 .filter(found -> found instanceof OpenSshCertificate certificate
                         && KeyUtils.compareKeys(certificate.getCertPubKey(), key))
                 .map(found -> new Offer(
-                        plain.label() + " with its certificate",
+                        Messages.text("OfferedKeys.withCertificate", plain.label()),
                         new CertifiedKey(plain.identity(), (OpenSshCertificate) found)))
                 .stream();
     }
@@ -216,7 +217,7 @@ final class OfferedKeys implements AutoCloseable {
     private static Offer fromAgent(KeyAgentIdentity key) {
         String comment = key.getComment();
         String name = comment.isEmpty() ? fingerprint(key.getKeyIdentity().getPublic()) : comment;
-        return new Offer("the agent's key " + name, key);
+        return new Offer(Messages.text("OfferedKeys.agentKey", name), key);
     }
 
     /** The agent's key whose public key is in this file, or in the {@code .pub} file next to it. */
@@ -259,7 +260,7 @@ final class OfferedKeys implements AutoCloseable {
             }
             return opened;
         } catch (IOException | RuntimeException e) {
-            skipped.add("the ssh agent at " + socket + " does not answer: " + e.getMessage());
+            skipped.add(Messages.text("OfferedKeys.agentSilent", socket, e.getMessage()));
             return null;
         }
     }

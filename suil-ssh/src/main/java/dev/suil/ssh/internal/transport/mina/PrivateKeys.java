@@ -55,7 +55,7 @@ final class PrivateKeys {
         } catch (IOException e) {
             throw bad(
                     Messages.text("PrivateKeys.privateKeyCannotRead", file, e.getMessage()),
-                    Messages.text("PrivateKeys.checkPermissions"),
+                    Messages.text("SecretFiles.checkPermissions"),
                     e);
         }
         AtomicBoolean encrypted = new AtomicBoolean();

@@ -72,7 +72,7 @@ final class ProxyCommand implements Proxy {
                         target.label(),
                         command,
                         lastError.isEmpty() ? "" : " (" + lastError + ")"),
-                Messages.text("ProxyCommand.checkProxycommandSshConfiguration"),
+                Messages.text("Dialer.checkProxycommandSshConfiguration"),
                 failure);
     }
 
