@@ -1,5 +1,6 @@
 package dev.suil;
 
+import dev.suil.internal.text.Messages;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ public final class CancelledException extends CancellationException {
     }
 
     public CancelledException(@Nullable Throwable cause) {
-        super("resolving was interrupted");
+        super(Messages.text("CancelledException.interrupted"));
         if (cause != null) {
             initCause(cause);
         }

@@ -1,6 +1,7 @@
 package dev.suil;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.text.Messages;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,7 @@ public record PhaseRule(
         Origin origin) {
 
     /** The origin of all phases that a program defines. */
-    private static final Origin PROGRAM = Origin.file("phases of the run");
+    private static final Origin PROGRAM = Origin.file(Messages.text("PhaseRule.origin"));
 
     /** A number or a percentage of nodes. */
     public record Amount(int number, boolean percent) {

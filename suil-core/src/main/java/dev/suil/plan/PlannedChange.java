@@ -1,5 +1,6 @@
 package dev.suil.plan;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 
 /**
@@ -11,6 +12,6 @@ public record PlannedChange(Change change, boolean secret) {
 
     @Override
     public String toString() {
-        return secret ? change.what() + " differs (secret)" : change.toString();
+        return secret ? Messages.text("PlannedChange.secretDiffers", change.what()) : change.toString();
     }
 }

@@ -3,6 +3,7 @@ package dev.suil.problem;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.internal.problem.Harmless;
+import dev.suil.internal.text.Messages;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
@@ -73,9 +74,10 @@ public record Problem(
 
     /** The nodes with the problem, for messages: {@code web-01 and 51 more nodes}; empty if there is no node. */
     public String nodes() {
-        return node == null
-                ? ""
-                : node + (others == 0 ? "" : " and " + others + (others == 1 ? " more node" : " more nodes"));
+        if (node == null || others == 0) {
+            return node == null ? "" : node;
+        }
+        return others == 1 ? Messages.text("Problem.oneMoreNode", node) : Messages.text("Problem.moreNodes", node, others);
     }
 
     /** The problem as text: place, node, path and message, then the other place and the hint, each on its own line. */
@@ -93,7 +95,7 @@ public record Problem(
         }
         text.append(message).append(" [").append(code.id()).append(']');
         if (other != null) {
-            text.append("\n  see also ").append(other);
+            text.append("\n  " + Messages.text("Problem.seeAlso") + " ").append(other);
         }
         if (hint != null) {
             text.append("\n  ").append(hint);

@@ -7,6 +7,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.ansible.Inventory.Group;
 import dev.suil.internal.ansible.Inventory.Host;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.Names;
@@ -292,7 +293,7 @@ public final class AnsibleImport {
         if (module) {
             texts.put(
                     "modules/" + MODULE + "/module.yaml",
-                    "description: Variables from Ansible. Move them to the modules that use them.\n");
+                    "description: " + Messages.text("AnsibleImport.moduleDescription") + "\n");
         }
         byHost.keySet().stream().map(groups::role).distinct().forEach(role -> {
             LayerDraft layer = role(name(role));

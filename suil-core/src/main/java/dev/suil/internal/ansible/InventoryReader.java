@@ -2,6 +2,7 @@ package dev.suil.internal.ansible;
 
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
+import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +19,7 @@ final class InventoryReader {
     private static final Pattern YAML = Pattern.compile(".*\\.(ya?ml|json)");
     private static final Pattern LOOKS_LIKE_YAML = Pattern.compile("---.*|\\{.*|[\\w.-]+:\\s*(#.*)?");
     private static final String HOW_TO_EXPORT =
-            "save its hosts with 'ansible-inventory -i INVENTORY --list --export --yaml --output hosts.yaml', and import"
-                    + " that file";
+            Messages.text("InventoryReader.exportHint");
 
     private final Inventory inventory = new Inventory();
     private final SourceFiles files;
@@ -51,13 +51,13 @@ final class InventoryReader {
         String name = SourceFiles.name(path);
         String shown = files.shown(path);
         if (text.startsWith("#!") && Files.isExecutable(path) || name.endsWith(".toml")) {
-            files.problems().add(dynamic(shown, "suil does not read this kind of inventory"));
+            files.problems().add(dynamic(shown, Messages.text("InventoryReader.unsupported")));
         } else if (YAML.matcher(name).matches()
                 || Vault.isEncrypted(text)
                 || !name.contains(".") && looksLikeYaml(text)) {
             Mapping root = files.mapping(path);
             if (root.entries().has("plugin") || root.entries().has("_meta")) {
-                files.problems().add(dynamic(shown, "suil does not run the plugins of Ansible"));
+                files.problems().add(dynamic(shown, Messages.text("InventoryReader.plugin")));
             } else {
                 YamlSource.read(root, inventory, files.problems());
             }

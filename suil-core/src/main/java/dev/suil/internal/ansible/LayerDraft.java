@@ -9,6 +9,7 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Tag;
 import dev.suil.data.Value;
 import dev.suil.internal.secret.EncryptedValue;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.YamlScalars;
 import dev.suil.internal.yaml.YamlWriter;
 import java.util.ArrayList;
@@ -138,7 +139,7 @@ final class LayerDraft {
                 .map(entry -> entry.getKey().toString())
                 .filter(path -> Stream.of(keys).anyMatch(key -> path.startsWith(key + ".")))
                 .collect(Collectors.joining(", "));
-        return (missing.isEmpty() ? "" : "# Secrets to add with 'suil edit': " + missing + "\n")
+        return (missing.isEmpty() ? "" : Messages.text("LayerDraft.missingSecrets", missing) + "\n")
                 + Stream.of(keys).map(this::section).collect(Collectors.joining());
     }
 

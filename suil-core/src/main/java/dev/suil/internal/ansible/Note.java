@@ -2,6 +2,7 @@ package dev.suil.internal.ansible;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
+import dev.suil.internal.text.Messages;
 
 /**
  * Something in an inventory that is not in the new data, or not as Ansible shows it.
@@ -15,21 +16,21 @@ public record Note(Kind kind, Origin place, KeyPath path, String file) {
     /** What is different. */
     public enum Kind {
         VAULT(
-                "Left out: values that Ansible Vault encrypted",
-                "import with the right --vault-password-file, or add them with 'suil edit FILE'"),
+                Messages.text("Note.vault"),
+                Messages.text("Note.vaultHint")),
         PASSWORD(
-                "Left out: passwords in plain text",
-                "add them with 'suil edit FILE', or import with an age key in SUIL_AGE_RECIPIENT"),
-        CONNECTION("Left out: connection settings that suil does not have", "most can be in ~/.ssh/config"),
+                Messages.text("Note.passwords"),
+                Messages.text("Note.passwordsHint")),
+        CONNECTION(Messages.text("Note.unknownSettings"), Messages.text("Note.unknownSettingsHint")),
         CONNECTION_EXPRESSION(
-                "Left out: connection settings that only Ansible can evaluate",
-                "write the value into 'deployment' of the node"),
+                Messages.text("Note.dynamicSettings"),
+                Messages.text("Note.dynamicSettingsHint")),
         EXPRESSION(
-                "Kept as strings: expressions, because data is not a template",
-                "write the value itself, or move the expression into the module that uses it"),
-        NUMBER("Kept as written: numbers that Ansible reads differently", "to Ansible, 0644 is 420 and 1:30 is 90"),
-        NAME("Renamed: hosts and groups", "names can have letters, digits, '-' and '.'"),
-        UNUSED("Left out: variables that no host has", "Ansible does not use them either");
+                Messages.text("Note.expressions"),
+                Messages.text("Note.expressionsHint")),
+        NUMBER(Messages.text("Note.numbers"), Messages.text("Note.numbersHint")),
+        NAME(Messages.text("Note.renamed"), Messages.text("Note.renamedHint")),
+        UNUSED(Messages.text("Note.unused"), Messages.text("Note.unusedHint"));
 
         private final String message;
         private final String hint;

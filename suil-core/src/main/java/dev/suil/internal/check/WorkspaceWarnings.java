@@ -200,8 +200,8 @@ final class WorkspaceWarnings {
             boolean counts = label != null || Set.of("node", "role", "module").contains(value.getKey());
             if (counts && !known.contains(name)) {
                 String what = label == null
-                        ? "there is no " + value.getKey() + " '" + name + "'"
-                        : "no node has the label " + label + " '" + name + "'";
+                        ? Messages.text("WorkspaceWarnings.unknownValue", value.getKey(), name)
+                        : Messages.text("WorkspaceWarnings.unknownLabel", label, name);
                 return Problem.of(
                                 ProblemCode.WORKSPACE_UNUSED_FILE,
                                 Origin.file(path),

@@ -8,6 +8,7 @@ import dev.suil.data.Tagged;
 import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
 import dev.suil.data.WrittenSequence;
+import dev.suil.internal.text.Messages;
 
 /** The names of value types for messages. */
 public final class Kinds {
@@ -31,7 +32,7 @@ public final class Kinds {
                 case TEXT -> "string";
                 case INTEGER, FLOAT -> "number";
                 case BOOLEAN -> "boolean";
-                case NULL -> "empty value";
+                case NULL -> Messages.text("Kinds.emptyValue");
             };
         } else if (value instanceof Tagged tagged) {
             return of(tagged.value());

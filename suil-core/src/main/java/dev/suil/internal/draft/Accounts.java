@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /** Users and groups that were made by hand, with their keys, and the files of all users that programs read. */
 final class Accounts {
 
-    private static final String GROUP = "Users and groups";
+    private static final String GROUP = Messages.text("Accounts.heading");
 
     /** Accounts with lower numbers belong to the system or to packages. */
     private static final int FIRST = 1000;

@@ -59,7 +59,7 @@ final class DraftedFiles {
                 draft.leaveOutUsual(ProgramFiles.kind(path).get(), path);
             } else if (runs.wrote(entry, named.contains(path))) {
                 if (entry.type() == 'f' && !named.contains(path) && !original.contains(path)) {
-                    draft.leaveOutUsual("written while packages were installed", path);
+                    draft.leaveOutUsual(Messages.text("DraftedFiles.writtenByPackages"), path);
                 }
             } else if (!original.contains(path)) {
                 byHand.put(path, entry);
@@ -212,7 +212,7 @@ final class DraftedFiles {
         String path = entry.path();
         Bytes content = report.contents().get(path);
         if (content == null) {
-            return Optional.of(ProgramFiles.kind(path).orElse("too large"));
+            return Optional.of(ProgramFiles.kind(path).orElse(Messages.text("DraftedFiles.tooLarge")));
         } else if (content.size() == 0) {
             return Optional.empty();
         }
@@ -220,7 +220,7 @@ final class DraftedFiles {
         boolean othersCanRead = (Integer.parseInt(entry.mode(), 8) & 04) != 0;
         if (decoded.isEmpty()) {
             if (!path.matches(KEYRING) || !othersCanRead) {
-                return Optional.of("not text");
+                return Optional.of(Messages.text("DraftedFiles.notText"));
             }
             item.put("source", draft.file("files", path, content));
             return Optional.empty();

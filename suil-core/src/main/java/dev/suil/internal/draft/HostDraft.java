@@ -66,9 +66,9 @@ public final class HostDraft {
                 entry -> entry.path().startsWith("/usr/local/") && !entry.path().contains("/systemd/"));
         files.draftByService();
         files.draft(
-                "Other files",
+                Messages.text("HostDraft.otherFiles"),
                 entry -> !entry.path().matches("/(etc|usr/local/lib)/systemd/.*|/etc/cron.*|/var/spool/.*"));
-        files.draft("Cron jobs", entry -> entry.path().matches("/etc/cron.*|/var/spool/.*"));
+        files.draft(Messages.text("HostDraft.cronJobs"), entry -> entry.path().matches("/etc/cron.*|/var/spool/.*"));
         Services.draft(report, draft, files);
         report.column("data").forEach(folder -> draft.leaveOut(Messages.text("HostDraft.dataPrograms"), folder));
         return draft;

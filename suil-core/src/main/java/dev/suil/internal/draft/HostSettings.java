@@ -171,10 +171,10 @@ final class HostSettings {
             if (simple) {
                 files.skip(file);
                 settings.forEach((name, value) ->
-                        add("Kernel settings", "sysctl", name, "value", number(value), "file", file.path()));
+                        add(Messages.text("HostSettings.kernelHeading"), "sysctl", name, "value", number(value), "file", file.path()));
             }
         }
-        files.draft("Kernel settings", entry -> entry.path().matches("/etc/(sysctl|modules-load|modprobe)[.].*"));
+        files.draft(Messages.text("HostSettings.kernelHeading"), entry -> entry.path().matches("/etc/(sysctl|modules-load|modprobe)[.].*"));
     }
 
     /** {@code value} without quotes in YAML, if it is a usual number. */

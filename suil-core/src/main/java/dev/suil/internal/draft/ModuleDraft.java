@@ -4,6 +4,7 @@ import dev.suil.internal.problem.Harmless;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.YamlScalars;
 import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.resource.Bytes;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** A module that is being drafted: its resources in groups, its files, its secrets, and what was left out. */
 public final class ModuleDraft {
 
-    static final String SECRETS = "secrets, because the workspace has no recipients to encrypt them to";
+    static final String SECRETS = Messages.text("ModuleDraft.noRecipients");
 
     /** How many names of a kind are listed, and how many if every host has such files. */
     private static final int LISTED = 20;
@@ -149,7 +150,7 @@ public final class ModuleDraft {
             int most = usual.contains(kind) ? USUAL_LISTED : LISTED;
             String listed =
                     all.stream().sorted().limit(most).map(Harmless::inLine).collect(Collectors.joining(", "));
-            words.put(kind, all.size() > most ? listed + " and " + (all.size() - most) + " more" : listed);
+            words.put(kind, all.size() > most ? Messages.text("Suggest.andMore", listed, all.size() - most) : listed);
         });
         return words;
     }
@@ -206,11 +207,8 @@ public final class ModuleDraft {
 
     private String data() {
         StringBuilder text = new StringBuilder(
-                        "# Encrypted to " + Recipients.FILE + ". To show one: suil decrypt modules/")
-                .append(name)
-                .append("/data/main.yaml:")
-                .append(name)
-                .append(".secrets.NAME\n")
+                        Messages.text("ModuleDraft.secretsHeader", Recipients.FILE, name))
+                .append("\n")
                 .append(YamlScalars.text(name))
                 .append(":\n  secrets:\n");
         secrets.forEach((value, key) -> {
@@ -224,8 +222,8 @@ public final class ModuleDraft {
     }
 
     private String module() {
-        String description = "What was changed on " + host + " since its installation";
-        StringBuilder text = new StringBuilder("# Drafted by 'suil import host'. Rename it, split it and shorten it.\n")
+        String description = Messages.text("ModuleDraft.description", host);
+        StringBuilder text = new StringBuilder(Messages.text("ModuleDraft.header") + "\n")
                 .append("description: ")
                 .append(YamlScalars.text(description))
                 .append("\nresources:");
@@ -238,7 +236,7 @@ public final class ModuleDraft {
             text.append("\nhandlers:\n").append(indented(YamlWriter.write(handlers)));
         }
         if (!leftOut.isEmpty()) {
-            text.append("\n# Left out:\n");
+            text.append("\n" + Messages.text("ModuleDraft.leftOut") + "\n");
             leftOut().forEach((kind, what) -> text.append(comment(kind + ": " + what)));
         }
         return text.toString();

@@ -1,5 +1,6 @@
 package dev.suil.internal.draft;
 
+import dev.suil.internal.text.Messages;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -67,10 +68,10 @@ final class Packages {
         Set<String> local = report.column("local");
         for (String name : List.copyOf(chosen)) {
             String kind = MACHINE.matcher(name).matches()
-                    ? "packages for this machine"
+                    ? Messages.text("Packages.hardware")
                     : local.contains(name)
-                            ? "packages that are in no repository of the host"
-                            : name.matches("[a-z0-9][a-z0-9+.-]+") ? "" : "packages of another architecture";
+                            ? Messages.text("Packages.withoutRepository")
+                            : name.matches("[a-z0-9][a-z0-9+.-]+") ? "" : Messages.text("Packages.otherArchitecture");
             if (!kind.isEmpty()) {
                 draft.leaveOut(kind, name);
                 chosen.remove(name);

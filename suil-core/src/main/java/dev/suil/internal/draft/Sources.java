@@ -1,12 +1,13 @@
 package dev.suil.internal.draft;
 
+import dev.suil.internal.text.Messages;
 import java.util.List;
 import java.util.Set;
 
 /** Repositories of apt with their keys, and the settings of apt. */
 final class Sources {
 
-    private static final String GROUP = "Package sources";
+    private static final String GROUP = Messages.text("Sources.heading");
 
     private static final Set<String> COMPONENTS = Set.of("main", "non-free-firmware", "restricted", "universe");
 

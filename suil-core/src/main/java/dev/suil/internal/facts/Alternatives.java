@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
@@ -100,7 +101,7 @@ public final class Alternatives implements FactSource<String, Alternatives.Group
         }
         if (mode.group(1).equals(AUTO)) {
             // Debian's also says so if the link itself was changed by hand.
-            current = best.isEmpty() || best.equals(current) ? AUTO : current + ", changed by hand";
+            current = best.isEmpty() || best.equals(current) ? AUTO : Messages.text("Alternatives.changedByHand", current);
         }
         return new Group(current, List.copyOf(paths));
     }

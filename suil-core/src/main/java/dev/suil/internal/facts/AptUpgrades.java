@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +40,7 @@ public final class AptUpgrades implements FactSource<AptUpgrades.Key, PackageUpg
     public record Key(@Nullable Long age, boolean autoremove) {
         @Override
         public String toString() {
-            return autoremove ? "upgrade and autoremove" : "upgrade";
+            return autoremove ? Messages.text("AptUpgrades.withAutoremove") : "upgrade";
         }
     }
 

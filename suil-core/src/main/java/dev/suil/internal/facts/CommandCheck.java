@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Command;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,7 @@ public sealed interface CommandCheck {
     record Exists(String path) implements CommandCheck {
         @Override
         public String toString() {
-            return path + " exists";
+            return Messages.text("CommandCheck.exists", path);
         }
     }
 
@@ -35,7 +36,10 @@ public sealed interface CommandCheck {
     record Succeeds(Command command, @Nullable String user) implements CommandCheck {
         @Override
         public String toString() {
-            return String.join(" ", command.words()) + " succeeds" + (user == null ? "" : " as " + user);
+            String line = String.join(" ", command.words());
+            return user == null
+                    ? Messages.text("CommandCheck.succeeds", line)
+                    : Messages.text("CommandCheck.succeedsAs", line, user);
         }
     }
 }

@@ -62,7 +62,7 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
             String about, DatabaseServer server, @Nullable String database, String query) {
         @Override
         public String toString() {
-            return about + (server.port().isEmpty() ? "" : " on port " + server.port());
+            return about + (server.port().isEmpty() ? "" : " " + Messages.text("DatabaseServer.onPort", server.port()));
         }
     }
 
@@ -217,7 +217,7 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
     @Override
     public Object shown(Entry entry) {
         Map<String, Object> shown = new TreeMap<>();
-        shown.put("exists", isKnown(entry) ? entry.exists() : "not known yet");
+        shown.put("exists", isKnown(entry) ? entry.exists() : Messages.text("Change.unknown"));
         entry.values().forEach((name, all) -> {
             if (!HIDDEN.contains(name)) {
                 shown.put(name, List.copyOf(all));

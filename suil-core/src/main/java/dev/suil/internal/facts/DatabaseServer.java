@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import java.net.URLEncoder;
@@ -80,6 +81,6 @@ public record DatabaseServer(String product, String port) {
     /** As in messages: {@code PostgreSQL on port 5433}. */
     @Override
     public String toString() {
-        return (isMariadb() ? "MariaDB" : "PostgreSQL") + (port.isEmpty() ? "" : " on port " + port);
+        return (isMariadb() ? "MariaDB" : "PostgreSQL") + (port.isEmpty() ? "" : " " + Messages.text("DatabaseServer.onPort", port));
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,7 @@ public record FileState(
         /** As shown to the user: {@code file}. */
         @Override
         public String toString() {
-            return this == UNKNOWN ? "not known yet" : name().toLowerCase(Locale.ROOT);
+            return this == UNKNOWN ? Messages.text("Change.unknown") : name().toLowerCase(Locale.ROOT);
         }
     }
 

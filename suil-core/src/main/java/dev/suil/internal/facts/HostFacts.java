@@ -1,6 +1,7 @@
 package dev.suil.internal.facts;
 
 import dev.suil.OsFacts;
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.NodeContext;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,14 +19,14 @@ public final class HostFacts {
     /** A description of each value, by its name. */
     public static Map<String, String> described() {
         Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("hostname", "the host's own name");
-        facts.put("kernel", "the version of the kernel");
-        facts.put("cpus", "the number of CPUs");
-        facts.put("memory", "the memory in MiB");
-        facts.put("addresses", "a list of its IP addresses");
-        facts.put("virtualisation", "the hypervisor or container that it runs in, or `none`");
-        facts.put("init", "what starts services: `systemd` or `openrc`");
-        facts.put("mounts", "a list of the folders on which something is mounted");
+        facts.put("hostname", Messages.text("HostFacts.hostname"));
+        facts.put("kernel", Messages.text("HostFacts.kernel"));
+        facts.put("cpus", Messages.text("HostFacts.cpus"));
+        facts.put("memory", Messages.text("HostFacts.memory"));
+        facts.put("addresses", Messages.text("HostFacts.addresses"));
+        facts.put("virtualisation", Messages.text("HostFacts.virtualization"));
+        facts.put("init", Messages.text("HostFacts.init"));
+        facts.put("mounts", Messages.text("HostFacts.mounts"));
         return facts;
     }
 

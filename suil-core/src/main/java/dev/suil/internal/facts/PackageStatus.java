@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Messages;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ public record PackageStatus(
         boolean configured) {
 
     /** A {@code candidate} that only the repositories can tell. */
-    public static final String NEWEST = "the newest version";
+    public static final String NEWEST = Messages.text("PackageStatus.newest");
 
     /** A package that left no configuration files. */
     public PackageStatus(

@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.Collections;
@@ -59,6 +60,6 @@ public record PackageUpgrades(Map<String, Step> steps, boolean known) {
     Object shown() {
         Map<String, Object> shown = new LinkedHashMap<>();
         steps.forEach((name, step) -> shown.put(name, step.to() == null ? "removed" : step.to()));
-        return known ? shown : "not known";
+        return known ? shown : Messages.text("PackageUpgrades.unknown");
     }
 }

@@ -45,7 +45,7 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
 
     /** The script that reads these facts. */
     public Section section() {
-        return new Section("the facts '" + source.name() + "'", source.script(keys));
+        return new Section(Messages.text("FactBatch.facts", source.name()), source.script(keys));
     }
 
     /**

@@ -37,14 +37,14 @@ public record Machine(OsFacts os, Map<String, Object> host, Set<HandlerRef> pend
     /** The scripts that read this data. {@link #parse} expects the answers in the same order. */
     public static List<Section> sections() {
         return List.of(
-                new Section("the OS", script("os.sh")),
-                new Section("the machine", script("host.sh")),
+                new Section(Messages.text("Machine.os"), script("os.sh")),
+                new Section(Messages.text("Machine.machine"), script("host.sh")),
                 pendingHandlers());
     }
 
     /** The script that reads the pending handlers. {@link #handlers} parses the answer. */
     public static Section pendingHandlers() {
-        return new Section("the pending handlers", script("owed.sh"));
+        return new Section(Messages.text("Machine.pendingHandlers"), script("owed.sh"));
     }
 
     /**

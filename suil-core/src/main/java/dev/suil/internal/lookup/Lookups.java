@@ -295,8 +295,10 @@ public final class Lookups {
 
         /** @param lookups the lookups that found nothing for {@code marker} of the node {@code asking} */
         static EmptyLookup of(LookupMarker marker, String asking, Lookups lookups) {
-            String where = lookups.searchesWorkspace() ? "in the workspace" : "in this run";
-            String message = "no node " + where + " has " + marker.field() + filter(marker);
+            String wanted = marker.field() + filter(marker);
+            String message = lookups.searchesWorkspace()
+                    ? Messages.text("Lookups.emptyInWorkspace", wanted)
+                    : Messages.text("Lookups.emptyInRun", wanted);
             return new EmptyLookup(marker, message, hint(marker, asking, lookups));
         }
 
@@ -328,10 +330,9 @@ public final class Lookups {
             Lookups workspace = lookups.workspace();
             List<String> others = workspace.sources(marker, asking);
             if (!others.isEmpty()) {
-                return Messages.text(
-                        "Lookups.butLookupsOnlySearch",
-                        others.get(0)
-                                + (others.size() == 1 ? " has it" : " and " + (others.size() - 1) + " more have it"));
+                return others.size() == 1
+                        ? Messages.text("Lookups.otherNodeHasIt", others.get(0))
+                        : Messages.text("Lookups.otherNodesHaveIt", others.get(0), others.size() - 1);
             }
             if (lookups.mayBeInOsLayer(marker, asking)) {
                 return Messages.text("Lookups.osLayerButOs");

@@ -62,7 +62,7 @@ record ItemReader(
     }
 
     private YamlItem group(Entries<Value> entries) {
-        Map<String, Texts> given = given(entries, ModuleKeys.ITEMS, ModuleKeys.GROUP, "a group");
+        Map<String, Texts> given = given(entries, ModuleKeys.ITEMS, ModuleKeys.GROUP, Messages.text("Check.group"));
         return new YamlItem.Group(read(entries.get(ModuleKeys.ITEMS)), given, common(entries));
     }
 

@@ -143,7 +143,7 @@ record JavaModule(
         Origin place = places.of(e).orElse(Origin.file(folder.shown()));
         if (e.problems().isEmpty()) {
             String message = variables.confidential()
-                    ? "a resource cannot be declared; the reason may hold a secret and is not shown"
+                    ? Messages.text("JavaModule.hiddenReason")
                     : String.valueOf(e.getMessage());
             problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, message));
         }

@@ -116,7 +116,7 @@ record ModuleContent(ModuleFolder folder, Templates templates, Variables variabl
     }
 
     private String shown(String name) {
-        return variables.confidential() ? "such file" : "'" + name.replace("\0", "\\0") + "'";
+        return variables.confidential() ? Messages.text("ModuleContent.hiddenName") : "'" + name.replace("\0", "\\0") + "'";
     }
 
     /** Adds {@code place} to a problem: as its place if it has none, otherwise as the other place. */

@@ -1,6 +1,7 @@
 package dev.suil.internal.module;
 
 import dev.suil.internal.module.config.RecordField;
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Description;
 import dev.suil.resource.Mode;
 import java.util.Collections;
@@ -23,14 +24,13 @@ public final class ModuleKeys {
 
     private static Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("path", "What is at a path: its type, owner, group, mode and size.");
-        facts.put("package", "The installed version of a package.");
-        facts.put("service", "A service: whether it is running and enabled.");
-        facts.put("command", "What a command prints, which must only read. 'output' is text, lines or json.");
+        facts.put("path", Messages.text("ModuleKeys.pathFact"));
+        facts.put("package", Messages.text("ModuleKeys.packageFact"));
+        facts.put("service", Messages.text("ModuleKeys.serviceFact"));
+        facts.put("command", Messages.text("ModuleKeys.commandFact"));
         facts.put(
                 "users",
-                "The local users for which an expression is true, each with name, uid, gid, home, shell, and password if"
-                        + " one is valid.");
+                Messages.text("ModuleKeys.usersFact"));
         return Collections.unmodifiableMap(facts);
     }
 

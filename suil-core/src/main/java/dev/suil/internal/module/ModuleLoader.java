@@ -268,7 +268,7 @@ public final class ModuleLoader {
 
     /** A link must not lead out of the module, because its target would become part of the module. */
     private static List<Problem> leadingOut(ModuleFolder folder, List<String> paths) throws IOException {
-        String message = "a link in a module must point to a path inside the module";
+        String message = Messages.text("WorkspaceFiles.linkModuleMustPoint");
         return folder.leadingOut(paths).stream()
                 .map(path -> Problem.of(ProblemCode.MODULE_CODE, folder.place(path), message))
                 .toList();

@@ -12,6 +12,7 @@ import dev.suil.internal.template.KnownKeys;
 import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.template.VariableNames;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.resource.NodeContext;
 import java.io.IOException;
@@ -57,16 +58,16 @@ record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
     private static Map<String, Map<String, String>> always() {
         Map<String, Map<String, String>> names = new LinkedHashMap<>();
         Map<String, String> node = new LinkedHashMap<>();
-        node.put("name", "the name of the node");
-        node.put("role", "its role");
-        node.put("labels", "its labels, as a mapping");
+        node.put("name", Messages.text("ModuleScope.nodeName"));
+        node.put("role", Messages.text("ModuleScope.role"));
+        node.put("labels", Messages.text("ModuleScope.labels"));
         names.put("node", node);
         Map<String, String> os = new LinkedHashMap<>();
         os.put("family", "`debian`, `redhat`, `suse`, `alpine`, ...");
-        os.put("release", "the version, such as `12` or `22.04`");
+        os.put("release", Messages.text("ModuleScope.release"));
         os.put("distribution", "`debian`, `ubuntu`, `rocky`, ...");
-        os.put("codename", "such as `bookworm`");
-        os.put("arch", "such as `x86_64`");
+        os.put("codename", Messages.text("ModuleScope.codename"));
+        os.put("arch", Messages.text("ModuleScope.architecture"));
         names.put("os", os);
         names.put("host", HostFacts.described());
         return names;
@@ -84,9 +85,9 @@ record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
     static Map<String, String> described() {
         Map<String, String> described = new LinkedHashMap<>();
         ALWAYS.forEach((name, parts) -> parts.forEach((part, what) -> described.put(name + "." + part, what)));
-        described.put("facts.NAME", "a fact of the host that the module names under `facts`");
-        described.put("item", "in an `each`: the entry");
-        described.put("key", "in an `each`: the position of the entry, starting with 0, or its key in a mapping");
+        described.put("facts.NAME", Messages.text("ModuleScope.fact"));
+        described.put("item", Messages.text("ModuleScope.item"));
+        described.put("key", Messages.text("ModuleScope.key"));
         return described;
     }
 

@@ -1,6 +1,7 @@
 package dev.suil.internal.module;
 
 import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Names;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ record Notifications(Set<String> own) {
         String word = space < 0 ? name : name.substring(0, space);
         Optional<String> near = Suggest.nearest(word, WITH_SERVICE);
         if (near.isPresent() && !own.contains(word)) {
-            return Optional.of("did you mean '" + near.get() + (space < 0 ? " SERVICE" : name.substring(space)) + "'?");
+            return Optional.of(Messages.text("Suggest.didYouMean", near.get() + (space < 0 ? " SERVICE" : name.substring(space))));
         }
         List<String> known = new ArrayList<>(own);
         known.sort(null);

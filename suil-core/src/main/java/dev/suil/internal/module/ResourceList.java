@@ -5,6 +5,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.problem.Problems;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.RunAs;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -80,7 +81,7 @@ record ResourceList(
         }
         // the message comes from the resource type, and may contain a value
         String message = confidential
-                ? "the " + type.name() + " cannot be declared; the reason may hold a secret and is not shown"
+                ? Messages.text("ResourceList.hiddenReason", type.name())
                 : type.name() + ": " + e.getMessage();
         problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, message)
                 .withPath(path == null ? null : path.child(type.name())));

@@ -125,13 +125,10 @@ record YamlResources(
             problems.add(Problem.of(
                             ProblemCode.MODULE_RESOURCE,
                             each.place(),
-                            Messages.text(
-                                    "YamlResources.neitherListNorMapping",
-                                    each.items()
-                                                    .path()
-                                                    .map(path -> "'" + path + "' is " + what)
-                                                    .orElse("this is")
-                                            + (each.items().path().isPresent() ? ", " : " ")))
+                            each.items()
+                                    .path()
+                                    .map(path -> Messages.text("YamlResources.pathNotIterable", path, what))
+                                    .orElse(Messages.text("YamlResources.notIterable")))
                     .withPath(RESOURCES.child("each"))
                     .withOther(value.map(Value::origin).orElse(null)));
             return List.of();

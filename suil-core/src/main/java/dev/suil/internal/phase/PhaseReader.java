@@ -44,8 +44,8 @@ public final class PhaseReader {
     private static final KeyPath PATH = KeyPath.of("phases");
     private static final String LABEL = "label.";
 
-    private static final String PARTS = "write 'app.workers > 4', or a mapping with: " + String.join(", ", CONDITIONS);
-    private static final String DOTTED = "write 'web.tls.enabled', and a part with a dot in it as 'web.\"a.b\".port'";
+    private static final String PARTS = Messages.text("PhaseReader.conditionHint", String.join(", ", CONDITIONS));
+    private static final String DOTTED = Messages.text("PhaseReader.pathHint");
 
     private final Problems problems;
 
@@ -121,7 +121,7 @@ public final class PhaseReader {
         if (value == null || value instanceof Scalar scalar && scalar.isNull()) {
             return null;
         }
-        String example = "write '" + key + ": {on: {role: lb}, command: ...}'";
+        String example = Messages.text("PhaseReader.commandHint", key);
         if (!(value instanceof Mapping mapping)) {
             bad(value.origin(), Messages.text("PhaseReader.mustMappingBut", key, Kinds.one(value)), example);
             return null;

@@ -5,6 +5,7 @@ import com.github.difflib.UnifiedDiffUtils;
 import com.github.difflib.patch.Chunk;
 import com.github.difflib.patch.InsertDelta;
 import com.github.difflib.patch.Patch;
+import dev.suil.internal.text.Messages;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -46,9 +47,9 @@ public final class ContentDiff {
         @Nullable List<String> old = lines(before);
         @Nullable List<String> fresh = lines(to);
         if (old == null || fresh == null) {
-            return "binary: " + about(from) + " -> " + about(to) + "\n";
+            return Messages.text("ContentDiff.binary", about(from), about(to)) + "\n";
         } else if (old.size() + fresh.size() > COMPARED_LINES || before.length + to.length > COMPARED_BYTES) {
-            return "too long to compare: " + about(from) + " -> " + about(to) + "\n";
+            return Messages.text("ContentDiff.tooLong", about(from), about(to)) + "\n";
         }
         List<String> diff = UnifiedDiffUtils.generateUnifiedDiff("", "", old, patch(old, fresh), CONTEXT);
         StringBuilder text = new StringBuilder();
@@ -85,7 +86,7 @@ public final class ContentDiff {
         }
         return end == diff.length()
                 ? diff
-                : diff.substring(0, end) + "... " + diff.substring(end).lines().count() + " more lines\n";
+                : Messages.text("ContentDiff.moreLines", diff.substring(0, end), diff.substring(end).lines().count()) + "\n";
     }
 
     /** The lines without newlines; null if binary. Only a last line that has no newline ends with one here. */

@@ -85,10 +85,10 @@ public record Desired(
             DeclaredResource closed =
                     shown == applied ? open : byId.get(open.resource().id());
             if (closed == null) {
-                problems.add(secret("the path or name", open));
+                problems.add(secret(Messages.text("Desired.pathOrName"), open));
                 break;
             } else if (!open.resource().reads().equals(closed.resource().reads())) {
-                problems.add(secret("the checks", open));
+                problems.add(secret(Messages.text("Desired.checks"), open));
             } else if (!open.notifies().equals(closed.notifies())) {
                 problems.add(secret("notify", open));
             }

@@ -1,5 +1,6 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedChange;
@@ -31,7 +32,7 @@ public final class PlanText {
                 .forEach(problem -> text.append(problem.place() == null ? "" : problem.place() + ": ")
                         .append(problem.message())
                         .append('\n'));
-        return text.isEmpty() ? "nothing to do\n" : text.toString();
+        return text.isEmpty() ? Messages.text("PlanText.nothingToDo") + "\n" : text.toString();
     }
 
     private static void add(StringBuilder text, Operation operation) {

@@ -60,7 +60,7 @@ public final class Suggest {
                 .sorted(Comparator.comparingInt((String candidate) -> -commonStart(word, candidate)))
                 .limit(SOME)
                 .toList();
-        return String.join(", ", first) + " and " + (known.size() - SOME) + " more";
+        return Messages.text("Suggest.andMore", String.join(", ", first), known.size() - SOME);
     }
 
     private static int commonStart(String a, String b) {

@@ -3,6 +3,7 @@ package dev.suil.internal.schema;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.suil.Run;
 import dev.suil.internal.phase.PhaseReader;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.LayerPattern;
 
@@ -23,18 +24,18 @@ final class CommonSchema {
                         case "hierarchy" -> hierarchy();
                         case "modules" ->
                             described(
-                                    "The modules of every node.",
+                                    Messages.text("CommonSchema.modules"),
                                     SchemaParts.value(SchemaParts.moduleNames(known.modules())));
                         case "phases" -> phases(known);
                         case "exports" ->
                             described(
-                                    "jq expressions by name, for suil export.",
+                                    Messages.text("CommonSchema.exports"),
                                     Json.of(
                                             "{'type': ['object', 'null'], 'additionalProperties': '?'}",
                                             SchemaParts.scalar()));
                         case "lookups" ->
                             described(
-                                    "Which nodes lookups search: all of the workspace, or only those of the run.",
+                                    Messages.text("CommonSchema.lookups"),
                                     Json.of(
                                             "{'enum': ['?', '?', null]}",
                                             Run.Scope.WORKSPACE.word(),
@@ -49,8 +50,7 @@ final class CommonSchema {
 
     private static ObjectNode hierarchy() {
         return described(
-                "The layers below data/, lowest first. Placeholders: {" + String.join("}, {", LayerPattern.known())
-                        + "}.",
+                Messages.text("CommonSchema.hierarchy", String.join("}, {", LayerPattern.known())),
                 SchemaParts.optionalList(SchemaParts.scalar()));
     }
 
@@ -64,36 +64,36 @@ final class CommonSchema {
                         case "when" -> condition(known);
                         case "parallel" ->
                             described(
-                                    "How many nodes at once: a number, or a percentage such as 25%.",
+                                    Messages.text("CommonSchema.parallel"),
                                     numberFrom(1, "^[0-9]{1,6}%?$"));
                         case "max_failures" ->
                             described(
-                                    "How many nodes may fail before no more are started.",
+                                    Messages.text("CommonSchema.maxFailures"),
                                     numberFrom(0, "^[0-9]{1,6}$"));
-                        case "before" -> command("before a node is changed", known);
-                        case "after" -> command("after a node was changed", known);
+                        case "before" -> command(Messages.text("CommonSchema.before"), known);
+                        case "after" -> command(Messages.text("CommonSchema.after"), known);
                         default -> throw new IllegalStateException(key);
                     });
         }
         ObjectNode phase = SchemaParts.closed(keys);
         phase.set("required", Json.array("name"));
-        return described("The phases of a run, in order.", SchemaParts.optionalList(phase));
+        return described(Messages.text("CommonSchema.phases"), SchemaParts.optionalList(phase));
     }
 
     private static ObjectNode numberFrom(int least, String pattern) {
         return Json.of("{'type': ['integer', 'string', 'null'], 'minimum': '?', 'pattern': '?'}", least, pattern);
     }
 
-    private static ObjectNode command(String when, KnownNames known) {
+    private static ObjectNode command(String description, KnownNames known) {
         ObjectNode on = condition(known);
         on.put("type", "object");
         ObjectNode schema = SchemaParts.closed(Json.object(
                 "on",
-                described("The nodes that it runs on.", on),
+                described(Messages.text("CommonSchema.on"), on),
                 "command",
-                described("A line of shell, with the data of the changed node as {{ ... }}.", SchemaParts.scalar())));
+                described(Messages.text("CommonSchema.command"), SchemaParts.scalar())));
         schema.set("required", Json.array("on", "command"));
-        return described("A command on other nodes " + when + ", for example to drain it.", schema);
+        return described(description, schema);
     }
 
     private static ObjectNode condition(KnownNames known) {
@@ -108,7 +108,7 @@ final class CommonSchema {
             }
         }
         return described(
-                "Which nodes belong to it: an expression such as app.workers > 4, or conditions that must all be true.",
+                Messages.text("CommonSchema.when"),
                 Json.of("""
                         {
                           'type': ['string', 'number', 'boolean', 'object'],

@@ -3,6 +3,7 @@ package dev.suil.internal.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.ModulesFile;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +14,10 @@ public final class EditorSchemas {
     /** The names of the schemas, and the files that each is for. */
     private static final Map<String, String> FILES = Map.of(
             "common", "data/common.yaml",
-            "node", "The file of a node",
-            "role", "The file of a role",
-            "layer", "Any other layer below data/",
-            "defaults", "modules/NAME/data/*.yaml: the defaults of a module",
+            "node", Messages.text("EditorSchemas.node"),
+            "role", Messages.text("EditorSchemas.role"),
+            "layer", Messages.text("EditorSchemas.layer"),
+            "defaults", Messages.text("EditorSchemas.moduleData"),
             "module", "modules/NAME/module.yaml",
             "requires", "modules/NAME/requires.yaml",
             "modules", "modules.yaml");
@@ -77,11 +78,11 @@ public final class EditorSchemas {
                 Json.of("{'git': ['version'], 'version': ['git'], 'path': ['git'], 'commit': ['git']}"));
         ObjectNode modules = Json.of("""
                 {
-                  'description': 'The modules of the workspace, and where each comes from; {} for a folder below modules/, {builtin: yes} for one that comes with suil.',
+                  'description': '?',
                   'type': ['object', 'null'],
                   'patternProperties': '?',
                   'additionalProperties': false
-                }""", Json.object(SchemaParts.modulePattern(), unlessNull(entry)));
+                }""", Messages.text("EditorSchemas.modules"), Json.object(SchemaParts.modulePattern(), unlessNull(entry)));
         return SchemaParts.closed(Json.object("modules", modules));
     }
 

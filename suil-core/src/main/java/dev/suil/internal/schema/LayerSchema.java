@@ -3,6 +3,7 @@ package dev.suil.internal.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Names;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -55,7 +56,7 @@ final class LayerSchema {
 
     private static ObjectNode configuration() {
         ObjectNode schema = SchemaParts.value(Json.object("type", "object"));
-        schema.put("description", "The configuration of a module.");
+        schema.put("description", Messages.text("LayerSchema.module"));
         return schema;
     }
 

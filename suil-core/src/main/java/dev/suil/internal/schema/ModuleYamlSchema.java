@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.suil.internal.module.ModuleKeys;
 import dev.suil.internal.module.config.RecordField;
 import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Command;
 import dev.suil.resource.Mode;
 import java.util.List;
@@ -30,18 +31,18 @@ final class ModuleYamlSchema {
             keys.set(
                     key,
                     switch (key) {
-                        case "description" -> Json.object("description", "What the module does.");
+                        case "description" -> Json.object("description", Messages.text("ModuleYamlSchema.description"));
                         case "facts" -> Json.of("""
                                     {
-                                      'description': 'What the items use of the host, as facts.NAME.',
+                                      'description': '?',
                                       'type': ['object', 'null'],
                                       'additionalProperties': '?'
-                                    }""", fact());
+                                    }""", Messages.text("ModuleYamlSchema.facts"), fact());
                         case "vars" -> Json.of("""
                                     {
-                                      'description': 'Values that the items use by name; strings in them are rendered.',
+                                      'description': '?',
                                       'type': ['object', 'null']
-                                    }""");
+                                    }""", Messages.text("ModuleYamlSchema.vars"));
                         case "resources" -> SchemaParts.optionalList(ITEM);
                         case "handlers" ->
                             Json.object("type", List.of("object", "null"), "additionalProperties", handler());
@@ -65,7 +66,7 @@ final class ModuleYamlSchema {
             one.add(Json.object("required", List.of(type.name())));
             each.add(Json.object("if", isOf(type, types), "then", ofType(type)));
         }
-        names.set(ModuleKeys.ITEMS, Json.object("description", "Items that have all other keys in common."));
+        names.set(ModuleKeys.ITEMS, Json.object("description", Messages.text("ModuleYamlSchema.group")));
         common(names);
         ObjectNode group = Json.object("required", List.of(ModuleKeys.ITEMS));
         one.add(group);
@@ -120,13 +121,13 @@ final class ModuleYamlSchema {
                     key,
                     switch (key) {
                         case "each" ->
-                            expression("A list or mapping that it is repeated for, with item and key: users | sort.");
-                        case "when" -> expression("What must be true for it: port > 1000 and not item.hidden.");
-                        case "notify" -> described("The handlers to run when it changes.", SchemaParts.scalars());
-                        case "as" -> described("The user whom its operations run as.", SchemaParts.scalar());
+                            expression(Messages.text("ModuleYamlSchema.each"));
+                        case "when" -> expression(Messages.text("ModuleYamlSchema.when"));
+                        case "notify" -> described(Messages.text("ModuleYamlSchema.notify"), SchemaParts.scalars());
+                        case "as" -> described(Messages.text("ModuleYamlSchema.as"), SchemaParts.scalar());
                         case "optional" ->
                             described(
-                                    "Whether a failure is only a warning, and the run goes on.",
+                                    Messages.text("ModuleYamlSchema.optional"),
                                     orTemplate(SchemaParts.yesOrNo()));
                         default -> throw new IllegalStateException(key);
                     });

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.LookupMarker.Ip;
 import dev.suil.data.LookupMarker.Self;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.DeploymentKey.Takes;
 import dev.suil.internal.workspace.Names;
@@ -29,11 +30,11 @@ final class SchemaParts {
                 {
                   'lookup': '?',
                   'secret': {
-                    'description': 'An encrypted value.',
+                    'description': '?',
                     'type': 'array', 'minItems': 1, 'maxItems': 1, 'items': {'type': 'string', 'pattern': '?'}
                   },
                   'unresolved': {'anyOf': [{'type': 'null'}, {'$ref': '#/$defs/lookup'}, {'$ref': '#/$defs/secret'}]}
-                }""", lookup(), AGE);
+                }""", lookup(), Messages.text("SchemaParts.secret"), AGE);
     }
 
     /** Applies {@code schema} to a value in a layer, unless the value is null, a lookup or a secret. */
@@ -55,12 +56,12 @@ final class SchemaParts {
         }
         return Json.of("""
                 {
-                  'description': 'A lookup: values read from other nodes.',
+                  'description': '?',
                   'type': 'object',
                   'required': ['field'],
                   'properties': '?',
                   'additionalProperties': false
-                }""", keys);
+                }""", Messages.text("SchemaParts.lookup"), keys);
     }
 
     private static ObjectNode words(Enum<?>[] constants) {
@@ -89,8 +90,9 @@ final class SchemaParts {
     /** A boolean, or one of the words that suil accepts as a boolean. */
     static ObjectNode booleanOrWord() {
         return Json.of(
-                "{'type': ['boolean', 'string'], 'pattern': '?', 'patternErrorMessage': 'must be yes or no'}",
-                anyCase(TRUE_AND_FALSE));
+                "{'type': ['boolean', 'string'], 'pattern': '?', 'patternErrorMessage': '?'}",
+                anyCase(TRUE_AND_FALSE),
+                Messages.text("SchemaParts.expectedBoolean"));
     }
 
     /** One of {@code words}, in upper or lower case. */
@@ -152,11 +154,11 @@ final class SchemaParts {
         ObjectNode keys = Json.object();
         for (DeploymentKey key : DeploymentKey.values()) {
             ObjectNode schema = value(deployment(key.takes()));
-            schema.put("description", "Takes " + key.takes().words() + ".");
+            schema.put("description", Messages.text("SchemaParts.takes", key.takes().words()));
             keys.set(key.key(), schema);
         }
         ObjectNode schema = value(closed(keys));
-        schema.put("description", "How to connect.");
+        schema.put("description", Messages.text("SchemaParts.deployment"));
         return schema;
     }
 

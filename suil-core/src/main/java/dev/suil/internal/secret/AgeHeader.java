@@ -1,5 +1,6 @@
 package dev.suil.internal.secret;
 
+import dev.suil.internal.text.Messages;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -22,10 +23,10 @@ public final class AgeHeader {
     /** Why {@code bytes} is not a binary age file, as a part of a sentence; empty if no error was found. */
     public static Optional<String> flaw(byte[] bytes) {
         if (startsWith(bytes, 0, ARMOR)) {
-            return Optional.of("it is an armored age file, not a binary one");
+            return Optional.of(Messages.text("AgeHeader.armored"));
         }
         if (!startsWith(bytes, 0, VERSION)) {
-            return Optional.of("it does not start like an age file");
+            return Optional.of(Messages.text("AgeHeader.wrongStart"));
         }
         int line = VERSION.length;
         boolean hasStanza = false;
@@ -34,11 +35,11 @@ public final class AgeHeader {
             line = lineAfter(bytes, line);
         }
         if (!hasStanza) {
-            return Optional.of("its header names no recipient");
+            return Optional.of(Messages.text("AgeHeader.noRecipient"));
         }
         int payload = line < bytes.length ? lineAfter(bytes, line) : bytes.length;
         if (bytes.length - payload < LEAST_PAYLOAD) {
-            return Optional.of("it is incomplete");
+            return Optional.of(Messages.text("AgeHeader.incomplete"));
         }
         return Optional.empty();
     }

@@ -42,7 +42,7 @@ public final class Recipients {
         List<RecipientStanzaWriter> writers = new ArrayList<>();
         List<String> words = List.copyOf(new LinkedHashSet<>(words(text)));
         for (int i = 0; i < words.size(); i++) {
-            writers.add(writer(words.get(i), "recipient " + (i + 1)));
+            writers.add(writer(words.get(i), Messages.text("Recipients.numbered", i + 1)));
         }
         if (writers.isEmpty()) {
             throw new SecretException(Kind.BAD_RECIPIENT, Messages.text("Recipients.noRecipientAddAge"));

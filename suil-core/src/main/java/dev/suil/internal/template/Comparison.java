@@ -1,6 +1,7 @@
 package dev.suil.internal.template;
 
 import dev.suil.internal.data.Truth;
+import dev.suil.internal.text.Messages;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.Iterator;
@@ -77,7 +78,7 @@ final class Comparison {
             return item != null && !isGroup(item) && text.contains(item.toString());
         }
         throw new IllegalArgumentException(
-                "only a list, a mapping or a string can contain something, not " + PlainValues.kind(container));
+                Messages.text("Comparison.notContainer", PlainValues.kind(container)));
     }
 
     /** {@code 1.9}, {@code 1.10~rc1}, {@code 1.10} (equal to {@code 1.10.0}) and {@code 2:1.11-3} are in order. */
@@ -140,7 +141,7 @@ final class Comparison {
     }
 
     private static IllegalArgumentException incomparable(Object a, Object b) {
-        return new IllegalArgumentException("cannot compare " + PlainValues.kind(a) + " with " + PlainValues.kind(b));
+        return new IllegalArgumentException(Messages.text("Comparison.notComparable", PlainValues.kind(a), PlainValues.kind(b)));
     }
 
     /** The order for sorting. Values that cannot be compared are compared as strings. */

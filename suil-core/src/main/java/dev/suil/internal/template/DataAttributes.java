@@ -1,5 +1,6 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.text.Messages;
 import io.pebbletemplates.pebble.attributes.AttributeResolver;
 import io.pebbletemplates.pebble.attributes.ResolvedAttribute;
 import io.pebbletemplates.pebble.error.AttributeNotFoundException;
@@ -98,7 +99,7 @@ final class DataAttributes implements AttributeResolver {
         private final transient Set<String> known;
 
         UnknownPart(String name, Set<String> known, int line, String file) {
-            super(null, "there is no '" + name + "' here", name, line, file);
+            super(null, Messages.text("TemplateErrors.thereNoHere", name), name, line, file);
             this.known = known;
         }
 

@@ -2,6 +2,7 @@ package dev.suil.internal.template;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.resource.Sh;
 import io.pebbletemplates.pebble.extension.Filter;
@@ -44,61 +45,61 @@ final class Filters {
 
     private Filters() {
         filters.put("default", new DefaultFilter());
-        describe("default", List.of("value"), "`value` if there is no value, or an empty one");
+        describe("default", List.of("value"), Messages.text("Filters.default"));
         on(
                 "join",
                 List.of("separator"),
-                "the items of a list as one string",
+                Messages.text("Filters.join"),
                 (x, args) -> list(x).stream().map(Printed::text).collect(Collectors.joining(args.text(0, ""))));
         on(
                 "sort",
-                "a sorted list; numbers and versions by value",
+                Messages.text("Filters.sort"),
                 x -> list(x).stream()
                         .sorted((a, b) -> Comparison.order(some(a), some(b)))
                         .toList());
         on(
                 "reverse",
-                "a list or a string in reverse order",
+                Messages.text("Filters.reverse"),
                 x -> x instanceof Collection<?> items
                         ? reversed(items)
                         : new StringBuilder(text(x)).reverse().toString());
-        on("unique", "a list without repeated items", Filters::unique);
+        on("unique", Messages.text("Filters.unique"), Filters::unique);
         on(
                 "length",
-                "the number of items or characters",
+                Messages.text("Filters.length"),
                 x -> x instanceof Collection<?> items
                         ? (Object) (long) items.size()
                         : x instanceof Map<?, ?> map ? map.size() : (long) text(x).codePointCount(0, text(x).length()));
-        on("first", "the first item of a list, or character of a string", x -> items(x).get(0));
-        on("last", "the last item of a list, or character of a string", x -> items(x).get(items(x).size() - 1));
-        on("keys", "the keys of a mapping, as a list", x -> List.copyOf(map(x).keySet()));
+        on("first", Messages.text("Filters.first"), x -> items(x).get(0));
+        on("last", Messages.text("Filters.last"), x -> items(x).get(items(x).size() - 1));
+        on("keys", Messages.text("Filters.keys"), x -> List.copyOf(map(x).keySet()));
         on(
                 "merge",
                 List.of("other"),
-                "two mappings or lists as one; in a mapping, the keys of `other` win",
+                Messages.text("Filters.merge"),
                 (x, args) -> merged(x, args.get(0)));
         on(
                 "without",
                 List.of("other"),
-                "a list without the items in `other`, or a mapping without these keys",
+                Messages.text("Filters.without"),
                 (x, args) -> args.has(0) ? without(x, args.get(0)) : x);
         on(
                 "lines",
                 List.of("format"),
-                "a line for each item of a list or mapping: `lines(\"{key} = {value}\")`; an item that is a list has several",
+                Messages.text("Filters.lines"),
                 Filters::lines);
-        on("lower", "in lower case", x -> text(x).toLowerCase(Locale.ROOT));
-        on("upper", "in upper case", x -> text(x).toUpperCase(Locale.ROOT));
-        on("trim", "without white space at its start and end", x -> text(x).strip());
+        on("lower", Messages.text("Filters.lower"), x -> text(x).toLowerCase(Locale.ROOT));
+        on("upper", Messages.text("Filters.upper"), x -> text(x).toUpperCase(Locale.ROOT));
+        on("trim", Messages.text("Filters.trim"), x -> text(x).strip());
         on(
                 "replace",
                 List.of("old", "new"),
-                "with `new` instead of each `old`; a mapping replaces several strings",
+                Messages.text("Filters.replace"),
                 Filters::replaced);
         on(
                 "split",
                 List.of("separator"),
-                "a string as a list; splits at white space without `separator`",
+                Messages.text("Filters.split"),
                 (x, args) -> args.has(0)
                         ? List.of(text(x).split(Pattern.quote(args.text(0, "")), -1))
                         : text(x).isBlank()
@@ -107,19 +108,19 @@ final class Filters {
         on(
                 "indent",
                 List.of("width"),
-                "each line except the first indented (default: 4 spaces)",
+                Messages.text("Filters.indent"),
                 (x, args) -> text(x).replaceAll("\n(?=[^\n])", "\n" + " ".repeat(args.number(0, 4))));
-        on("basename", "the last part of a path", x -> path(text(x), true));
-        on("dirname", "the folder of a path", x -> path(text(x), false));
-        on("sh", "quoted for the shell: a string as one word, a list as several words", Filters::quoted);
-        on("quote", "the same as `sh`", Filters::quoted);
-        on("json", "as JSON", Filters::json);
-        on("yaml", "as YAML", YamlWriter::fragment);
-        on("b64encode", "in base64", x -> Base64.getEncoder().encodeToString(text(x).getBytes(StandardCharsets.UTF_8)));
+        on("basename", Messages.text("Filters.basename"), x -> path(text(x), true));
+        on("dirname", Messages.text("Filters.dirname"), x -> path(text(x), false));
+        on("sh", Messages.text("Filters.sh"), Filters::quoted);
+        on("quote", Messages.text("Filters.quote"), Filters::quoted);
+        on("json", Messages.text("Filters.json"), Filters::json);
+        on("yaml", Messages.text("Filters.yaml"), YamlWriter::fragment);
+        on("b64encode", Messages.text("Filters.base64"), x -> Base64.getEncoder().encodeToString(text(x).getBytes(StandardCharsets.UTF_8)));
         on(
                 "hash",
                 List.of("algorithm"),
-                "the digest in hex, with `sha256` (default), `sha1`, `sha512` or `md5`",
+                Messages.text("Filters.hash"),
                 Filters::hash);
     }
 
@@ -176,7 +177,7 @@ final class Filters {
             } else if (get(position) instanceof Number number && number.intValue() >= 0 && number.intValue() <= 1000) {
                 return number.intValue();
             }
-            throw new IllegalArgumentException("a number from 0 to 1000 is needed here");
+            throw new IllegalArgumentException(Messages.text("Filters.expectedSmallNumber"));
         }
     }
 
@@ -204,7 +205,7 @@ final class Filters {
             }
             try {
                 if (arguments.isEmpty() && !args.isEmpty()) {
-                    throw new IllegalArgumentException("takes no arguments");
+                    throw new IllegalArgumentException(Messages.text("Filters.noArguments"));
                 }
                 List<@Nullable Object> values = new ArrayList<>();
                 arguments.forEach(argument -> values.add(args.get(argument)));
@@ -224,7 +225,7 @@ final class Filters {
 
     private static Object some(@Nullable Object value) {
         if (value == null) {
-            throw new IllegalArgumentException("an empty value cannot be used here");
+            throw new IllegalArgumentException(Messages.text("Filters.emptyValue"));
         }
         return value;
     }
@@ -233,14 +234,14 @@ final class Filters {
         if (value instanceof Collection<?> items) {
             return items;
         }
-        throw new IllegalArgumentException("needs a list, not " + PlainValues.kind(value));
+        throw new IllegalArgumentException(Messages.text("Filters.expectedList", PlainValues.kind(value)));
     }
 
     private static Map<?, ?> map(Object value) {
         if (value instanceof Map<?, ?> map) {
             return map;
         }
-        throw new IllegalArgumentException("needs a mapping, not " + PlainValues.kind(value));
+        throw new IllegalArgumentException(Messages.text("Filters.expectedMapping", PlainValues.kind(value)));
     }
 
     /** The items of a list or the characters of a string; a single null if there are none. */
@@ -308,7 +309,7 @@ final class Filters {
             if (place.group().equals("{value}")) {
                 return Matcher.quoteReplacement(Printed.text(value));
             } else if (key == null) {
-                throw new IllegalArgumentException("a list has no {key}");
+                throw new IllegalArgumentException(Messages.text("Filters.listWithoutKey"));
             }
             return Matcher.quoteReplacement(key);
         });
@@ -385,13 +386,13 @@ final class Filters {
     private static String hash(Object value, Arguments arguments) {
         String name = arguments.text(0, "sha256").toLowerCase(Locale.ROOT);
         if (!List.of("md5", "sha1", "sha256", "sha512").contains(name)) {
-            throw new IllegalArgumentException("knows sha256, sha512, sha1 and md5");
+            throw new IllegalArgumentException(Messages.text("Filters.unknownDigest"));
         }
         try {
             MessageDigest digest = MessageDigest.getInstance(name.replaceFirst("sha", "SHA-"));
             return HexFormat.of().formatHex(digest.digest(text(value).getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalArgumentException("this Java has no " + name, e);
+            throw new IllegalArgumentException(Messages.text("Filters.missingAlgorithm", name), e);
         }
     }
 }

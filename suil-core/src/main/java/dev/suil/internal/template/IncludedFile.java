@@ -33,7 +33,7 @@ record IncludedFile(Expression<?> file, @Nullable MapExpression variables, int l
 
     @Override
     public void render(PebbleTemplateImpl self, Writer writer, EvaluationContextImpl context) throws IOException {
-        Effort.count(context, "the template", line, self.getName());
+        Effort.count(context, Messages.text("IncludedFile.template"), line, self.getName());
         ScopeChain scopes = context.getScopeChain();
         int depth = scopes.get(DEPTH) instanceof Integer outer ? outer + 1 : 1;
         if (depth > DEEPEST) {

@@ -1,5 +1,6 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.text.Messages;
 import io.pebbletemplates.pebble.attributes.AttributeResolver;
 import io.pebbletemplates.pebble.extension.AbstractExtension;
 import io.pebbletemplates.pebble.extension.AbstractNodeVisitor;
@@ -162,13 +163,13 @@ final class Language extends AbstractExtension {
         @Override
         public void visit(ForNode node) {
             super.visit(node);
-            node.getBody().getChildren().add(0, new Counted("the loop", node.getLineNumber()));
+            node.getBody().getChildren().add(0, new Counted(Messages.text("Language.loop"), node.getLineNumber()));
         }
 
         @Override
         public void visit(MacroNode node) {
             super.visit(node);
-            node.getBody().getChildren().add(0, new Counted("the macro", node.getLineNumber()));
+            node.getBody().getChildren().add(0, new Counted(Messages.text("Language.macro"), node.getLineNumber()));
         }
     }
 

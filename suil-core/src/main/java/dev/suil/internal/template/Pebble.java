@@ -1,5 +1,6 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.text.Messages;
 import io.pebbletemplates.pebble.PebbleEngine;
 import io.pebbletemplates.pebble.cache.PebbleCache;
 import io.pebbletemplates.pebble.error.LoaderException;
@@ -58,7 +59,7 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
         Compiled known = compiled.get(name);
         if (known == null) {
             String source = files.apply(name)
-                    .orElseThrow(() -> new LoaderException(null, "there is no template '" + name + "'"));
+                    .orElseThrow(() -> new LoaderException(null, Messages.text("Pebble.unknownTemplate", name)));
             known = compile(source, name);
             compiled.put(name, known);
         }

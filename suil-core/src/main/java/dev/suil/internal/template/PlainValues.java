@@ -9,6 +9,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.data.WrittenNumber;
+import dev.suil.internal.text.Messages;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -69,9 +70,9 @@ public final class PlainValues {
                 return value;
             }
         } catch (IOException e) {
-            throw new IllegalArgumentException("not JSON", e);
+            throw new IllegalArgumentException(Messages.text("PlainValues.notJson"), e);
         }
-        throw new IllegalArgumentException("not one JSON document");
+        throw new IllegalArgumentException(Messages.text("PlainValues.severalDocuments"));
     }
 
     private static @Nullable Object of(JsonParser json) throws IOException {
@@ -90,7 +91,7 @@ public final class PlainValues {
             }
             return list;
         } else if (token == null) {
-            throw new IllegalArgumentException("no JSON");
+            throw new IllegalArgumentException(Messages.text("PlainValues.noJson"));
         }
         return switch (token) {
             case VALUE_NULL -> null;
@@ -109,14 +110,14 @@ public final class PlainValues {
     /** The kind of a plain value, for messages: {@code a mapping}. */
     static String kind(@Nullable Object value) {
         return value == null
-                ? "an empty value"
+                ? Messages.text("Kinds.empty")
                 : value instanceof Map
-                        ? "a mapping"
+                        ? Messages.text("Kinds.mapping")
                         : value instanceof Collection
-                                ? "a list"
+                                ? Messages.text("Kinds.list")
                                 : value instanceof Number
-                                        ? "a number"
-                                        : value instanceof Boolean ? "a boolean" : "a string";
+                                        ? Messages.text("Kinds.number")
+                                        : value instanceof Boolean ? Messages.text("Kinds.boolean") : Messages.text("Kinds.string");
     }
 
     private static @Nullable Object of(Scalar scalar) {

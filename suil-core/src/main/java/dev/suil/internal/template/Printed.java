@@ -37,7 +37,7 @@ record Printed(Expression<?> expression, int line) implements Expression<String>
                 || value instanceof SafeString) {
             return value.toString();
         }
-        throw new IllegalArgumentException(PlainValues.kind(value) + " cannot be printed");
+        throw new IllegalArgumentException(Messages.text("Printed.notPrintable", PlainValues.kind(value)));
     }
 
     @Override

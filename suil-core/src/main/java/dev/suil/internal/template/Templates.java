@@ -88,7 +88,7 @@ public final class Templates {
             throw errors.problem(
                     place,
                     Messages.text("Templates.expressionNoBraces"),
-                    "write '" + text.replaceAll("\\{\\{\\s*|\\s*}}", "") + "'");
+                    Messages.text("Jinja.write", text.replaceAll("\\{\\{\\s*|\\s*}}", "")));
         }
         PebbleText compiled = compiled("{{ " + text + " }}", place);
         if (compiled.template().expression() == null) {

@@ -26,19 +26,19 @@ final class Tests {
     /** The descriptions of the tests, by how a test is written. */
     static Map<String, String> described() {
         Map<String, String> tests = new LinkedHashMap<>();
-        tests.put("defined", "it exists and has a value; works with unknown names");
-        tests.put("empty", "it has no value, no items or only white space");
-        tests.put("null", "it has no value");
-        tests.put("list", "it is a list");
-        tests.put("mapping", "it is a mapping");
-        tests.put("version(other, operator)", "compares versions, with `<`, `>=` and so on (default: `==`)");
+        tests.put("defined", Messages.text("Tests.defined"));
+        tests.put("empty", Messages.text("Tests.empty"));
+        tests.put("null", Messages.text("Tests.null"));
+        tests.put("list", Messages.text("Tests.list"));
+        tests.put("mapping", Messages.text("Tests.mapping"));
+        tests.put("version(other, operator)", Messages.text("Tests.version"));
         return tests;
     }
 
     /** The descriptions of the functions, by how a function is written. */
     static Map<String, String> functions() {
         return Map.of(
-                "range(first, last)", "the whole numbers from `first` to `last`, both included; also `first..last`");
+                "range(first, last)", Messages.text("Tests.range"));
     }
 
     static Map<String, Test> all() {

@@ -1,5 +1,6 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.text.Messages;
 import io.pebbletemplates.pebble.node.expression.BinaryExpression;
 import io.pebbletemplates.pebble.operator.Associativity;
 import io.pebbletemplates.pebble.operator.BinaryOperator;
@@ -94,7 +95,7 @@ final class ValueOperator extends BinaryExpression<Object> {
         BigDecimal left = number(operator, a, a, b);
         BigDecimal right = number(operator, b, a, b);
         if ((operator == '/' || operator == '%') && right.signum() == 0) {
-            throw new IllegalArgumentException("cannot divide by zero");
+            throw new IllegalArgumentException(Messages.text("ValueOperator.divisionByZero"));
         }
         BigDecimal result = switch (operator) {
             case '+' -> left.add(right);
@@ -135,7 +136,7 @@ final class ValueOperator extends BinaryExpression<Object> {
     }
 
     private static IllegalArgumentException tooLarge() {
-        return new IllegalArgumentException("the result is too large");
+        return new IllegalArgumentException(Messages.text("ValueOperator.overflow"));
     }
 
     private static BigDecimal number(char operator, @Nullable Object value, @Nullable Object a, @Nullable Object b) {
@@ -151,6 +152,6 @@ final class ValueOperator extends BinaryExpression<Object> {
             }
         }
         throw new IllegalArgumentException(
-                "'" + operator + "' needs two numbers, not " + PlainValues.kind(a) + " and " + PlainValues.kind(b));
+                Messages.text("ValueOperator.expectedNumbers", operator, PlainValues.kind(a), PlainValues.kind(b)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Sh;
@@ -64,7 +65,7 @@ final class AllOrNothing {
             restore.append("  suil_restore ")
                     .append(file)
                     .append(" || echo ")
-                    .append(Sh.quote(files.get(i) + " was changed, and cannot be put back"))
+                    .append(Sh.quote(Messages.text("AllOrNothing.cannotRestore", files.get(i))))
                     .append(" >&2\n");
         }
         StringBuilder script = new StringBuilder(FUNCTIONS)

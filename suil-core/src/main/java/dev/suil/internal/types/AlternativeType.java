@@ -72,7 +72,7 @@ public record AlternativeType(
         return new Plan(
                 differs ? List.of(new Change.Attribute("path", is.selected(), wanted)) : List.of(),
                 List.of(Operation.of(
-                        "set alternative " + name + " to " + wanted, "update-alternatives " + Sh.words(words))),
+                        Messages.text("AlternativeType.set", name, wanted), "update-alternatives " + Sh.words(words))),
                 Map.of(Alternatives.of(name), new Group(wanted, is.paths())));
     }
 }

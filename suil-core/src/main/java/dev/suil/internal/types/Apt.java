@@ -111,7 +111,7 @@ enum Apt implements PackageManager {
             return Optional.empty();
         }
         predicted.put(DpkgInterrupted.FACT, false);
-        return Optional.of(Operation.of("finish interrupted dpkg operations", AptScripts.configure()));
+        return Optional.of(Operation.of(Messages.text("Apt.finishDpkg"), AptScripts.configure()));
     }
 
     @Override

@@ -109,7 +109,7 @@ public record ArchiveResource(
         if (changes.isEmpty() && !force) {
             return Plan.nothing();
         }
-        Operation operation = Operation.of("unpack " + (url == null ? "an archive" : url) + " into " + path, script());
+        Operation operation = Operation.of(Messages.text("ArchiveResource.unpack", url == null ? Messages.text("ArchiveResource.unnamed") : url, path), script());
         return new Plan(
                 changes,
                 List.of(source == null ? operation : operation.withInput(source.toArray())),
@@ -129,7 +129,7 @@ public record ArchiveResource(
             case DIRECTORY, SPECIAL -> throw new PlanException(Messages.text("ArchiveResource.notFile", compared));
             default -> {}
         }
-        return archive.sha256() == null ? "not known yet" : "sha256:" + archive.sha256();
+        return archive.sha256() == null ? Messages.text("Change.unknown") : "sha256:" + archive.sha256();
     }
 
     private Map<Fact<?, ?>, Object> predict(FileState folder, Bytes text, Facts facts) {

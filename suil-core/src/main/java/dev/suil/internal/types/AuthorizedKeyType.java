@@ -33,7 +33,7 @@ record AuthorizedKeyType(
         implements ResourceType {
 
     AuthorizedKeyType {
-        Check.account("a user", user);
+        Check.account(Messages.text("Check.user"), user);
     }
 
     @Override

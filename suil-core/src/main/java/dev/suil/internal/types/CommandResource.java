@@ -138,14 +138,14 @@ public record CommandResource(
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(FilesSource.unsettled(facts));
         predicted.putAll(Trees.unsettled(facts));
         predicted.putAll(done);
-        Operation operation = run.operation("run " + name, unlessDone(mayRun));
+        Operation operation = run.operation(Messages.text("CommandResource.run", name), unlessDone(mayRun));
         operation = timeout == null ? operation : operation.withTimeout(timeout);
         if (trigger != null) {
             predicted.put(Triggers.of(name), Triggers.Recorded.of(trigger));
             operation = operation.withTrigger(trigger);
         }
         boolean again = isDone && !recorded.equals(Triggers.Recorded.NONE);
-        Change change = new Change.Attribute("command", again ? "done with other triggers" : "not done", "done");
+        Change change = new Change.Attribute("command", again ? Messages.text("CommandResource.otherTriggers") : Messages.text("CommandResource.notDone"), "done");
         return new Plan(due ? List.of(change) : List.of(), List.of(operation), predicted, true);
     }
 

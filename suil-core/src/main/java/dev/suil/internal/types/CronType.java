@@ -47,7 +47,7 @@ record CronType(
 
     @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
-        Check.family("cron jobs", node, "debian", "redhat", "suse", "arch");
+        Check.family(Messages.text("CronType.jobs"), node, "debian", "redhat", "suse", "arch");
         return List.of(absent ? CronResource.absent(name) : CronResource.of(name, text()));
     }
 
@@ -66,7 +66,7 @@ record CronType(
         return text.append(disabled ? "# " : "")
                 .append(when())
                 .append(' ')
-                .append(Check.account("a user", user.orElse("root")))
+                .append(Check.account(Messages.text("Check.user"), user.orElse("root")))
                 .append(' ')
                 // cron reads a % as a line break, unless a backslash precedes it.
                 .append(line.replaceAll("(?<!\\\\)%", "\\\\%"))

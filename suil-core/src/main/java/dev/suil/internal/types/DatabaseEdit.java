@@ -100,7 +100,7 @@ final class DatabaseEdit {
     /** Stores the hash of another password. */
     void password(String hash, String statement) {
         String is = before.get("digest").isEmpty() ? null : "another";
-        step(true, new Change.Attribute("password", is, "as declared"), statement, DatabasePassword.stored(then, hash));
+        step(true, new Change.Attribute("password", is, Messages.text("Change.asDeclared")), statement, DatabasePassword.stored(then, hash));
     }
 
     private void step(boolean differs, Change change, String statement, Entry changed) {
@@ -152,6 +152,6 @@ final class DatabaseEdit {
     }
 
     private String presence() {
-        return before.server() == Server.UNKNOWN ? "not known yet" : Check.presence(before.exists());
+        return before.server() == Server.UNKNOWN ? Messages.text("Change.unknown") : Check.presence(before.exists());
     }
 }

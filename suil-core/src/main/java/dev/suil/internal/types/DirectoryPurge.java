@@ -6,6 +6,7 @@ import dev.suil.internal.facts.GitTrees;
 import dev.suil.internal.facts.Mounts;
 import dev.suil.internal.facts.OtherUsers;
 import dev.suil.internal.facts.Trees;
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -63,12 +64,12 @@ final class DirectoryPurge {
         List<String> unwanted =
                 is.paths().stream().filter(path -> isUnwanted(path, kept)).toList();
         if (!unwanted.isEmpty() || !is.settled()) {
-            String others = unwanted.isEmpty() ? "not known yet" : shown(directory.path(), unwanted);
+            String others = unwanted.isEmpty() ? Messages.text("Change.unknown") : shown(directory.path(), unwanted);
             changes.add(new Change.Attribute("others", others, Check.presence(false)));
         } else if (!force) {
             return;
         }
-        operations.add(Operation.of("purge " + directory.path(), script(directory.path(), mounted, kept)));
+        operations.add(Operation.of(Messages.text("DirectoryPurge.purge", directory.path()), script(directory.path(), mounted, kept)));
         List<String> left =
                 is.paths().stream().filter(path -> !unwanted.contains(path)).toList();
         predicted.put(all(directory.path()), new Trees.Entries(left, true));
@@ -85,7 +86,7 @@ final class DirectoryPurge {
                 .limit(SHOWN)
                 .map(entry -> entry.substring(path.length() + 1))
                 .collect(Collectors.joining(", "));
-        return paths.size() <= SHOWN ? some : some + " and " + (paths.size() - SHOWN) + " more";
+        return paths.size() <= SHOWN ? some : Messages.text("Suggest.andMore", some, paths.size() - SHOWN);
     }
 
     /** Kept paths are not entered. Folders above them stay. Everything else is removed with its content. */

@@ -6,6 +6,7 @@ import dev.suil.internal.facts.FileState.Type;
 import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.facts.OtherUsers;
 import dev.suil.internal.facts.Trees;
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -55,13 +56,13 @@ final class DirectoryRecurse {
         }
         differing.removeIf(path -> MountedBelow.holds(mounted, path));
         if (!differing.isEmpty() || !settled) {
-            String what = differing.isEmpty() ? "not known yet" : DirectoryPurge.shown(directory.path(), differing);
-            changes.add(new Change.Attribute("in it", what, "as declared"));
+            String what = differing.isEmpty() ? Messages.text("Change.unknown") : DirectoryPurge.shown(directory.path(), differing);
+            changes.add(new Change.Attribute("in it", what, Messages.text("Change.asDeclared")));
         } else if (!force) {
             return;
         }
         operations.add(Operation.of(
-                "set attributes of everything in " + directory.path(), script(directory.path(), attributes, mounted)));
+                Messages.text("DirectoryRecurse.setAttributes", directory.path()), script(directory.path(), attributes, mounted)));
         predicted.put(others(directory.path(), attributes), Trees.Entries.NONE);
     }
 
@@ -117,7 +118,7 @@ final class DirectoryRecurse {
 
     private static String each(String path, List<String> find, String action) {
         return FolderScripts.each(find, action) + " || suil_fail "
-                + Sh.quote("a part of " + path + " is changed already") + "\n";
+                + Sh.quote(Messages.text("DirectoryRecurse.partlyChanged", path)) + "\n";
     }
 
     private static List<String> find(String path, Set<String> mounted, String... what) {

@@ -136,7 +136,7 @@ public record DirectoryResource(
                 state.exists()
                         ? List.of(new Change.Attribute("type", state.type().toString(), Type.ABSENT.toString()))
                         : List.of(),
-                List.of(Operation.of("remove " + path, removeScript())),
+                List.of(Operation.of(Messages.text("Operation.remove", path), removeScript())),
                 predicted);
     }
 
@@ -172,7 +172,7 @@ public record DirectoryResource(
         changes.addAll(wanted.changes(before));
         List<Operation> operations = new ArrayList<>();
         if (!changes.isEmpty() || force) {
-            operations.add(Operation.of((there ? "set attributes of " : "create ") + path, createScript(wanted)));
+            operations.add(Operation.of(there ? Messages.text("Operation.setAttributes", path) : Messages.text("Operation.create", path), createScript(wanted)));
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>();
         if (recurse) {

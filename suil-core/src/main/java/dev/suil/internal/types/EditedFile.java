@@ -59,7 +59,7 @@ public record EditedFile(
         FileState is = facts.get(FilesSource.content(path, null));
         Operation operation = operation(edit);
         if (is.type() == Type.UNKNOWN) {
-            Change change = new Change.Attribute(edit.type(), "not known yet", Check.presence(!edit.removes()));
+            Change change = new Change.Attribute(edit.type(), Messages.text("Change.unknown"), Check.presence(!edit.removes()));
             return new Plan(List.of(change), List.of(operation), Map.of());
         }
         Bytes old = content(is);
@@ -106,7 +106,7 @@ public record EditedFile(
     private Operation operation(FileEdit edit) {
         Bytes input = edit.input();
         Operation operation = Operation.of(
-                "edit " + path,
+                Messages.text("Operation.edit", path),
                 FileScripts.edit(path, create, owners.or(newMode()), Validators.of(path, validate), edit));
         return input == null ? operation : operation.withInput(input.toArray());
     }

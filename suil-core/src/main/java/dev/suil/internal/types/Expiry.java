@@ -4,6 +4,7 @@ import dev.suil.internal.facts.ShadowSource;
 import dev.suil.internal.facts.ShadowSource.Days;
 import dev.suil.internal.facts.ShadowSource.Entry;
 import dev.suil.internal.facts.ShadowSource.Password;
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -45,7 +46,7 @@ public record Expiry(@Nullable Boolean locked, Map<Days, Long> days) {
         List<Change> changes = new ArrayList<>(changes(is));
         List<Operation> operations = new ArrayList<>();
         if (!changes.isEmpty() || force && !days.isEmpty()) {
-            operations.add(Operation.of("set when " + user + " expires", chage(user)));
+            operations.add(Operation.of(Messages.text("Expiry.set", user), chage(user)));
         }
         Password password = is.password();
         if (locked != null) {
@@ -56,7 +57,7 @@ public record Expiry(@Nullable Boolean locked, Map<Days, Long> days) {
             }
             if (differs || force) {
                 operations.add(
-                        Operation.of((locked ? "lock" : "unlock") + " the password of " + user, lock(user, locked)));
+                        Operation.of(locked ? Messages.text("Expiry.lock", user) : Messages.text("Expiry.unlock", user), lock(user, locked)));
             }
         }
         Map<Days, Long> then = new HashMap<>(is.days());

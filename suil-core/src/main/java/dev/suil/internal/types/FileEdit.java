@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +12,7 @@ interface FileEdit {
 
     /** Why a change is refused whose result it would change again. */
     String AGAIN =
-            "the next apply would change the file again, because match still finds something: let it cover all of"
-                    + " the new text, for example a+ instead of a";
+            Messages.text("FileEdit.neverSettles");
 
     /**
      * The new content for {@code old}; the same bytes if there is nothing to do.

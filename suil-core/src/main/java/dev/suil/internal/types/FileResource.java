@@ -177,7 +177,7 @@ public record FileResource(
                 : List.of();
         return new Plan(
                 changes,
-                List.of(Operation.of("remove " + path, FileScripts.remove(path))),
+                List.of(Operation.of(Messages.text("Operation.remove", path), FileScripts.remove(path))),
                 FilesSource.predict(path, FileState.ABSENT));
     }
 
@@ -202,7 +202,7 @@ public record FileResource(
         Operation operation = content != null && (rewrite.isPresent() || force)
                 ? content.write(at, there, fresh, Validators.of(at, Validators.of(path, validate)))
                 : Operation.of(
-                        (before.exists() ? "set attributes of " : "create ") + at,
+                        before.exists() ? Messages.text("Operation.setAttributes", at) : Messages.text("Operation.create", at),
                         FileScripts.attributes(at, there, fresh));
         FileState then = there.predict(Type.FILE, before, newMode);
         then = content != null ? content.in(then, facts) : before.exists() ? then : then.withContent(Bytes.of(""));

@@ -127,7 +127,7 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
         }
         String enabled = "/etc/systemd/system/sysinit.target.wants/" + UNIT;
         return AllOrNothing.of(
-                "switch the firewall on",
+                Messages.text("FirewallDefault.enable"),
                 parts.plan(),
                 List.of(TABLE, UNIT_FILE, enabled),
                 "systemctl daemon-reload\n");
@@ -148,7 +148,7 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
         return new Plan(
                 wasLoaded ? List.of() : List.of(new Change.Attribute("loaded", "false", "true")),
                 List.of(Operation.of(
-                        "load the firewall rules",
+                        Messages.text("FirewallDefault.load"),
                         "nft -c -f " + TABLE + "\n" + SystemdScripts.again("reload-or-restart", UNIT))),
                 Map.of(LOADED, true));
     }

@@ -75,7 +75,7 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
             parts.add("", FirewallDefault.load(true));
         }
         return AllOrNothing.of(
-                (rules == null ? "remove" : "write") + " the firewall rules " + name,
+                rules == null ? Messages.text("FirewallRules.remove", name) : Messages.text("FirewallRules.write", name),
                 parts.plan(),
                 List.of(file().path()),
                 "");
@@ -83,7 +83,7 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
 
     private static Change withoutEffect(Change change) {
         return change instanceof Change.Content content
-                ? new Change.Content("content (no effect without 'firewall: default')", content.from(), content.to())
+                ? new Change.Content(Messages.text("FirewallRules.inactiveContent"), content.from(), content.to())
                 : change;
     }
 

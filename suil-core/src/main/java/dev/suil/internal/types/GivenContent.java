@@ -2,6 +2,7 @@ package dev.suil.internal.types;
 
 import dev.suil.internal.facts.FileKey;
 import dev.suil.internal.facts.FileState;
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Command;
@@ -28,7 +29,7 @@ record GivenContent(Bytes bytes) implements FileContent {
 
     @Override
     public Operation write(String path, Attributes attributes, Attributes fresh, @Nullable Command validate) {
-        Operation alone = Operation.of("write " + path, FileScripts.write(path, attributes, fresh, validate))
+        Operation alone = Operation.of(Messages.text("Operation.write", path), FileScripts.write(path, attributes, fresh, validate))
                 .withInput(bytes.toArray());
         return validate != null
                 ? alone

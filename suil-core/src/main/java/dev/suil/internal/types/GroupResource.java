@@ -39,7 +39,7 @@ public record GroupResource(
         implements ResourceType, Resource {
 
     public GroupResource {
-        Check.newAccount("a group", name);
+        Check.newAccount(Messages.text("Check.group"), name);
         gid.ifPresent(number -> Check.id("gid", number));
     }
 
@@ -80,7 +80,9 @@ public record GroupResource(
             return Plan.nothing();
         }
         Group then = absent ? Group.ABSENT : new Group(true, gid.orElse(is.gid()));
-        String summary = (absent ? "remove" : is.exists() ? "change" : "add") + " group " + name;
+        String summary = absent
+                ? Messages.text("GroupResource.remove", name)
+                : is.exists() ? Messages.text("GroupResource.change", name) : Messages.text("GroupResource.add", name);
         Map<Fact<?, ?>, Object> predicted =
                 new HashMap<>(Accounts.predict(Accounts.Kind.GROUP, name, !absent, is.gid(), then.gid()));
         predicted.put(GroupsSource.of(name), then);

@@ -44,7 +44,7 @@ public record HostnameResource(@Description(single = true) String hostname) impl
         Hostnames.Names is = facts.get(Hostnames.FACT);
         Map<Fact<?, ?>, Object> then = Map.of(Hostnames.FACT, new Hostnames.Names(hostname, hostname));
         Operation write = Operation.of(
-                        "write " + FILE, FileScripts.write(FILE, Attributes.ANY, Attributes.ANY.or("0644"), null))
+                        Messages.text("Operation.write", FILE), FileScripts.write(FILE, Attributes.ANY, Attributes.ANY.or("0644"), null))
                 .withInput(Bytes.of(hostname + "\n").toArray());
         Plan plan = new Parts(facts, force)
                 .step(
@@ -55,10 +55,10 @@ public record HostnameResource(@Description(single = true) String hostname) impl
                 .step(
                         !is.kernel().equals(hostname),
                         new Change.Attribute("by now", is.kernel(), hostname),
-                        Operation.of("set the hostname to " + hostname, script()),
+                        Operation.of(Messages.text("HostnameResource.set", hostname), script()),
                         then)
                 .plan();
-        return AllOrNothing.of("set the hostname to " + hostname, plan, List.of(FILE), "");
+        return AllOrNothing.of(Messages.text("HostnameResource.set", hostname), plan, List.of(FILE), "");
     }
 
     private String script() {

@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Batch;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
@@ -67,7 +68,7 @@ record JoinedFiles(String folder, List<JoinedFile> files) implements Batch {
     public Operation operation() {
         Tar tar = new Tar();
         files.forEach(file -> tar.add(file.name(), file.content().toArray()));
-        return Operation.of("write " + files.size() + " files in " + folder, script())
+        return Operation.of(Messages.text("JoinedFiles.write", files.size(), folder), script())
                 .withInput(tar.bytes())
                 .withBatch(this);
     }

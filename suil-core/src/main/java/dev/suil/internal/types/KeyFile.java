@@ -82,7 +82,7 @@ public record KeyFile(String user, String path) {
                 .add("", known ? new Plan(edit.changes(content), plan.operations(), plan.predicted()) : plan);
         if (is.type() == Type.FILE && isOpen(is)) {
             FileState then = SAFE.predict(Type.FILE, is, "0644").withContent(edit.apply(content));
-            Operation safe = Operation.of("set attributes of " + path, FileScripts.attributes(path, SAFE, SAFE));
+            Operation safe = Operation.of(Messages.text("Operation.setAttributes", path), FileScripts.attributes(path, SAFE, SAFE));
             parts.add("", new Plan(SAFE.changes(is), List.of(safe), FilesSource.predict(path, then)));
         }
         return parts.plan();
@@ -107,12 +107,12 @@ public record KeyFile(String user, String path) {
         List<Operation> operations = new ArrayList<>();
         if (is.open() && (!edit.removes() || !changes.isEmpty())) {
             changes.add(0, new Change.Attribute("who may write", "others", user));
-            operations.add(Operation.of("give .ssh back to " + user, giveBack()));
+            operations.add(Operation.of(Messages.text("KeyFile.restoreOwner", user), giveBack()));
         }
         if (changes.isEmpty() && !force) {
             return Plan.nothing();
         }
-        operations.add(Operation.of("edit " + shown(), script(edit))
+        operations.add(Operation.of(Messages.text("Operation.edit", shown()), script(edit))
                 .withInput(edit.input().toArray())
                 .as(user));
         return new Plan(

@@ -42,7 +42,7 @@ record KnownHostType(
         port.filter(number -> number < 1 || number > LAST_PORT).ifPresent(number -> {
             throw new BadResource(Messages.text("KnownHostType.portMustNumber", LAST_PORT));
         });
-        user.ifPresent(name -> Check.account("a user", name));
+        user.ifPresent(name -> Check.account(Messages.text("Check.user"), name));
     }
 
     @Override

@@ -98,11 +98,11 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
         return target == null
                 ? new Plan(
                         changes,
-                        List.of(Operation.of("remove " + path, removeScript())),
+                        List.of(Operation.of(Messages.text("Operation.remove", path), removeScript())),
                         FilesSource.predict(path, FileState.ABSENT))
                 : new Plan(
                         changes,
-                        List.of(Operation.of("link " + path + " to " + target, linkScript(target))),
+                        List.of(Operation.of(Messages.text("LinkResource.link", path, target), linkScript(target))),
                         FilesSource.predict(path, attributes.over(FileState.link(target))));
     }
 

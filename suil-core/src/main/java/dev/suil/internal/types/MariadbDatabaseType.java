@@ -44,7 +44,7 @@ public record MariadbDatabaseType(
               WHERE table_schema = @name@ AND BINARY table_schema = @name@ LIMIT 1)""";
 
     public MariadbDatabaseType {
-        DatabaseEdit.checkName("a database", name, 64);
+        DatabaseEdit.checkName(Messages.text("Check.database"), name, 64);
         charset = charset.map(given -> word("charset", given).replaceFirst("^utf8$", "utf8mb3"));
         collation = collation.map(given -> word("collation", given).replaceFirst("^utf8_", "utf8mb3_"));
         removal.check(name);

@@ -56,7 +56,7 @@ public record MariadbUserType(
     public MariadbUserType {
         int at = name.lastIndexOf('@');
         name = at < 0 ? name + "@localhost" : name;
-        DatabaseEdit.checkName("a user", name, 128);
+        DatabaseEdit.checkName(Messages.text("Check.user"), name, 128);
         password = password.filter(given -> given.size() > 0);
         privileges = privileges.map(MariadbPrivileges::levels);
         if (SYSTEM.contains(name) && (absent || privileges.isPresent())) {

@@ -88,7 +88,7 @@ public record MountResource(
                 + device.substring(equals + 1).replace("\"", "");
         return Need.of(
                 CommandChecks.holds(
-                        device + " exists",
+                        Messages.text("CommandCheck.exists", device),
                         "[ -e " + Sh.quote(link) + " ] || findfs " + Sh.quote(device.replace("\"", ""))
                                 + " || ! command -v findfs"),
                 there -> there,
@@ -136,12 +136,14 @@ public record MountResource(
             boolean there = is != State.NOTHING && !another;
             parts.step(
                     is != State.AS_DECLARED || changed,
-                    new Change.Attribute("mounted", there ? "as before" : "false", there ? "as declared" : "true"),
-                    Operation.of("mount " + path, mountScript()),
+                    new Change.Attribute("mounted", there ? Messages.text("MountResource.asBefore") : "false", there ? Messages.text("Change.asDeclared") : "true"),
+                    Operation.of(Messages.text("MountResource.mount", path), mountScript()),
                     there ? Map.of(fact(), State.AS_DECLARED) : mountedThen(facts));
         }
-        String verb = mounted == null ? "set the entry of " : mounted ? "mount " : "unmount ";
-        return AllOrNothing.of(verb + path, parts.plan(), List.of(FSTAB), undo(is != State.NOTHING));
+        String summary = mounted == null
+                ? Messages.text("MountResource.setEntry", path)
+                : mounted ? Messages.text("MountResource.mount", path) : Messages.text("MountResource.unmount", path);
+        return AllOrNothing.of(summary, parts.plan(), List.of(FSTAB), undo(is != State.NOTHING));
     }
 
     /** Adds a test of the mount if the next boot would fail without it. If the test fails, the entry is not kept. */
@@ -150,7 +152,7 @@ public record MountResource(
             return entries;
         }
         List<Operation> operations = new ArrayList<>(entries.operations());
-        operations.add(Operation.of("try to mount " + path, tryScript()));
+        operations.add(Operation.of(Messages.text("MountResource.tryMount", path), tryScript()));
         return new Plan(entries.changes(), operations, entries.predicted());
     }
 
@@ -213,7 +215,7 @@ public record MountResource(
             parts.step(
                     is,
                     new Change.Attribute("mounted", "true", "false"),
-                    Operation.of("unmount " + path, variables() + "while suil_mounted; do umount \"$path\"; done\n"),
+                    Operation.of(Messages.text("MountResource.unmount", path), variables() + "while suil_mounted; do umount \"$path\"; done\n"),
                     Map.of(fact(), State.NOTHING));
         }
     }

@@ -36,12 +36,12 @@ public final class Needs {
         return at(
                 folder,
                 state -> !FILES.contains(state.type()),
-                "the directory " + folder + " does not exist: declare a directory resource before");
+                Messages.text("Needs.missingDirectory", folder));
     }
 
     /** {@code path} must exist. */
     public static Need exists(String path) {
-        return at(path, state -> true, path + " does not exist");
+        return at(path, state -> true, Messages.text("DatabaseEdit.notExist", path));
     }
 
     /** {@code path} must satisfy {@code holds}. It may be missing if a link above it can lead elsewhere by then. */
@@ -133,7 +133,7 @@ public final class Needs {
         return Need.of(
                 Accounts.of(kind, Long.toString(id)),
                 entry -> !entry.exists() || entry.name().equals(name),
-                Messages.text("Needs.belongsAnother", (user ? "the uid " : "the gid ") + id, user ? "user" : "group"));
+                user ? Messages.text("Needs.uidTaken", id) : Messages.text("Needs.gidTaken", id));
     }
 
     /** One of {@code programs} must be installed. */

@@ -110,12 +110,12 @@ public record OpenRcServiceResource(
 
     private Operation enable(boolean on) {
         return on
-                ? Operation.of("enable " + service, """
+                ? Operation.of(Messages.text("Operation.enable", service), """
                         service=%s
                         for link in /etc/runlevels/*/"$service"; do [ ! -L "$link" ] || exit 0; done
                         rc-update -q add "$service" default
                         """.formatted(Sh.quote(service)))
-                : Operation.of("disable " + service, """
+                : Operation.of(Messages.text("Operation.disable", service), """
                         service=%s
                         for link in /etc/runlevels/*/"$service"; do
                           [ -L "$link" ] || continue
@@ -128,14 +128,14 @@ public record OpenRcServiceResource(
     /** OpenRC counts a crashed service as started until {@code zap} resets it, and a missing one as stopped. */
     private Operation start(boolean on) {
         return on
-                ? Operation.of("start " + service, """
+                ? Operation.of(Messages.text("Operation.start", service), """
                         service=%s
                         status=0
                         rc-service -q "$service" status >/dev/null 2>&1 </dev/null || status=$?
                         [ $status != 32 ] || rc-service "$service" zap </dev/null
                         rc-service "$service" start </dev/null
                         """.formatted(Sh.quote(service)))
-                : Operation.of("stop " + service, """
+                : Operation.of(Messages.text("Operation.stop", service), """
                         service=%s
                         rc-service --exists "$service" || exit 0
                         rc-service "$service" stop </dev/null

@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Description;
 import dev.suil.resource.Mode;
 import java.util.Optional;
@@ -13,8 +14,8 @@ record OwnerFields(
         Optional<String> group) {
 
     OwnerFields {
-        owner.ifPresent(name -> Check.account("a user", name));
-        group.ifPresent(name -> Check.account("a group", name));
+        owner.ifPresent(name -> Check.account(Messages.text("Check.user"), name));
+        group.ifPresent(name -> Check.account(Messages.text("Check.group"), name));
     }
 
     Attributes attributes(Optional<Mode> mode) {

@@ -153,13 +153,13 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
                 add(kind(), name, work);
                 then.put(name, this::predict);
             } else if (is.automatic()) {
-                changes.add(new Change.Attribute(name, "installed as a dependency", "manually installed"));
+                changes.add(new Change.Attribute(name, Messages.text("PackageResource.automatic"), Messages.text("PackageResource.manual")));
                 add(Kind.KEEP, name, work);
                 then.put(name, this::marked);
             }
             boolean hold = options.hold().orElse(is.held());
             if (hold != is.held() && (differs || is.installed())) {
-                changes.add(new Change.Attribute(name, hold ? "not held" : "held", hold ? "held" : "not held"));
+                changes.add(new Change.Attribute(name, hold ? Messages.text("PackageResource.notHeld") : "held", hold ? "held" : Messages.text("PackageResource.notHeld")));
                 add(hold ? Kind.HOLD : Kind.RELEASE, name, work);
                 then.putIfAbsent(name, this::marked);
             }
@@ -206,7 +206,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
             Set<String> others, String why, List<Change> changes, Map<String, UnaryOperator<PackageStatus>> then) {
         for (String other : new TreeSet<>(others)) {
             if (!names.contains(other) && then.putIfAbsent(other, this::predict) == null) {
-                changes.add(new Change.Attribute(other, INSTALLED, gone() + ", since " + why));
+                changes.add(new Change.Attribute(other, INSTALLED, Messages.text("PackageResource.removedBecause", gone(), why)));
             }
         }
     }
@@ -268,8 +268,8 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
     private String shown(PackageStatus is) {
         if (!is.installed()) {
             return is.version() != null
-                    ? is.version() + ", half installed"
-                    : options.purge() && is.configured() ? "configuration files" : ABSENT;
+                    ? Messages.text("PackageResource.halfInstalled", is.version())
+                    : options.purge() && is.configured() ? Messages.text("PackageResource.configurationOnly") : ABSENT;
         }
         return is.version() == null ? INSTALLED : is.version();
     }
@@ -281,7 +281,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         String version = wanted instanceof PackageState.Version exact ? exact.version() : is.candidate();
         return (version == null ? INSTALLED : version)
                 + (options.url().isEmpty() && manager.isUnlisted(name, facts)
-                        ? ", if a newer package index knows it"
+                        ? Messages.text("PackageResource.ifIndexHasIt")
                         : "");
     }
 

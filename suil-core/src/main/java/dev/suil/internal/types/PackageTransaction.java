@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Batch;
 import dev.suil.resource.Operation;
 import java.nio.charset.StandardCharsets;
@@ -47,17 +48,21 @@ record PackageTransaction(
 
     /** The actions of transactions, in the order in which they run for one resource. */
     enum Kind {
-        KEEP("mark as manually installed: "),
-        RELEASE("release "),
-        INSTALL("install "),
-        LATEST("install "),
-        REMOVE("remove "),
-        HOLD("hold ");
+        KEEP,
+        RELEASE,
+        INSTALL,
+        LATEST,
+        REMOVE,
+        HOLD;
 
-        private final String verb;
-
-        Kind(String verb) {
-            this.verb = verb;
+        String summary(String packages) {
+            return switch (this) {
+                case KEEP -> Messages.text("PackageTransaction.keep", packages);
+                case RELEASE -> Messages.text("PackageTransaction.release", packages);
+                case INSTALL, LATEST -> Messages.text("PackageTransaction.install", packages);
+                case REMOVE -> Messages.text("Operation.remove", packages);
+                case HOLD -> Messages.text("PackageTransaction.hold", packages);
+            };
         }
     }
 
@@ -71,7 +76,7 @@ record PackageTransaction(
             case REMOVE -> manager.remove(words, options);
             case HOLD -> manager.mark("hold", names);
         };
-        Operation operation = Operation.of(kind.verb + String.join(", ", words), script);
+        Operation operation = Operation.of(kind.summary(String.join(", ", words)), script);
         boolean asks = options.debconf().isPresent() && (kind == Kind.INSTALL || kind == Kind.LATEST);
         return asks ? operation.withInput(answers()) : options.canBeShared() ? operation.withBatch(this) : operation;
     }

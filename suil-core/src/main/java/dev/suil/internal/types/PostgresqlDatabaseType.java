@@ -58,7 +58,7 @@ public record PostgresqlDatabaseType(
               LIMIT 1)""";
 
     public PostgresqlDatabaseType {
-        DatabaseEdit.checkName("a database", name, 63);
+        DatabaseEdit.checkName(Messages.text("Check.database"), name, 63);
         encoding = encoding.map(given -> given.toUpperCase(Locale.ROOT).replace("UTF-8", "UTF8"));
         removal.check(name);
     }
@@ -75,7 +75,7 @@ public record PostgresqlDatabaseType(
 
     private Fact<Question, Entry> available() {
         return DatabaseEdit.fact(
-                "extensions of PostgreSQL",
+                Messages.text("PostgresqlDatabaseType.extensions"),
                 server(),
                 null,
                 "SELECT 'name', 'extensions' UNION ALL SELECT 'extensions', name::text FROM pg_available_extensions");
@@ -160,7 +160,7 @@ public record PostgresqlDatabaseType(
         parts.step(
                 differs,
                 new Change.Attribute("extensions", String.join(", ", is.all("extensions")), String.join(", ", then)),
-                server().operation("add extensions to database " + name, sql.toString()),
+                server().operation(Messages.text("PostgresqlDatabaseType.addExtensions", name), sql.toString()),
                 Map.of(fact(server(), name), is.with("extensions", then)));
     }
 

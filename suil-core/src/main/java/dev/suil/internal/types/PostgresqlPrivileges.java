@@ -63,7 +63,7 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
     static Map<String, String> levels(Map<String, String> given) {
         Map<String, String> levels = new TreeMap<>();
         given.forEach((database, level) -> {
-            DatabaseEdit.checkName("a database", database, 63);
+            DatabaseEdit.checkName(Messages.text("Check.database"), database, 63);
             levels.put(database, level(database, level.strip()));
         });
         return levels;
@@ -92,7 +92,7 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
     /** Its entry exists if the database does, and has the number of missing statements if there are any. */
     Fact<Question, Entry> fact() {
         return DatabaseEdit.fact(
-                "privileges of " + role + " in " + database + ": " + level,
+                Messages.text("PostgresqlPrivileges.fact", role, database, level),
                 server,
                 database,
                 "SELECT 'name', current_database()::text UNION ALL SELECT 'missing', count(*)::text FROM (" + missing()
@@ -118,7 +118,7 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
                 differs,
                 new Change.Attribute("privileges in " + database, exists ? "others" : null, level),
                 server.operation(
-                        "grant " + role + " in " + database + ": " + level,
+                        Messages.text("PostgresqlPrivileges.grant", role, database, level),
                         DatabaseServer.connect(database) + "BEGIN;\n" + missing() + "\\gexec\nCOMMIT;\n"),
                 Map.of(fact(), Entry.ABSENT.with("name", List.of(database))));
     }

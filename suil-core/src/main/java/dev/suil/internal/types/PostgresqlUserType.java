@@ -86,7 +86,7 @@ public record PostgresqlUserType(
             """;
 
     public PostgresqlUserType {
-        DatabaseEdit.checkName("a role", name, 63);
+        DatabaseEdit.checkName(Messages.text("Check.role"), name, 63);
         password = password.filter(given -> given.size() > 0);
         password.ifPresent(DatabasePassword::checkPostgresql);
         attributes = attributes.map(all -> sorted(all, true));

@@ -81,7 +81,7 @@ record RepositoryKey(String path, Fetched from) implements Resource {
             return Plan.nothing();
         }
         Operation fetch = Operation.of(
-                "fetch " + from.url(),
+                Messages.text("Operation.fetch", from.url()),
                 FileScripts.replace(
                         path,
                         ATTRIBUTES,

@@ -4,6 +4,7 @@ import dev.suil.internal.facts.AptPackages;
 import dev.suil.internal.facts.AptUnlisted;
 import dev.suil.internal.facts.AptVersions;
 import dev.suil.internal.facts.PackageUpgrades;
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
@@ -62,7 +63,7 @@ public record RepositoryResource(String name, @Nullable Resource key, FileResour
             parts.add("key", key);
         }
         Plan plan = AllOrNothing.of(
-                (sources.absent() ? "remove repository " : "set up repository ") + name,
+                sources.absent() ? Messages.text("RepositoryResource.remove", name) : Messages.text("RepositoryResource.setUp", name),
                 parts.plan(),
                 key == null ? List.of() : List.of(sources.path(), path(key)),
                 "");

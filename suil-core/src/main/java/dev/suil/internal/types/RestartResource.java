@@ -3,6 +3,7 @@ package dev.suil.internal.types;
 import dev.suil.internal.facts.FileState;
 import dev.suil.internal.facts.FileState.Type;
 import dev.suil.internal.facts.FilesSource;
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -46,9 +47,9 @@ record RestartResource() implements Resource {
         }
         return new Plan(
                 List.of(new Change.Attribute(
-                        "restart", asked.type() == Type.UNKNOWN ? "not known yet" : "needed", "done")),
+                        "restart", asked.type() == Type.UNKNOWN ? Messages.text("Change.unknown") : "needed", "done")),
                 List.of(Operation.of(
-                        "list the packages that need a restart", "cat " + ASKED + ".pkgs 2>/dev/null || :\n")),
+                        Messages.text("RestartResource.listPackages"), "cat " + ASKED + ".pkgs 2>/dev/null || :\n")),
                 FilesSource.predict(ASKED, FileState.ABSENT));
     }
 }

@@ -84,7 +84,7 @@ public record SelfSignedCertificate(
         return new Plan(
                 changes,
                 List.of(AllOrNothing.of(
-                        "make the certificate " + path,
+                        Messages.text("SelfSignedCertificate.create", path),
                         List.of(Operation.of("make", script())),
                         List.of(key, path),
                         "")),
@@ -101,14 +101,14 @@ public record SelfSignedCertificate(
         List<Change> changes = new ArrayList<>();
         boolean exists = !is.expires().isEmpty();
         if (is.days() < days) {
-            String then = "in " + validDays + " days";
+            String then = Messages.text("SelfSignedCertificate.validFor", validDays);
             changes.add(new Change.Attribute("expires", exists ? is.expires() : null, then));
         }
         if (!is.names().equals(Set.copyOf(names))) {
             changes.add(new Change.Attribute("names", exists ? shown(is.names()) : null, shown(names)));
         }
         if (!is.hasKey() || !hasKeyFile) {
-            changes.add(new Change.Attribute("key", hasKeyFile ? "another" : null, "of this certificate"));
+            changes.add(new Change.Attribute("key", hasKeyFile ? "another" : null, Messages.text("SelfSignedCertificate.matchingKey")));
         }
         return changes;
     }

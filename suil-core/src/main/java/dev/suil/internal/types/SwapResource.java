@@ -2,6 +2,7 @@ package dev.suil.internal.types;
 
 import dev.suil.internal.facts.Mounts;
 import dev.suil.internal.facts.Mounts.State;
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -66,7 +67,7 @@ public record SwapResource(
             parts.step(
                     is != mounted,
                     new Change.Attribute("mounted", Boolean.toString(is), mounted.toString()),
-                    Operation.of((mounted ? "use " : "stop using ") + path + " as swap", script(mounted)),
+                    Operation.of(mounted ? Messages.text("SwapResource.use", path) : Messages.text("SwapResource.stop", path), script(mounted)),
                     Map.of(fact(), mounted ? State.AS_DECLARED : State.NOTHING));
         }
         if (entry != null && (force || !MountResource.isListed(entry, match(), facts))) {

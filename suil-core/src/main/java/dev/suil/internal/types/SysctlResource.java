@@ -222,8 +222,8 @@ public record SysctlResource(String path, @Nullable String value, String file) i
             }
             String names = settings.stream()
                     .map(setting -> setting.value == null
-                            ? "no longer set " + setting.id().name()
-                            : "set " + setting.id().name() + " to " + setting.value)
+                            ? Messages.text("SysctlResource.unset", setting.id().name())
+                            : Messages.text("SysctlResource.set", setting.id().name(), setting.value))
                     .collect(Collectors.joining(", "));
             return Operation.of(names, script + END).withBatch(this);
         }

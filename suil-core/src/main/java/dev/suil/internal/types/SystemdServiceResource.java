@@ -122,7 +122,7 @@ public record SystemdServiceResource(
         Plan plan = new Plan(steps.changes, steps.operations, Map.of(SystemdUnits.of(unit), steps.unit), true);
         return masked != null && !masked && before.masked()
                 ? AllOrNothing.of(
-                        "unmask and set up " + unit,
+                        Messages.text("SystemdServiceResource.unmask", unit),
                         plan,
                         List.of("/etc/systemd/system/" + unit, "/run/systemd/system/" + unit),
                         "systemctl daemon-reload\n")

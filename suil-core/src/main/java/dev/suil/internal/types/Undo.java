@@ -14,6 +14,7 @@ import dev.suil.internal.facts.SshFiles;
 import dev.suil.internal.facts.Sysctls;
 import dev.suil.internal.facts.SystemdUnits;
 import dev.suil.internal.facts.Trees;
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
@@ -79,7 +80,7 @@ public final class Undo {
             calls.add("firewall");
         }
         if (resource instanceof PackageResource packages && packages.options().purge()) {
-            calls.add(call("other", "configuration files of " + String.join(", ", packages.names())));
+            calls.add(call("other", Messages.text("Undo.configurationFiles", String.join(", ", packages.names()))));
         }
         resource.reads().forEach(fact -> calls.addAll(saving(fact)));
         return calls.isEmpty() ? Set.of(other(resource)) : calls;

@@ -57,14 +57,14 @@ record UpgradeResource(PackageManager manager, IndexFields index, boolean autore
         List<Change> changes = new ArrayList<>();
         Map<String, UnaryOperator<PackageStatus>> then = new HashMap<>();
         if (!upgrades.known()) {
-            changes.add(new Change.Attribute("packages", "installed", "the newest versions"));
+            changes.add(new Change.Attribute("packages", "installed", Messages.text("UpgradeResource.newest")));
         }
         upgrades.steps().forEach((name, step) -> {
             String to = step.to();
             changes.add(new Change.Attribute(
                     name,
                     step.from() == null ? "absent" : step.from(),
-                    to == null ? "absent, since no package needs it" : to));
+                    to == null ? Messages.text("UpgradeResource.unneeded") : to));
             then.put(name, is -> new PackageStatus(to != null, to, is.provider(), to));
         });
         if (changes.isEmpty() && !force) {
@@ -76,7 +76,7 @@ record UpgradeResource(PackageManager manager, IndexFields index, boolean autore
             changes.add(0, PackageResource.INTERRUPTED);
             operations.add(repair);
         });
-        operations.add(Operation.of("upgrade all packages", manager.upgrade(this)));
+        operations.add(Operation.of(Messages.text("UpgradeResource.upgrade"), manager.upgrade(this)));
         predicted.putAll(PackageResource.unsettled(facts));
         predicted.put(fact(), PackageUpgrades.NONE);
         return new Plan(changes, operations, predicted, true);

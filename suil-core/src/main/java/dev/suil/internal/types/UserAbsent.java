@@ -5,6 +5,7 @@ import dev.suil.internal.facts.GroupsSource;
 import dev.suil.internal.facts.GroupsSource.Group;
 import dev.suil.internal.facts.UserAccount;
 import dev.suil.internal.facts.UsersSource;
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -27,7 +28,7 @@ import java.util.Set;
 public record UserAbsent(String name, boolean removeHome) implements Resource {
 
     public UserAbsent {
-        Check.newAccount("a user", name);
+        Check.newAccount(Messages.text("Check.user"), name);
     }
 
     @Override
@@ -63,7 +64,7 @@ public record UserAbsent(String name, boolean removeHome) implements Resource {
                 is.exists()
                         ? List.of(new Change.Attribute("user", Check.presence(true), Check.presence(false)))
                         : List.of(),
-                List.of(Operation.of("remove user " + name, UserScripts.remove(name, removeHome))),
+                List.of(Operation.of(Messages.text("UserAbsent.remove", name), UserScripts.remove(name, removeHome))),
                 predicted);
     }
 }

@@ -82,9 +82,9 @@ public record UserResource(
     }
 
     public UserResource {
-        Check.newAccount("a user", name);
+        Check.newAccount(Messages.text("Check.user"), name);
         groups = Collections.unmodifiableSet(new TreeSet<>(groups));
-        groups.forEach(other -> Check.newAccount("a group", other));
+        groups.forEach(other -> Check.newAccount(Messages.text("Check.group"), other));
         checkPassword("password", password);
     }
 
@@ -106,8 +106,7 @@ public record UserResource(
     /** The message is a problem of its own, because it is also shown for a secret: it does not contain the value. */
     private static void checkPassword(String field, @Nullable Bytes password) {
         if (password != null && !new String(password.toArray(), StandardCharsets.UTF_8).matches(PASSWORD)) {
-            String message = field + " must be a crypt hash such as $6$..., not the password itself: create one with"
-                    + " `openssl passwd -6`, or use * or ! if no password is valid";
+            String message = Messages.text("UserResource.passwordNotHashed", field);
             throw new BadResource(
                     message,
                     List.of(Problem.of(
@@ -152,15 +151,15 @@ public record UserResource(
         List<Operation> operations = new ArrayList<>();
         if (!changes.isEmpty() || force) {
             operations.add(
-                    Operation.of((is.exists() ? "change user " : "add user ") + name, UserScripts.addOrChange(this)));
+                    Operation.of(is.exists() ? Messages.text("UserResource.change", name) : Messages.text("UserResource.add", name), UserScripts.addOrChange(this)));
         }
         boolean otherPassword = password != null && !password.sha256().equals(is.passwordDigest());
         if (otherPassword) {
-            changes.add(new Change.Attribute("password", is.exists() ? "another" : null, "as declared"));
+            changes.add(new Change.Attribute("password", is.exists() ? "another" : null, Messages.text("Change.asDeclared")));
         }
         Bytes toSet = password != null && (otherPassword || force) ? password : is.exists() ? null : create.password();
         if (toSet != null) {
-            operations.add(Operation.of("set the password of " + name, UserScripts.PASSWORD)
+            operations.add(Operation.of(Messages.text("UserResource.setPassword", name), UserScripts.PASSWORD)
                     .withInput(UserScripts.passwordLine(name, toSet)));
         }
         Plan expires = expiry.plan(name, facts, force);

@@ -62,7 +62,7 @@ record UserType(
 
     UserType {
         uid.ifPresent(number -> Check.id("uid", number));
-        group.ifPresent(other -> Check.account("a group", other));
+        group.ifPresent(other -> Check.account(Messages.text("Check.group"), other));
         if (removeHome && !absent) {
             throw new BadResource(Messages.text("UserType.removeHomeNeedsAbsent"));
         } else if (password.isPresent() && initialPassword.isPresent()) {

@@ -64,7 +64,7 @@ public record WaitForResource(ResourceId id, Command probe, long seconds, List<S
         }
         List<Change> changes = is ? List.of() : List.of(new Change.Attribute("there", "no", "yes"));
         Operation operation =
-                Operation.of("wait for " + id.name(), script()).withTimeout(Duration.ofSeconds(seconds + 30));
+                Operation.of(Messages.text("WaitForResource.wait", id.name()), script()).withTimeout(Duration.ofSeconds(seconds + 30));
         return new Plan(changes, List.of(operation), Map.of(fact(), true), true);
     }
 

@@ -1,5 +1,6 @@
 package dev.suil.internal.workspace;
 
+import dev.suil.internal.text.Messages;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,17 +35,17 @@ public enum DeploymentKey {
     /** The kind of value that a key takes. */
     public enum Takes {
         TEXT("string"),
-        TEXTS("string or list of strings"),
-        CREDENTIAL("string or secret"),
-        BOOLEAN("yes or no"),
-        PORT("number from 1 to 65535"),
-        COUNT("number, 0 or more"),
+        TEXTS(Messages.text("DeploymentKey.strings")),
+        CREDENTIAL(Messages.text("DeploymentKey.credential")),
+        BOOLEAN(Messages.text("Scalars.yesNo")),
+        PORT(Messages.text("DeploymentKey.port")),
+        COUNT(Messages.text("DeploymentKey.count")),
         /** A number of seconds, which can have a fraction. */
-        SECONDS("number of seconds"),
+        SECONDS(Messages.text("DeploymentKey.seconds")),
         /** A number of seconds, no for 0, or yes for the default. */
-        WAIT("yes, no or number of seconds"),
-        CONNECTOR("ssh or local"),
-        SUDO("auto, yes or no");
+        WAIT(Messages.text("DeploymentKey.confirm")),
+        CONNECTOR(Messages.text("DeploymentKey.transport")),
+        SUDO(Messages.text("DeploymentKey.sudo"));
 
         private final String words;
 

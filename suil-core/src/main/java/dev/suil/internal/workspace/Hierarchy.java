@@ -60,7 +60,7 @@ public record Hierarchy(List<LayerPattern> patterns, LayerPattern nodes, LayerPa
                 patterns.add(LayerPattern.parse(text.text(), text.origin()));
             } catch (LayerPattern.BadPattern e) {
                 refused = true;
-                String message = e.getMessage() == null ? "a bad layer pattern" : e.getMessage();
+                String message = e.getMessage() == null ? Messages.text("Hierarchy.invalidPattern") : e.getMessage();
                 problems.add(Problem.of(ProblemCode.WORKSPACE_HIERARCHY, text.origin(), message)
                         .withPath(PATH)
                         .withHint(hint(e)));

@@ -1,6 +1,7 @@
 package dev.suil.internal.workspace;
 
 import dev.suil.internal.problem.Problems;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.resource.Bytes;
 import java.io.IOException;
@@ -83,7 +84,7 @@ public final class ReadyModules {
     public static Optional<String> hint(String name) {
         return Names.isModule(name) && ReadyModules.class.getResource("/" + PACKAGE + name + "/module.yaml") != null
                 ? Optional.of(
-                        "to use the one that comes with suil, write '" + name + ": {builtin: yes}' in modules.yaml")
+                        Messages.text("ReadyModules.builtinHint", name))
                 : Optional.empty();
     }
 

@@ -2,6 +2,7 @@ package dev.suil.internal.yaml;
 
 import dev.suil.data.Origin;
 import dev.suil.data.Tag;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.SyntaxProblems.Places;
 import java.util.BitSet;
 import java.util.Optional;
@@ -229,7 +230,7 @@ final class EventSource {
             int[] buffer = end.getBuffer();
             int at = end.getPointer();
             if (at > 0 && at < buffer.length && buffer[at] == '#' && buffer[at - 1] > ' ') {
-                throw new ParserException("a comment needs a space before its '#'", Optional.of(end));
+                throw new ParserException(Messages.text("EventSource.commentNeedsSpace"), Optional.of(end));
             }
         }
 

@@ -119,7 +119,7 @@ record SourceText(String file, String text, @Nullable Problem flaw) {
         String before = new String(bytes, 0, at, StandardCharsets.UTF_8);
         boolean hasMark = !before.isEmpty() && before.charAt(0) == BYTE_ORDER_MARK;
         Origin place = placeAfter(hasMark ? before.substring(1) : before, file);
-        String message = String.format(Locale.ROOT, "the byte 0x%02X is not UTF-8", bytes[at] & 0xFF);
+        String message = String.format(Locale.ROOT, Messages.text("SourceText.invalidByte"), bytes[at] & 0xFF);
         return flawed(
                 file, Problem.of(ProblemCode.YAML_ENCODING, place, message).withHint(encodingHint(bytes)));
     }
@@ -128,7 +128,7 @@ record SourceText(String file, String text, @Nullable Problem flaw) {
         byte[] start = Arrays.copyOf(bytes, 2);
         boolean utf16 = (start[0] == (byte) 0xFF && start[1] == (byte) 0xFE)
                 || (start[0] == (byte) 0xFE && start[1] == (byte) 0xFF);
-        return utf16 ? "the file looks like UTF-16: save it as UTF-8" : "save the file as UTF-8";
+        return utf16 ? Messages.text("SourceText.utf16Hint") : Messages.text("SourceText.encodingHint");
     }
 
     private static SourceText tooLarge(String file) {

@@ -69,7 +69,7 @@ final class SyntaxProblems {
         Origin place = places.of(mark);
         @Nullable String what = refusal.getProblem();
         @Nullable String context = refusal.getContext();
-        String message = what == null || what.isBlank() ? "this is not valid YAML" : shorten(what);
+        String message = what == null || what.isBlank() ? Messages.text("SyntaxProblems.invalid") : shorten(what);
         if (context != null && !context.isBlank()) {
             message += " " + context;
         }
@@ -89,8 +89,8 @@ final class SyntaxProblems {
             return message;
         }
         return message.contains("'<scalar>'")
-                ? "the value ends before this text"
-                : "the indentation does not match any line above";
+                ? Messages.text("SyntaxProblems.textAfterValue")
+                : Messages.text("SyntaxProblems.badIndentation");
     }
 
     private @Nullable String hint(String message, Optional<Mark> mark) {

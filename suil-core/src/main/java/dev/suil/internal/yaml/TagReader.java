@@ -25,7 +25,7 @@ import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 /** Reads a node according to its tag. */
 final class TagReader {
 
-    private static final String HINT = "'suil encrypt' prints what belongs here";
+    private static final String HINT = Messages.text("SyntaxProblems.suilEncryptPrintsWhat");
 
     private static final String PREFIX = "tag:yaml.org,2002:";
 
@@ -149,7 +149,7 @@ final class TagReader {
                 .filter(tag::equalsIgnoreCase)
                 .findFirst()
                 .or(() -> Suggest.nearest(tag, tags))
-                .map(found -> "did you mean '" + found + "'? ")
+                .map(found -> Messages.text("Suggest.didYouMean", found) + " ")
                 .orElse("");
         findings.add(
                 ProblemCode.YAML_UNKNOWN_TAG,
@@ -197,8 +197,8 @@ final class TagReader {
         }
         String what = event instanceof ScalarEvent scalar
                 ? "'" + Excerpt.of(scalar.getValue()) + "'"
-                : event instanceof MappingStartEvent ? "a mapping" : "a list";
-        return Optional.of(what + " is not a valid " + asWritten(tag));
+                : event instanceof MappingStartEvent ? Messages.text("Kinds.mapping") : Messages.text("Kinds.list");
+        return Optional.of(Messages.text("TagReader.invalidValue", what, asWritten(tag)));
     }
 
     private static boolean fits(Scalar.@Nullable Type type, String text) {

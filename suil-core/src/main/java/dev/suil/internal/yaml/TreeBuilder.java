@@ -216,8 +216,8 @@ final class TreeBuilder {
                     place,
                     Messages.text("TreeBuilder.noAnchorComesBefore", shown),
                     Suggest.nearest(name, anchors.names())
-                            .map(near -> "did you mean '*" + near + "'?")
-                            .orElse("an anchor works only in its own file"));
+                            .map(near -> Messages.text("Suggest.didYouMean", "*" + near))
+                            .orElse(Messages.text("TreeBuilder.anchorHint")));
             return placeholder(place);
         }
         Written value = anchored.value();
@@ -383,7 +383,7 @@ final class TreeBuilder {
             findings.add(
                     ProblemCode.YAML_SYNTAX,
                     place,
-                    String.format(Locale.ROOT, "the text starts or ends with the special space U+%04X", (int) found),
+                    String.format(Locale.ROOT, Messages.text("TreeBuilder.specialSpace"), (int) found),
                     Messages.text("TreeBuilder.useOrdinarySpaceQuote"));
         }
     }

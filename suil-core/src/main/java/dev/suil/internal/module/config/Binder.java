@@ -120,11 +120,11 @@ public final class Binder {
         } else if (raw.isRecord() && !scalars.takes(raw)) {
             return value instanceof Mapping mapping
                     ? new RecordBinding(this, raw, mapping, path).bind()
-                    : wrong(value, path, raw, "a mapping");
+                    : wrong(value, path, raw, Messages.text("Kinds.mapping"));
         } else if (raw == Map.class) {
-            return value instanceof Mapping mapping ? map(mapping, type, path) : wrong(value, path, raw, "a mapping");
+            return value instanceof Mapping mapping ? map(mapping, type, path) : wrong(value, path, raw, Messages.text("Kinds.mapping"));
         } else if (raw == List.class || raw == Set.class || raw == Collection.class) {
-            return value instanceof Sequence sequence ? list(sequence, type, path) : wrong(value, path, raw, "a list");
+            return value instanceof Sequence sequence ? list(sequence, type, path) : wrong(value, path, raw, Messages.text("Kinds.list"));
         } else if (scalars.takes(raw)) {
             return scalar(value, raw, path);
         }
@@ -310,7 +310,7 @@ public final class Binder {
     /** The problem that a field of {@code type} does not accept a value. */
     private static Problem notRendered(Value value, KeyPath path, Class<?> type, boolean confidential) {
         String field = path.segments().get(path.segments().size() - 1);
-        String not = value instanceof Scalar scalar && !confidential ? ", not '" + scalar.text() + "'" : "";
+        String not = value instanceof Scalar scalar && !confidential ? Messages.text("Binder.actualValue", scalar.text()) : "";
         return Problem.of(
                         ProblemCode.MODULE_RESOURCE,
                         value.origin(),

@@ -95,7 +95,7 @@ public record RecordBinding(Binder binder, Class<?> type, Mapping mapping, KeyPa
     /** Reports why the record's constructor refused. Its message may contain a value, even a secret. */
     private void refused(@Nullable Throwable cause) {
         String message = cause == null || cause.getMessage() == null || binder.confidential()
-                ? type.getSimpleName() + " refuses these values"
+                ? Messages.text("RecordBinding.invalidValues", type.getSimpleName())
                 : cause.getMessage();
         binder.problem(mapping.origin(), path, message);
     }

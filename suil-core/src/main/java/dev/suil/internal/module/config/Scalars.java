@@ -52,13 +52,13 @@ final class Scalars {
                     ? Messages.text("Binder.wholeNumber")
                     : Messages.text("Scalars.wholeNumberFits", type.getSimpleName());
         } else if (FRACTIONS.contains(type)) {
-            return "a number";
+            return Messages.text("Kinds.number");
         } else if (type.isEnum()) {
             return Messages.text("Scalars.one", String.join(", ", words(type)));
         } else if (type == Mode.class) {
             return Messages.text("Scalars.fileModeSuchU");
         }
-        return "a string";
+        return Messages.text("Kinds.string");
     }
 
     /** The words that an enum accepts; none for other types. */

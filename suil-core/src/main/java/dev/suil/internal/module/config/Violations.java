@@ -258,9 +258,9 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
         /** The names of types in messages. */
         private static String word(String type) {
             return switch (type) {
-                case "object" -> "a mapping";
-                case "array" -> "a list";
-                case "string" -> "a string";
+                case "object" -> Messages.text("Kinds.mapping");
+                case "array" -> Messages.text("Kinds.list");
+                case "string" -> Messages.text("Kinds.string");
                 case "integer" -> Messages.text("Binder.wholeNumber");
                 case "boolean" -> Messages.text("Scalars.yesNo");
                 case "null" -> "empty";

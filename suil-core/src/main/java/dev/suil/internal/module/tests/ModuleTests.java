@@ -311,14 +311,12 @@ public final class ModuleTests {
         List<String> failures(String name, String came) {
             String wanted = plans.get(name);
             if (wanted == null) {
-                return List.of("the case has no 'want', and " + file.getFileName()
-                        + " has no result for it: write it with suil test --update");
+                return List.of(Messages.text("ModuleTests.noExpectation", file.getFileName()));
             }
             return wanted.equals(came.stripTrailing() + "\n")
                     ? List.of()
-                    : List.of("differs from " + file.getFileName() + ":\n"
-                            + ContentDiff.unified(
-                                    wanted.getBytes(StandardCharsets.UTF_8), came.getBytes(StandardCharsets.UTF_8)));
+                    : List.of(Messages.text("ModuleTests.differsFromGolden", file.getFileName(), ContentDiff.unified(
+                                    wanted.getBytes(StandardCharsets.UTF_8), came.getBytes(StandardCharsets.UTF_8))));
         }
 
         /** Writes the current plans. If there are none, the file is deleted. */

@@ -184,7 +184,7 @@ final class StubFacts {
                 return Optional.of(
                         before instanceof FileState file ? FileShape.with(file, mapping) : shape.with(before, mapping));
             }
-            throw new IllegalArgumentException("this must be 'absent' or a mapping of " + shape.components());
+            throw new IllegalArgumentException(Messages.text("StubFacts.expectedMapping", shape.components()));
         } catch (IllegalArgumentException e) {
             problems.add(TestCase.bad(said.origin(), at, String.valueOf(e.getMessage())));
             return Optional.empty();
@@ -257,7 +257,7 @@ final class StubFacts {
                 }
             }
             throw new IllegalArgumentException(
-                    "the answers of " + source.name() + " can only be given as the output of its script");
+                    Messages.text("StubFacts.sourceNeedsOutput", source.name()));
         }
 
         static AnswerShape ofType(Class<?> type) {
@@ -298,7 +298,7 @@ final class StubFacts {
         /** {@code before}, with the components in {@code said} replaced. */
         Object with(Object before, Mapping said) {
             if (!type.isRecord()) {
-                throw new IllegalArgumentException("this can only be given as the output of a script");
+                throw new IllegalArgumentException(Messages.text("StubFacts.needsOutput"));
             }
             Map<String, @Nullable Object> values = new LinkedHashMap<>();
             for (RecordComponent component : type.getRecordComponents()) {
@@ -318,7 +318,7 @@ final class StubFacts {
             }
             for (int i = 0; i < entries.size(); i++) {
                 if (!values.containsKey(entries.key(i))) {
-                    throw new IllegalArgumentException("unknown key '" + entries.key(i) + "', known: " + components());
+                    throw new IllegalArgumentException(Messages.text("StubFacts.unknownKey", entries.key(i), components()));
                 }
             }
             return make(values.values().toArray());
@@ -327,7 +327,7 @@ final class StubFacts {
         static boolean isTrue(Value said) {
             @Nullable Boolean word = said instanceof Scalar scalar ? Truth.ofWord(scalar.text()) : null;
             if (word == null) {
-                throw new IllegalArgumentException("this must be yes or no");
+                throw new IllegalArgumentException(Messages.text("StubFacts.expectedBoolean"));
             }
             return word;
         }
@@ -358,7 +358,7 @@ final class StubFacts {
                         .filter(constant -> constant.toString().equalsIgnoreCase(text))
                         .findFirst()
                         .orElseThrow(() -> new IllegalArgumentException(
-                                "'" + text + "' is not one of " + Arrays.toString(type.getEnumConstants())));
+                                Messages.text("StubFacts.unknownChoice", text, Arrays.toString(type.getEnumConstants()))));
             }
             return text;
         }
@@ -393,7 +393,7 @@ final class StubFacts {
                 }
                 return new AnswerShape(type).make(values.toArray());
             }
-            throw new IllegalArgumentException("a " + type.getSimpleName() + " that is nothing is not known");
+            throw new IllegalArgumentException(Messages.text("StubFacts.noEmptyValue", type.getSimpleName()));
         }
 
         private Object make(@Nullable Object[] values) {
@@ -405,7 +405,7 @@ final class StubFacts {
                 constructor.setAccessible(true);
                 return constructor.newInstance(values);
             } catch (ReflectiveOperationException | RuntimeException e) {
-                throw new IllegalArgumentException("this is not a valid " + type.getSimpleName(), e);
+                throw new IllegalArgumentException(Messages.text("StubFacts.invalidValue", type.getSimpleName()), e);
             }
         }
 
@@ -414,7 +414,7 @@ final class StubFacts {
                 field.setAccessible(true);
                 return Objects.requireNonNull(field.get(null));
             } catch (IllegalAccessException e) {
-                throw new IllegalArgumentException(field + " cannot be read", e);
+                throw new IllegalArgumentException(Messages.text("StubFacts.unreadable", field), e);
             }
         }
 
@@ -423,7 +423,7 @@ final class StubFacts {
                 component.getAccessor().setAccessible(true);
                 return component.getAccessor().invoke(record);
             } catch (ReflectiveOperationException e) {
-                throw new IllegalArgumentException(component + " cannot be read", e);
+                throw new IllegalArgumentException(Messages.text("StubFacts.unreadable", component), e);
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.suil.internal.secret.files;
 
+import dev.suil.internal.text.Messages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +68,7 @@ final class Replacements {
         private static final long serialVersionUID = 1L;
 
         ChangedMeanwhileException(String file) {
-            super(file + " was changed in the meantime");
+            super(Messages.text("Replacements.changedMeanwhile", file));
         }
     }
 }
