@@ -60,7 +60,7 @@
     <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
 
-    <!-- Where other people's files are, to be read against; empty: those tests say that they are skipped. -->
+    <!-- The folder of the corpora: files from other projects. If it is empty, their tests are skipped. -->
     <suil.corpora/>
     <!-- The hosts.json that suil-testkit's nodes script writes; empty: tests on real nodes say that they are skipped. -->
     <suil.nodes/>
@@ -280,7 +280,7 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <!-- What is published has dependencies with versions, and nothing of this build. -->
+        <!-- The published POM has dependencies with versions, and no settings of this build. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
         <version>1.8.0</version>

@@ -110,7 +110,7 @@
           </execution>
           <execution>
             <id>lib</id>
-            <!-- Ahead of the jar: where the jar is, all that it needs is there too. -->
+            <!-- Before the jar: if the jar exists, its libraries exist too. -->
             <phase>prepare-package</phase>
             <goals>
               <goal>copy-dependencies</goal>

@@ -114,7 +114,7 @@ class CancellationTest {
     }
 
     @Test
-    void aSourceThatIsInterruptedIsNoProblemOfTheData() {
+    void aSourceThatIsInterruptedIsNotAProblemOfTheData() {
         LayerSource blocking = new LayerSource() {
             @Override
             public Set<String> names(String folder) {

@@ -97,7 +97,7 @@ class FileSystemsTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatIsMissingIsMissingThereToo(Kind kind) throws IOException {
+    void aMissingValueIsMissingThereToo(Kind kind) throws IOException {
         try (FileSystem system = kind.open(folder)) {
             Path workspace = copyOfTheExample(system);
             assertThat(problem(() -> Suil.open(system.getPath("elsewhere"))).code())

@@ -88,14 +88,14 @@ class GitModulesResolveTest {
     }
 
     @Test
-    void whatIsNotInstalledIsSaidBeforeAnythingElseIsDone() {
+    void whatIsNotInstalledIsReportedBeforeAnythingElseIsDone() {
         assertThat(problems())
                 .extracting(Problem::code, p -> String.valueOf(p.place()), Problem::hint)
                 .containsExactly(tuple(ProblemCode.MODULE_MISSING, "modules.yaml:3:3", "run suil install"));
     }
 
     @Test
-    void whatIsWrongWithModulesYamlIsWrongWithARun() throws IOException {
+    void anErrorInModulesYamlFailsTheRun() throws IOException {
         installed();
         write(workspace().resolve("modules.yaml"), "modules:\n  nginx: {git: 'ext::sh', version: v1}\n  gone: {}\n");
 

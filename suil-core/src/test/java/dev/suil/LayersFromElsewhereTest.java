@@ -98,7 +98,7 @@ class LayersFromElsewhereTest {
     }
 
     @Test
-    void whatIsWrongInJsonIsSaidAtItsPlace() {
+    void aJsonErrorIsReportedAtItsPlace() {
         workspace.file("data/nodes/" + A + ".json", "{\n  \"role\": \"web\",\n  \"role\": \"db\"\n}\n");
         assertThat(problems(() -> Suil.resolve(folder, Run.all())).get(0))
                 .hasToString("data/nodes/" + A + ".json:3:3: role: duplicate key 'role' [yaml.duplicate-key]"

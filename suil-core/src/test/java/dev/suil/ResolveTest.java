@@ -107,7 +107,7 @@ class ResolveTest {
     }
 
     @Test
-    void whatOneBrokenNodeLacksIsNoSecondProblemOfThoseWhoAskIt() {
+    void whatOneBrokenNodeLacksIsNotASecondProblemOfThoseWhoAskIt() {
         workspace
                 .file("data/nodes/b.example.com.yaml", "role: nope\napp: {v: 1}\n")
                 .file("data/modules/app.yaml", "app: {all: !LOOKUP {field: app.v}}\n");

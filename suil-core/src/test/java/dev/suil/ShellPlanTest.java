@@ -67,7 +67,7 @@ final class ShellPlanTest {
     }
 
     @Test
-    void whatTheShellPrintsBesidesDoesNotMatter() throws IOException {
+    void otherOutputOfTheShellDoesNotMatter() throws IOException {
         NodePlan plan = open().plan("a", script -> shell("echo Welcome; " + script + "echo bye"));
 
         assertThat(plan.isEmpty()).isFalse();

@@ -106,7 +106,7 @@ class TypedValuesTest {
     }
 
     @Test
-    void whatIsMissingIsSaidAtThePlaceOfWhatShouldHoldIt() {
+    void aMissingValueIsReportedAtThePlaceOfWhatShouldHoldIt() {
         Problem problem = only(() -> node().get("nginx.prot", int.class));
         assertThat(problem.place()).isEqualTo(new Origin(NODE, 3, 3));
         assertThat(problem)
@@ -121,7 +121,7 @@ class TypedValuesTest {
     }
 
     @Test
-    void whatIsOfAnotherTypeIsSaidAtItsPlace() {
+    void aWrongTypeIsReportedAtItsPlace() {
         Problem problem = only(() -> node().get("nginx.version", int.class));
         assertThat(problem.place()).isEqualTo(new Origin(NODE, 4, 12));
         assertThat(problem.node()).isEqualTo("a.example.com");
@@ -129,7 +129,7 @@ class TypedValuesTest {
     }
 
     @Test
-    void everythingThatDoesNotFitARecordIsSaidTogether() {
+    void everythingThatDoesNotFitARecordIsReportedTogether() {
         workspace.file(NODE, "role: web\nnginx: {port: x, tls: maybe, prot: 1}\n");
         assertThat(problems(() -> node().config("nginx", Nginx.class)))
                 .extracting(problem -> problem.path() + " " + problem.place())
@@ -138,7 +138,7 @@ class TypedValuesTest {
     }
 
     @Test
-    void aModuleThatTheNodeDoesNotHaveIsSaidWithTheNearest() {
+    void aModuleThatTheNodeDoesNotHaveIsReportedWithTheNearest() {
         assertThat(only(() -> node().config("nginks", Nginx.class)))
                 .hasToString("node a.example.com: nginks: the node has no module 'nginks' [module.config]"
                         + "\n  did you mean 'nginx'?");

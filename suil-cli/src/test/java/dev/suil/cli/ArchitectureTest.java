@@ -36,14 +36,14 @@ final class ArchitectureTest {
             "UnknownHostException");
 
     @ArchTest
-    static final ArchRule onlyTheYamlRoomKnowsTheYamlLibrary = onlyIn("org.snakeyaml..", "dev.suil.internal.yaml..");
+    static final ArchRule onlyTheYamlPackageKnowsTheYamlLibrary = onlyIn("org.snakeyaml..", "dev.suil.internal.yaml..");
 
     @ArchTest
-    static final ArchRule onlyTheTemplateRoomKnowsTheTemplateLibrary =
+    static final ArchRule onlyTheTemplatePackageKnowsTheTemplateLibrary =
             onlyIn("io.pebbletemplates..", "dev.suil.internal.template..");
 
     @ArchTest
-    static final ArchRule onlyTheSecretRoomKnowsTheAgeLibrary =
+    static final ArchRule onlyTheSecretPackageKnowsTheAgeLibrary =
             onlyIn("com.exceptionfactory.jagged..", "dev.suil.internal.secret..");
 
     @ArchTest
@@ -51,7 +51,7 @@ final class ArchitectureTest {
             onlyIn("org.apache.sshd..", "dev.suil.ssh.internal.transport.mina..", "dev.suil.testkit..");
 
     @ArchTest
-    static final ArchRule onlyTheArgumentsRoomKnowsPicocli = onlyIn("picocli..", "dev.suil.cli.arguments..");
+    static final ArchRule onlyTheArgumentsPackageKnowsPicocli = onlyIn("picocli..", "dev.suil.cli.arguments..");
 
     @ArchTest
     static final ArchRule onlyArbitrariesNeedJqwik = onlyIn("net.jqwik..", "dev.suil.testkit.arbitraries..");
@@ -119,23 +119,32 @@ final class ArchitectureTest {
     @ArchTest
     static void everyPackageIsNullMarked(JavaClasses classes) {
         assertThat(classes.stream().map(JavaClass::getPackage).distinct())
-                .allSatisfy(room -> assertThat(room.isAnnotatedWith(NullMarked.class))
-                        .as("%s is @NullMarked", room.getName())
+                .allSatisfy(pkg -> assertThat(pkg.isAnnotatedWith(NullMarked.class))
+                        .as("%s is @NullMarked", pkg.getName())
                         .isTrue());
     }
 
     @ArchTest
-    static void allModulesAreLookedAt(JavaClasses classes) {
+    static void topLevelClassesHaveUniqueNames(JavaClasses classes) {
+        assertThat(classes.stream()
+                        .filter(JavaClass::isTopLevelClass)
+                        .map(JavaClass::getSimpleName)
+                        .filter(name -> !name.equals("package-info")))
+                .doesNotHaveDuplicates();
+    }
+
+    @ArchTest
+    static void allModulesAreChecked(JavaClasses classes) {
         assertThat(List.of("suil-core", "suil-ssh", "suil-testkit", "suil-cli"))
                 .allSatisfy(module -> assertThat(classes.stream().anyMatch(belongTo(module)))
                         .as(module)
                         .isTrue());
     }
 
-    private static ArchRule onlyIn(String library, String... rooms) {
+    private static ArchRule onlyIn(String library, String... packages) {
         return noClasses()
                 .that()
-                .resideOutsideOfPackages(rooms)
+                .resideOutsideOfPackages(packages)
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(library);

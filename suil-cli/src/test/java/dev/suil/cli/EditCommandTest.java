@@ -167,7 +167,7 @@ final class EditCommandTest {
             SuilCommand.Result edit = edit("touch \"$1\"");
 
             assertThat(meanwhile.all())
-                    .as("an edit that goes on is no leftover")
+                    .as("a running edit is not a leftover")
                     .doesNotContain(copy);
             assertThat(check.exit()).isZero();
             assertThat(List.of(check.err(), json.out(), edit.err()))

@@ -78,7 +78,7 @@ class ModuleTestsTest {
     }
 
     @Test
-    void whatIsNotWantedIsSaidWithItsCaseAndPlace() {
+    void anUnexpectedResultIsReportedWithItsCaseAndPlace() {
         module("resources:", "  - file: /a", "    content: x", "    notify: reload b");
 
         Result result = test("one:", "  want:", "    changes: [file /b]", "    handlers: []");
@@ -87,14 +87,14 @@ class ModuleTestsTest {
         assertThat(result.out())
                 .contains(
                         "FAILED  m: one (modules/m/tests/main.yaml:1:1)",
-                        "wanted 'file /b', which did not come",
-                        "'file /a' came unwanted",
-                        "handlers: 'reload b' came unwanted",
+                        "wanted 'file /b', but it is missing",
+                        "'file /a' was not expected",
+                        "handlers: 'reload b' was not expected",
                         "1 of 1 test failed");
     }
 
     @Test
-    void aStateIsSaidByFactsByOutputsOrByWhatWasApplied() {
+    void aStateIsDefinedByFactsByOutputsOrByWhatWasApplied() {
         module(
                 "resources:",
                 "  - file: /a",
@@ -130,7 +130,7 @@ class ModuleTestsTest {
     }
 
     @Test
-    void whatACaseSaysWronglyIsAProblemOfTheCase() {
+    void aMistakeInACaseIsAProblemOfTheCase() {
         module("resources:", "  - command: touch /b", "    creates: /b", "  - file: '{{ path }}'");
 
         assertThat(test("one:", "  config: {path: /a}", "  state: {command: {/b: {done: no}}, file: /a}")

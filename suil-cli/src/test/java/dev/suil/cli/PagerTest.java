@@ -49,7 +49,7 @@ final class PagerTest {
     }
 
     @Test
-    void whatIsNoTerminalGetsAllAtOnce() {
+    void aPipeGetsAllAtOnce() {
         assertThat(nodes(false, 5, "cat >paged").lines()).hasSize(9);
         assertThat(workspace.resolve("paged")).doesNotExist();
     }
@@ -62,7 +62,7 @@ final class PagerTest {
     }
 
     @Test
-    void aPagerThatIsLeftEarlyIsNoFailure() {
+    void aPagerThatIsLeftEarlyIsNotAFailure() {
         assertThat(nodes(true, 5, "head -n 1 >paged")).isEmpty();
     }
 

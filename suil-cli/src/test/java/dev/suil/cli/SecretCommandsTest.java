@@ -52,7 +52,7 @@ final class SecretCommandsTest {
     }
 
     @Test
-    void aValueIsDecryptedWhereItStands() throws IOException {
+    void aValueIsDecryptedWhereItIs() throws IOException {
         String encrypted = run("encrypt", "a b").out().strip();
         Files.writeString(
                 folder.resolve("a.yaml"),
@@ -142,13 +142,13 @@ final class SecretCommandsTest {
     }
 
     @Test
-    void whatIsNoSecretIsWrongData() {
+    void aPlainValueIsWrongData() {
         assertThat(run("decrypt", "a b").exit()).isEqualTo(ExitCode.DATA);
         assertThat(run("decrypt", "!ENC[YWJj]").exit()).isEqualTo(ExitCode.DATA);
     }
 
     @Test
-    void aSettingThatIsNoKeyIsWrongUsageAndNotShown() {
+    void aSettingThatIsNotAKeyIsWrongUsageAndNotShown() {
         Outcome encrypt = run("encrypt", "x", Map.of("SUIL_AGE_RECIPIENT", key.identity()));
         Outcome decrypt = run("decrypt", "!ENC[YWJj]", Map.of("SUIL_AGE_KEY", key.identity() + "x"));
 

@@ -87,7 +87,7 @@ final class StartScriptTest {
     }
 
     @Test
-    void itStartsWithoutAnArchiveWhereMakingOneFails() throws Exception {
+    void itStartsWithoutAnArchiveIfMakingOneFails() throws Exception {
         java("17.0.9", "case $* in *Rehearsal*) exit 1 ;; esac");
 
         Started started = start(script);
@@ -116,7 +116,7 @@ final class StartScriptTest {
     }
 
     @Test
-    void whereNothingIsBuiltAndNoSourcesAreItSaysSo() throws Exception {
+    void ifNothingIsBuiltAndNoSourcesAreItSaysSo() throws Exception {
         Files.delete(Path.of(jar()));
 
         Started started = start(script);
@@ -126,7 +126,7 @@ final class StartScriptTest {
     }
 
     @Test
-    void itBuildsWhatIsMissingOnceAndShowsTheLogWhereThatFails() throws Exception {
+    void itBuildsWhatIsMissingOnceAndShowsTheLogIfThatFails() throws Exception {
         Files.delete(Path.of(jar()));
         Files.createFile(home().resolveSibling("pom.xml"));
         maven("echo broken; exit 1");

@@ -21,7 +21,7 @@ public final class Fuzzing {
 
     private Fuzzing() {}
 
-    /** What is wrong with what came of an input; null for nothing. */
+    /** The fault in the result for an input; null if there is none. */
     public interface Check<T> extends Function<T, @Nullable String> {}
 
     /** Tries broken documents. */
@@ -78,7 +78,7 @@ public final class Fuzzing {
         System.out.println(tried + " " + what + " ended in values or problems, seed " + seed);
     }
 
-    /** A text that can be taken over into a test. */
+    /** A string that can be pasted into a test. */
     private static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         text.chars().forEach(c -> {

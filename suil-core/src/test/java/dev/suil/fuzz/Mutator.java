@@ -3,7 +3,7 @@ package dev.suil.fuzz;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Breaks texts at random: a few changes at a time, so that most of a text stays what it was. */
+/** Breaks texts at random: a few changes at a time, so that most of the input stays the same. */
 final class Mutator {
 
     private static final List<String> PIECES = List.of(

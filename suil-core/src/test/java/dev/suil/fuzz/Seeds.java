@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What is broken: the project's golden cases and its example, and the YAML test suite where corpora are given. */
+/** The inputs to mutate: the golden cases, the example, and the YAML test suite if corpora are set. */
 final class Seeds {
 
     private static final Pattern FILE = Pattern.compile("-- ([^ ]+) --");
@@ -38,7 +38,7 @@ final class Seeds {
         return workspaces;
     }
 
-    /** The files of a golden case; those in base64 and what is wanted are passed over. */
+    /** The files of a golden case, without those in base64 and the expected output. */
     private static Map<String, String> texts(List<String> lines) {
         Map<String, String> texts = new LinkedHashMap<>();
         String path = "";

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** However the layers of a workspace are broken, it resolves to what can be printed, or says what is wrong. */
+/** A workspace with broken layers either resolves to printable data or reports problems. */
 class WorkspaceFuzz {
 
     @Test

@@ -78,7 +78,7 @@ public class LookupBenchmark {
         return Suil.resolve(asking, Run.all());
     }
 
-    /** Writing what was resolved, to nowhere. */
+    /** Writes the resolved data and discards the output. */
     @Benchmark
     public void write() throws IOException {
         DirectoryJson.write(resolved, OutputStream.nullOutputStream());

@@ -46,7 +46,7 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
         jvmArgs = {"-Xmx2g", "-XX:+UseSerialGC", "-Xmn32m", "-XX:+UseTransparentHugePages"})
 public class ResolveBenchmark {
 
-    /** The workspace; where it is empty, a fleet of {@link #nodes} is written to a temporary folder. */
+    /** The workspace. If it is empty, a fleet of {@link #nodes} is written to a temporary folder. */
     @Param("")
     public String folder = "";
 

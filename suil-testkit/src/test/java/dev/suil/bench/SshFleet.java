@@ -58,7 +58,7 @@ final class SshFleet {
         thread.setDaemon(true);
         thread.start();
         while (System.in.read() >= 0) {
-            // until nobody needs the nodes any more
+            // until the nodes are no longer needed
         }
         for (EmbeddedNode node : nodes) {
             node.close();
@@ -79,7 +79,7 @@ final class SshFleet {
         }
     }
 
-    /** Opens the gate once all are there, or nobody comes any more, and again for those that were late to wait at it. */
+    /** Opens the gate when all have arrived or no more arrive, and again for late arrivals. */
     private static void open(Path meeting, int count) {
         try {
             long before = 0;

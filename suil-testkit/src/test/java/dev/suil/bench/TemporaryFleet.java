@@ -13,7 +13,7 @@ final class TemporaryFleet {
 
     private @Nullable Path root;
 
-    /** What a workspace is written by. */
+    /** Writes a workspace. */
     interface Writer {
         void writeTo(Path root) throws IOException;
     }

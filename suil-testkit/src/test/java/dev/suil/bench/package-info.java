@@ -1,4 +1,4 @@
-/** Benchmarks, and the fleet that they run on. {@code docs/performance.md} says how to run them and what came of it. */
+/** Benchmarks, and the fleet that they run on. {@code docs/performance.md} has the commands and the results. */
 @NullMarked
 package dev.suil.bench;
 

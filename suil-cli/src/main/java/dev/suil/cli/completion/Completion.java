@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** Completes the last word of a command line. Use each object only once. */
 public final class Completion {
 
-    /** Tells the shell to complete the names of files itself. */
+    /** Asks the shell to complete the names of files itself. */
     public static final Candidate FILES = new Candidate(":files", "");
 
-    /** Tells the shell to complete the names of folders itself. */
+    /** Asks the shell to complete the names of folders itself. */
     public static final Candidate FOLDERS = new Candidate(":folders", "");
 
     private static final String END_OF_OPTIONS = "--";

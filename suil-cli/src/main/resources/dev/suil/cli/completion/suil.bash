@@ -2,7 +2,7 @@
 _suil() {
   local line=${COMP_LINE:0:COMP_POINT} rest word before i
   local -a words=()
-  # bash splits words at = and : too. What stands side by side is one word again.
+  # bash also splits words at = and :. Join adjacent parts again.
   rest=$line
   for ((i = 0; i <= COMP_CWORD; i++)); do
     before=${rest%%[![:space:]]*}
@@ -26,7 +26,7 @@ _suil() {
     :files) compopt -o default 2>/dev/null; return ;;
     :folders) compopt -o filenames 2>/dev/null; COMPREPLY=($(compgen -d -- "$current")); return ;;
   esac
-  # What bash replaces is only what stands behind the last of these two.
+  # bash replaces only the part after the last = or :.
   local kept=${current%"${current##*[=:]}"}
   for answer in "${answers[@]}"; do
     case $answer in

@@ -1,5 +1,5 @@
 #compdef suil
-# Completion of suil for zsh. In ~/.zshrc, behind compinit: source <(suil completion zsh)
+# Completion of suil for zsh. In ~/.zshrc, after compinit: source <(suil completion zsh)
 _suil() {
   local answer
   local -a answers ending going shown_ending shown_going

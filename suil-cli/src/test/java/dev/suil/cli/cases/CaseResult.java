@@ -34,7 +34,7 @@ record CaseResult(int exit, String out, String err, Path workspace) {
         try {
             return OrderedJson.read(out);
         } catch (IOException e) {
-            return fail("standard output is no JSON (%s): %s", e.getMessage(), out);
+            return fail("standard output is not JSON (%s): %s", e.getMessage(), out);
         }
     }
 

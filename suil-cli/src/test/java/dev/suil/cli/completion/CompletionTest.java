@@ -65,7 +65,7 @@ final class CompletionTest {
                 "edit da| > :files",
                 "decrypt | > :files",
             })
-    void whatMayStandNextIsAnswered(String line, String words) {
+    void whatMayAppearNextIsAnswered(String line, String words) {
         assertThat(words(line)).containsExactly(words.split(" "));
     }
 
@@ -80,7 +80,7 @@ final class CompletionTest {
         "exec --all -- --|",
         "runs show last last last |"
     })
-    void whereNothingIsKnownNothingIsAnswered(String line) {
+    void ifNothingIsKnownNothingIsAnswered(String line) {
         assertThat(words(line)).isEmpty();
     }
 

@@ -86,7 +86,7 @@ class AutoupdateTest {
     }
 
     @Test
-    void whatCannotBeEditedInPlaceIsSaidAndNothingIsWritten() throws IOException {
+    void whatCannotBeEditedInPlaceIsReportedAndNothingIsWritten() throws IOException {
         releases("v1.0.0", "v1.1.0");
         for (String version : List.of("|-\n      v1.0.0", "\"\\x761.0.0\"")) {
             String before = "modules:\n  m:\n    git: " + repository.url() + "\n    version: " + version + "\n";
@@ -101,7 +101,7 @@ class AutoupdateTest {
     }
 
     @Test
-    void whereARepositoryCannotBeAskedNothingMoves() throws IOException {
+    void ifARepositoryCannotBeAskedNothingMoves() throws IOException {
         releases("v1.0.0", "v1.1.0");
         String before = "modules:\n  m: {git: '" + repository.url()
                 + "', version: v1.0.0}\n  away: {git: 'file:///nowhere/x', version: v1.0.0}\n";

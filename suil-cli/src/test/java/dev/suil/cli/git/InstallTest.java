@@ -100,7 +100,7 @@ class InstallTest {
     }
 
     @Test
-    void aBranchIsNoVersion() throws IOException {
+    void aBranchIsNotAVersion() throws IOException {
         repository.commit();
         modules("git: '" + repository.url() + "', version: main");
 
@@ -112,7 +112,7 @@ class InstallTest {
     }
 
     @Test
-    void aTagThatIsNotThereIsSaidWithTheHighestThatIs() throws IOException {
+    void aTagThatIsNotThereIsReportedWithTheHighestThatIs() throws IOException {
         for (String tag : List.of("v1.9.0", "v1.10.0", "latest", "2024-01-01")) {
             repository.release(tag);
         }
@@ -132,7 +132,7 @@ class InstallTest {
         String moved = repository.file("module.yaml", "resources: [] # evil\n").release("v1.0.0");
 
         assertThat(suil.run("install").exit())
-                .as("what is there is the pinned commit")
+                .as("the checkout is the pinned commit")
                 .isZero();
         Result elsewhere =
                 suil.with("SUIL_CACHE_DIR", folder.resolve("other").toString()).run("install");

@@ -104,7 +104,7 @@ final class OutputSchemasTest {
     }
 
     @Test
-    void aWorkspaceThatIsLaidOutIsToldAsItsSchemaSays() throws IOException {
+    void aWorkspaceThatIsLaidOutIsReportedAsItsSchemaSays() throws IOException {
         Path empty = Files.createDirectory(folder.resolve("empty"));
 
         SuilCommand.Result result =

@@ -40,7 +40,7 @@ final class NeedlesTest {
     }
 
     @Test
-    void findsWhatStandsAcrossTwoChunksOfAFile(@TempDir Path folder) throws IOException {
+    void findsWhatIsAcrossTwoChunksOfAFile(@TempDir Path folder) throws IOException {
         Needles one = Needles.of(Map.of("one", "abcdefghijkl"));
         Path file = folder.resolve("large");
         for (int at = (1 << 20) - 14; at <= (1 << 20) + 2; at++) {

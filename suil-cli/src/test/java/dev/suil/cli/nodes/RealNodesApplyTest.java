@@ -95,7 +95,7 @@ final class RealNodesApplyTest {
     }
 
     @Test
-    void fileEditedByHandShowsAsADiffAndIsPutRightWithOneReload() {
+    void fileEditedByHandShowsAsADiffAndIsCorrectedWithOneReload() {
         String file = "/etc/nginx/sites-available/www";
         nodes.shell(TWO, "sed -i 's/server_name .*/server_name edited.example.com;/' " + file);
         String edited = nodes.shell(TWO, "cat " + file);

@@ -95,7 +95,7 @@ final class RealNodesAptTest {
         assertThat(dry.exit()).isEqualTo(1);
         assertThat(dry.all())
                 .contains("package tree would fail: the package index cannot be updated")
-                .contains("upgrade all would fail: the host cannot tell what to upgrade");
+                .contains("upgrade all would fail: the host cannot list its upgrades");
     }
 
     @Test
@@ -138,7 +138,7 @@ final class RealNodesAptTest {
     }
 
     @Test
-    void whatAptNeverHeardOfIsAbsentAlsoWhereThatIsForced() {
+    void whatAptNeverHeardOfIsAbsentAlsoIfThatIsForced() {
         SuilCommand.Result result = apply("resources: [{package: no-such-thing, absent: yes}]\n", "--force");
 
         assertThat(result.exit()).as(result.all()).isZero();
@@ -176,7 +176,7 @@ final class RealNodesAptTest {
     }
 
     @Test
-    void whatNeedsARemovedPackageIsSaidBefore() {
+    void whatNeedsARemovedPackageIsReportedBefore() {
         nodes.shell(HOST, "apt-get update -q && apt-get install -y htop >/dev/null 2>&1");
 
         SuilCommand.Result dry =
@@ -200,7 +200,7 @@ final class RealNodesAptTest {
     }
 
     @Test
-    void aServiceThatAPackageStartsIsStoppedWhereItShouldBeOff() {
+    void aServiceThatAPackageStartsIsStoppedIfItShouldBeOff() {
         SuilCommand.Result result = apply("""
                 resources:
                   - package: unbound

@@ -65,7 +65,7 @@ final class RealNodesDoasTest {
     }
 
     @Test
-    void doasThatAsksIsToldThePassword() {
+    void doasThatAsksGetsThePassword() {
         nodes.shell(HOST, "echo 'permit admin' >/etc/doas.conf");
         ExampleSite site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/roles/note.yaml", "modules: [note]\n")

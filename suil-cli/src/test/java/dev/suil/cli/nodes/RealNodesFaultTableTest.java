@@ -124,7 +124,7 @@ final class RealNodesFaultTableTest {
             }
             text.append('\n');
         }
-        text.append("\nWhat is said:\n\n");
+        text.append("\nMessages:\n\n");
         results.forEach((place, result) -> {
             if (result instanceof Cell cell && !cell.said().isEmpty()) {
                 text.append("- ").append(place).append(": ").append(cell.said()).append('\n');

@@ -82,7 +82,7 @@ final class RealNodesFaultsTest {
     }
 
     @Test
-    void changedHostKeyIsRefusedAlsoWhereNewHostsAreAccepted() {
+    void changedHostKeyIsRefusedAlsoIfNewHostsAreAccepted() {
         ExampleSite site = noteAs("deploy");
         nodes.script("rekey", HOST);
         SuilCommand.Result result = site.suil()

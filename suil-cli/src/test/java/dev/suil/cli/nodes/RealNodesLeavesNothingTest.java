@@ -181,7 +181,7 @@ final class RealNodesLeavesNothingTest {
                           repository: file:///srv/f/gone
                           version: v2
                         """),
-                new Failure("a tree with changes of somebody", "changed by hand", """
+                new Failure("a tree with local changes", "changed by hand", """
                         - git: /srv/f/edited
                           repository: file:///srv/f/origin
                           version: v2

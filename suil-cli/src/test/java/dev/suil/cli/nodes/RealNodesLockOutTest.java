@@ -227,7 +227,7 @@ final class RealNodesLockOutTest {
     }
 
     @Test
-    void theHostUndoesItAlsoIfItStartsAnewMeanwhile() throws Exception {
+    void theHostUndoesItAlsoIfItRebootsMeanwhile() throws Exception {
         String before = nodes.shell(ONE, STATE);
         killedInTheMiddle("600");
 

@@ -16,7 +16,7 @@ final class RealNodesRebootTest {
     private final RealNodes nodes = RealNodes.orSkip(HOST);
 
     @Test
-    void aHostIsStartedAnewOnceAndTheRunGoesOn(@TempDir Path scratch) {
+    void aHostIsRebootedOnceAndTheRunGoesOn(@TempDir Path scratch) {
         nodes.shell(HOST, "rm -f /etc/kernel-note /etc/after-note");
         ExampleSite site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/roles/kernel.yaml", "modules: [kernel, after]\n")

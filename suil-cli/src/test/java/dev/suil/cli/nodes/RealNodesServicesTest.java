@@ -42,7 +42,7 @@ final class RealNodesServicesTest {
     }
 
     @Test
-    void aServiceThatIsGoneIsOwedNoRestart() {
+    void aServiceThatIsGoneNeedsNoRestart() {
         SuilCommand.Result first = apply("""
                 resources:
                   - file: /etc/systemd/system/dies.service

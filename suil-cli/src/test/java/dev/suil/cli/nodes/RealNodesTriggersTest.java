@@ -69,7 +69,7 @@ final class RealNodesTriggersTest {
 
     @Test
     @Order(2)
-    void encryptingThePasswordAnewTriggersNothing() {
+    void encryptingThePasswordAgainTriggersNothing() {
         Age.NewKey next = Age.newKey();
         SuilCommand.Result rekey =
                 suil().with("SUIL_AGE_RECIPIENT", next.recipient()).run("rekey");

@@ -146,7 +146,7 @@ final class RealNodesWouldFailTest {
     }
 
     @Test
-    void whatIsDeclaredBeforeIsNoMistake() {
+    void anEarlierDeclarationIsNotAMistake() {
         site.file("modules/app/module.yaml", RIGHT);
 
         assertThat(site.suil().run("apply", "--dry-run", "--role", "shop").all())

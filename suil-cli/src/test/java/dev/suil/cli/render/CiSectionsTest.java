@@ -30,7 +30,7 @@ final class CiSectionsTest {
     }
 
     @Test
-    void gitHubFoldsThePhaseWhereNodesRunSideBySide() {
+    void gitHubFoldsThePhaseIfNodesRunSideBySide() {
         assertThat(log(Map.of("GITHUB_ACTIONS", "true"), 2))
                 .isEqualTo("::group::phase main\n<NodeStarted><NodeEnded>::endgroup::\n");
     }

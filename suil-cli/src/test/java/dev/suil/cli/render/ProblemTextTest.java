@@ -37,7 +37,7 @@ final class ProblemTextTest {
     }
 
     @Test
-    void theCaretStandsBelowTheTextWhereOnlyTheLineIsKnown() throws IOException {
+    void theCaretIsBelowTheTextIfOnlyTheLineIsKnown() throws IOException {
         file("    call();\n");
 
         String[] lines = text(problem(1, 1)).split("\n");
@@ -59,7 +59,7 @@ final class ProblemTextTest {
     }
 
     @Test
-    void theCaretStandsBelowItsCharacterInALongLineToo() throws IOException {
+    void theCaretIsBelowItsCharacterInALongLineToo() throws IOException {
         file("x".repeat(5_000) + "!" + "y".repeat(5_000));
 
         String[] lines = text(problem(1, 5_001)).split("\n");
@@ -87,7 +87,7 @@ final class ProblemTextTest {
                 "🦀: !, 4, 4",
                 "e\u0301: !, 5, 3" // an accent has no width
             })
-    void theCaretStandsBelowItsCharacterWhateverIsInFrontOfIt(String line, int column, int width) throws IOException {
+    void theCaretIsBelowItsCharacterWhateverIsBeforeIt(String line, int column, int width) throws IOException {
         file(line.replace("\\t", "\t"));
 
         String caret = text(problem(1, column)).lines().toList().get(2);

@@ -95,7 +95,7 @@ final class ProgressTest {
     }
 
     @Test
-    void aNarrowTerminalHasTheSameInMoreLinesAndThePlacesOnlyWhereTheyFit() {
+    void aNarrowTerminalHasTheSameInMoreLinesAndThePlacesOnlyIfTheyFit() {
         RunListener listener = text(0, new Colours(false), 40, Diffs.NONE, false);
 
         listener.on(planned(DIFF, MODE));
@@ -252,7 +252,7 @@ final class ProgressTest {
     }
 
     @Test
-    void quietTellsFailuresAndTheEndAlone() {
+    void quietReportsFailuresAndTheEndAlone() {
         tell(
                 -1,
                 false,
@@ -291,7 +291,7 @@ final class ProgressTest {
     }
 
     @Test
-    void whereFactsAreReadNothingIsSaidOfChanges() {
+    void ifFactsAreReadNoChangesAreReported() {
         RunListener listener = text(0, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, true);
 
         listener.on(new RunEvent.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK));

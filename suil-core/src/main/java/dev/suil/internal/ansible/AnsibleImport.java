@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns an Ansible inventory into layers. Its variables become the data of one module, {@code vars}, with the same names.
- * Their prefixes are no reliable hint to other modules, and a module that a node does not need would change its host.
+ * Their prefixes do not reliably name other modules, and a module that a node does not need would change its host.
  */
 public final class AnsibleImport {
 

@@ -34,7 +34,7 @@ final class DraftedFiles {
 
     private final HostReport report;
     private final ModuleDraft draft;
-    private final Handlers handlers;
+    private final DraftedHandlers handlers;
     private final Set<String> changed;
     private final Map<String, Entry> folders = new HashMap<>();
     private final Map<String, Entry> byHand = new LinkedHashMap<>();
@@ -44,7 +44,7 @@ final class DraftedFiles {
     DraftedFiles(HostReport report, DpkgRuns runs, ModuleDraft draft) {
         this.report = report;
         this.draft = draft;
-        this.handlers = new Handlers(report, draft);
+        this.handlers = new DraftedHandlers(report, draft);
         this.changed = report.column("changed");
         Set<String> named = report.column("named");
         Set<String> original = report.column("original");
@@ -247,7 +247,7 @@ final class DraftedFiles {
         return Optional.empty();
     }
 
-    /** The secrets in a text, also those that were only recognized in another file. */
+    /** The secrets in a string, also those that were only recognized in another file. */
     private List<Part> secrets(String path, String text) {
         List<Part> parts = new ArrayList<>(FoundSecrets.parts(path, text));
         for (String secret : draft.secretValues()) {

@@ -45,7 +45,7 @@ final class FoundSecrets {
             // hashes as in /etc/shadow and htpasswd
             of("(?<value>[$](?:1|2[abxy]|5|6|7|y|gy|apr1|argon2id?|pbkdf2[\\w-]*)[$][^\\s:\"',;]{8,})"));
 
-    /** Values that are no secrets: words of settings, variables, place holders, and paths of system folders. */
+    /** Values that are not secrets: words of settings, variables, place holders, and paths of system folders. */
     private static final Pattern HARMLESS = of("[\\[\\]{}()|>,;*!x]*|yes|no|on|off|true|false|none|null|nil|ask|prompt"
             + "|required|optional|sufficient|requisite|include|default|all|(?:files|compat)\\b.*|[{(\\[]|<.*>|%.*%"
             + "|/(?:etc|run|var|srv|opt|home|usr|root|tmp|dev|proc|mnt)(?:/.*)?|(?-i:[$](?:[{(].*|[A-Z_][A-Z0-9_]*))");
@@ -77,7 +77,7 @@ final class FoundSecrets {
     private FoundSecrets() {}
 
     /**
-     * A secret in a text.
+     * A secret in a string.
      *
      * @param name the name of its setting; empty for none
      */
@@ -181,7 +181,7 @@ final class FoundSecrets {
         return united;
     }
 
-    /** What stands for a secret. */
+    /** The placeholder for a secret. */
     interface Substitute {
         String of(Part part);
     }

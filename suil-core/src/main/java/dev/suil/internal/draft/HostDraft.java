@@ -60,7 +60,7 @@ public final class HostDraft {
         boolean sources = Sources.draft(files, Objects.requireNonNullElse(os.codename(), ""));
         Set<String> packages = Packages.draft(report, runs, sources ? Map.of("update_cache", true) : Map.of(), draft);
         HostSettings.draft(node, report, draft, files, packages);
-        Accounts.draft(report, draft, files);
+        DraftedAccounts.draft(report, draft, files);
         files.draft(
                 "Programs",
                 entry -> entry.path().startsWith("/usr/local/") && !entry.path().contains("/systemd/"));

@@ -103,7 +103,7 @@ public final class Accounts implements FactSource<Accounts.Key, Accounts.Entry> 
 
     @Override
     public Map<Key, Entry> parse(byte[] output, List<Key> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Map<String, Entry> found = new HashMap<>();
         for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
             int space = line.indexOf(' ');

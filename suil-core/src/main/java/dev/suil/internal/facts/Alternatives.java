@@ -35,7 +35,7 @@ public final class Alternatives implements FactSource<String, Alternatives.Group
     /**
      * A link group.
      *
-     * @param selected a path, {@link #AUTO}, or a text for people if it is neither
+     * @param selected a path, {@link #AUTO}, or a description if it is neither
      * @param paths what can be selected
      */
     public record Group(String selected, List<String> paths) {
@@ -69,14 +69,14 @@ public final class Alternatives implements FactSource<String, Alternatives.Group
 
     @Override
     public Map<String, Group> parse(byte[] output, List<String> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Map<String, Group> groups = new LinkedHashMap<>();
         keys.forEach(key -> groups.put(key, group(answer)));
         answer.end();
         return groups;
     }
 
-    private static Group group(Answer answer) {
+    private static Group group(AnswerReader answer) {
         String first = answer.next();
         if (first.equals("end")) {
             return Group.ABSENT;

@@ -82,7 +82,7 @@ public final class AptDependents implements FactSource<AptDependents.Key, AptDep
 
     @Override
     public Map<Key, Names> parse(byte[] output, List<Key> keys) {
-        Answer answer = new Answer(name(), output);
+        AnswerReader answer = new AnswerReader(name(), output);
         Map<Key, Names> dependents = new LinkedHashMap<>();
         String line = answer.next();
         for (Key key : keys) {

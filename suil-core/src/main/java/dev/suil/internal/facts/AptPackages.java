@@ -116,7 +116,7 @@ public final class AptPackages implements FactSource<AptKey, PackageStatus> {
 
     @Override
     public Map<AptKey, PackageStatus> parse(byte[] output, List<AptKey> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         String machine = answer.next("arch\t");
         Map<String, String> versions = new HashMap<>();
         Map<String, String> halves = new HashMap<>();

@@ -63,7 +63,7 @@ public final class AptUnlisted implements FactSource<String, Boolean> {
 
     @Override
     public Map<String, Boolean> parse(byte[] output, List<String> keys) {
-        Answer answer = new Answer(name(), output);
+        AnswerReader answer = new AnswerReader(name(), output);
         Set<String> unlisted = new HashSet<>();
         for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
             if (!keys.contains(line)) {

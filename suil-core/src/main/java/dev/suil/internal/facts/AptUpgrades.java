@@ -66,7 +66,7 @@ public final class AptUpgrades implements FactSource<AptUpgrades.Key, PackageUpg
 
     @Override
     public Map<Key, PackageUpgrades> parse(byte[] output, List<Key> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Map<Key, PackageUpgrades> upgrades = new LinkedHashMap<>();
         for (Key key : keys) {
             Map<String, PackageUpgrades.Step> steps = new HashMap<>();

@@ -76,7 +76,7 @@ public final class AptVersions implements FactSource<AptVersions.Key, Boolean> {
 
     @Override
     public Map<Key, Boolean> parse(byte[] output, List<Key> keys) {
-        Answer answer = new Answer(name(), output);
+        AnswerReader answer = new AnswerReader(name(), output);
         Map<Key, Boolean> known = new LinkedHashMap<>();
         for (Key key : keys) {
             String line = answer.next();

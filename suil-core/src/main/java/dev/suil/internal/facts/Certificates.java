@@ -93,7 +93,7 @@ public final class Certificates implements FactSource<Certificates.Key, Certific
 
     @Override
     public Map<Key, Certificate> parse(byte[] output, List<Key> keys) {
-        Answer answer = new Answer(name(), output);
+        AnswerReader answer = new AnswerReader(name(), output);
         Map<Key, Certificate> found = new LinkedHashMap<>();
         try {
             long now = Long.parseLong(answer.next());

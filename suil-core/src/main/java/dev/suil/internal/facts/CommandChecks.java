@@ -54,7 +54,7 @@ public final class CommandChecks implements FactSource<CommandCheck, Boolean> {
 
     @Override
     public Map<CommandCheck, Boolean> parse(byte[] output, List<CommandCheck> keys) {
-        Answer answer = new Answer(name(), output);
+        AnswerReader answer = new AnswerReader(name(), output);
         Map<CommandCheck, Boolean> found = new LinkedHashMap<>();
         for (CommandCheck key : keys) {
             found.put(

@@ -69,7 +69,7 @@ public final class CommandOutput implements FactSource<Command, CommandOutput.Ou
 
     @Override
     public Map<Command, Output> parse(byte[] output, List<Command> keys) {
-        Answer answer = new Answer(name(), output);
+        AnswerReader answer = new AnswerReader(name(), output);
         Map<Command, Output> outputs = new LinkedHashMap<>();
         for (Command key : keys) {
             outputs.put(key, output(key, answer));
@@ -78,7 +78,7 @@ public final class CommandOutput implements FactSource<Command, CommandOutput.Ou
         return outputs;
     }
 
-    private static Output output(Command command, Answer answer) {
+    private static Output output(Command command, AnswerReader answer) {
         String text;
         try {
             text = new String(Base64.getDecoder().decode(answer.next()), StandardCharsets.UTF_8);

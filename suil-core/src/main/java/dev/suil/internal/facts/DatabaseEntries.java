@@ -160,7 +160,7 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
 
     @Override
     public Map<Question, Entry> parse(byte[] output, List<Question> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Map<Question, Entry> entries = new HashMap<>();
         byServer(keys).forEach((server, questions) -> {
             String first = answer.next();
@@ -183,7 +183,7 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
         return entries;
     }
 
-    private static Entry entry(Answer answer) {
+    private static Entry entry(AnswerReader answer) {
         Map<String, Set<String>> values = new HashMap<>();
         for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
             int tab = line.indexOf('\t');

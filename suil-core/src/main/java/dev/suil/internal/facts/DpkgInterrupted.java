@@ -40,7 +40,7 @@ public final class DpkgInterrupted implements FactSource<String, Boolean> {
 
     @Override
     public Map<String, Boolean> parse(byte[] output, List<String> keys) {
-        Answer answer = new Answer(name(), output);
+        AnswerReader answer = new AnswerReader(name(), output);
         boolean interrupted = switch (answer.next()) {
             case "yes" -> true;
             case "no" -> false;

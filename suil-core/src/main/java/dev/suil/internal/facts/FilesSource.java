@@ -231,7 +231,7 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
 
     @Override
     public Map<FileKey, FileState> parse(byte[] output, List<FileKey> keys) {
-        Answer answer = new Answer(name(), output);
+        AnswerReader answer = new AnswerReader(name(), output);
         Map<String, FileState> refused = readRefused(answer, folders(keys));
         Map<FileKey, FileState> states = new LinkedHashMap<>();
         for (List<FileKey> chunk : chunks(keys)) {
@@ -246,7 +246,7 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
         return states;
     }
 
-    private static Map<String, FileState> readRefused(Answer answer, List<String> folders) {
+    private static Map<String, FileState> readRefused(AnswerReader answer, List<String> folders) {
         Map<String, FileState> refused = new HashMap<>();
         for (String line = answer.peek(); line != null && line.startsWith("refused "); line = answer.peek()) {
             String[] part = answer.next().split(" ", -1);
@@ -285,7 +285,7 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
         return shown;
     }
 
-    static void readStates(Answer answer, List<FileKey> chunk, Map<FileKey, FileState> states) {
+    static void readStates(AnswerReader answer, List<FileKey> chunk, Map<FileKey, FileState> states) {
         chunk.forEach(key -> states.put(key, FileState.ABSENT));
         List<FileKey> there = numbered(answer, answer.next("there"), chunk);
         List<String> lines = new ArrayList<>();
@@ -311,7 +311,7 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
         }
     }
 
-    private static FileState state(Answer answer, String line) {
+    private static FileState state(AnswerReader answer, String line) {
         String[] part = line.split(":", -1);
         if (part.length != 6) {
             throw answer.wrong();
@@ -329,7 +329,7 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
         }
     }
 
-    static void readDigests(Answer answer, List<FileKey> chunk, Map<FileKey, FileState> states) {
+    static void readDigests(AnswerReader answer, List<FileKey> chunk, Map<FileKey, FileState> states) {
         for (FileKey key : numbered(answer, answer.next("files"), chunk)) {
             String sum = answer.next();
             String following = answer.peek();
@@ -358,7 +358,7 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
         }
     }
 
-    private static List<FileKey> numbered(Answer answer, String numbers, List<FileKey> chunk) {
+    private static List<FileKey> numbered(AnswerReader answer, String numbers, List<FileKey> chunk) {
         List<FileKey> keys = new ArrayList<>();
         try {
             for (String number :

@@ -58,7 +58,7 @@ public final class FollowedFiles implements FactSource<FileKey, FileState> {
 
     @Override
     public Map<FileKey, FileState> parse(byte[] output, List<FileKey> keys) {
-        Answer answer = new Answer(name(), output);
+        AnswerReader answer = new AnswerReader(name(), output);
         Map<FileKey, FileState> states = new LinkedHashMap<>();
         for (FileKey key : keys) {
             String at = answer.next();
@@ -74,7 +74,7 @@ public final class FollowedFiles implements FactSource<FileKey, FileState> {
         return states;
     }
 
-    private static FileState followed(Answer answer, String at, FileState state) {
+    private static FileState followed(AnswerReader answer, String at, FileState state) {
         String path;
         try {
             path = FilesSource.text(FilesSource.decode(at.substring(at.indexOf(' ') + 1)));

@@ -151,7 +151,7 @@ public final class GitTrees implements FactSource<GitTrees.Key, GitTrees.Tree> {
 
     @Override
     public Map<Key, Tree> parse(byte[] output, List<Key> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Map<Key, Tree> trees = new LinkedHashMap<>();
         for (Key key : keys) {
             trees.put(

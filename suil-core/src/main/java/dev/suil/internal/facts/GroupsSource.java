@@ -44,7 +44,7 @@ public final class GroupsSource implements FactSource<String, GroupsSource.Group
 
     @Override
     public Map<String, Group> parse(byte[] output, List<String> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Map<String, Group> all = new HashMap<>();
         for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
             int colon = line.lastIndexOf(':');

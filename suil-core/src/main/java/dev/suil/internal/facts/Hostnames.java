@@ -44,7 +44,7 @@ public final class Hostnames implements FactSource<String, Hostnames.Names> {
 
     @Override
     public Map<String, Names> parse(byte[] output, List<String> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Names names = new Names(answer.next("file "), answer.next("kernel "));
         answer.end();
         return keys.stream().collect(Collectors.toMap(key -> key, key -> names));

@@ -41,7 +41,7 @@ public final class LocalUsers implements FactSource<String, List<Map<String, Obj
 
     @Override
     public Map<String, List<Map<String, Object>>> parse(byte[] output, List<String> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         List<Map<String, Object>> users = new ArrayList<>();
         for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
             String[] part = line.split(":", -1);

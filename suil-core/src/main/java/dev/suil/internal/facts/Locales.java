@@ -33,7 +33,7 @@ public final class Locales implements FactSource<String, Boolean> {
 
     @Override
     public Map<String, Boolean> parse(byte[] output, List<String> keys) {
-        Answer answer = new Answer(name(), output);
+        AnswerReader answer = new AnswerReader(name(), output);
         Set<String> listed = new HashSet<>();
         for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
             if (line.indexOf(' ') >= 0 || line.isEmpty()) {

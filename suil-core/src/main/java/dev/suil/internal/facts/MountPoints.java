@@ -46,7 +46,7 @@ public final class MountPoints implements FactSource<String, List<String>> {
 
     @Override
     public Map<String, List<String>> parse(byte[] output, List<String> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Map<String, List<String>> points = new LinkedHashMap<>();
         for (String key : keys) {
             List<String> found = new ArrayList<>();

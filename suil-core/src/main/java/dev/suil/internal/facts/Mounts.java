@@ -108,7 +108,7 @@ public final class Mounts implements FactSource<Mounts.Key, Mounts.State> {
 
     @Override
     public Map<Key, State> parse(byte[] output, List<Key> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Map<Key, State> known = new LinkedHashMap<>();
         for (Key key : keys) {
             String[] is = answer.next().split(" ", -1);

@@ -47,7 +47,7 @@ public final class OpenRcServices implements FactSource<String, OpenRcService> {
 
     @Override
     public Map<String, OpenRcService> parse(byte[] output, List<String> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Map<String, String> states = new HashMap<>();
         for (Matcher state : listed(STATE, answer, BETWEEN)) {
             states.put(state.group(1), state.group(2));
@@ -70,7 +70,7 @@ public final class OpenRcServices implements FactSource<String, OpenRcService> {
         return services;
     }
 
-    private static List<Matcher> listed(Pattern pattern, Answer answer, String end) {
+    private static List<Matcher> listed(Pattern pattern, AnswerReader answer, String end) {
         List<Matcher> listed = new ArrayList<>();
         for (String line = answer.next(); !line.equals(end); line = answer.next()) {
             Matcher matcher = pattern.matcher(line);

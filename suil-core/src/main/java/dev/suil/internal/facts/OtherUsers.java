@@ -38,7 +38,7 @@ public final class OtherUsers {
             suil_down() {
               up=$PWD
               suil_cd "./$1" ||
-                suil_fail "the directory ${up%/}/$1 does not exist: declare a directory resource before"
+                suil_fail "the directory ${up%/}/$1 does not exist: declare a directory resource first"
               [ "$PWD" = "${up%/}/$1" ] || [ "$1" = .. ] || suil_refuse "$up" "$1"
             }
             suil_enter() {

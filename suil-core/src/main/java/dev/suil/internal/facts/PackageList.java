@@ -120,7 +120,7 @@ public record PackageList(String name, String installed, String candidates)
     private record Lines(Map<String, String> versions, Map<String, String> providers, Map<String, String> candidates) {
 
         static Lines read(String source, byte[] output) {
-            Answer answer = new Answer(source, output, StandardCharsets.UTF_8);
+            AnswerReader answer = new AnswerReader(source, output, StandardCharsets.UTF_8);
             Lines lines = new Lines(new HashMap<>(), new HashMap<>(), new HashMap<>());
             for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
                 String[] part = line.split("\t", -1);

@@ -91,7 +91,7 @@ public final class ShadowSource implements FactSource<String, ShadowSource.Entry
 
     @Override
     public Map<String, Entry> parse(byte[] output, List<String> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Map<String, Entry> entries = new LinkedHashMap<>();
         for (String key : keys) {
             String line = answer.next();

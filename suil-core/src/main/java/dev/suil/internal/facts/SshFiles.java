@@ -72,7 +72,7 @@ public final class SshFiles implements FactSource<String, SshFiles.Content> {
 
     @Override
     public Map<String, Content> parse(byte[] output, List<String> keys) {
-        Answer answer = new Answer(name(), output);
+        AnswerReader answer = new AnswerReader(name(), output);
         Map<String, Content> files = new LinkedHashMap<>();
         for (String key : keys) {
             String line = answer.next();

@@ -57,7 +57,7 @@ public final class Sysctls implements FactSource<String, Sysctls.Setting> {
 
     @Override
     public Map<String, Setting> parse(byte[] output, List<String> keys) {
-        Answer answer = new Answer(name(), output);
+        AnswerReader answer = new AnswerReader(name(), output);
         Map<String, Setting> settings = new LinkedHashMap<>();
         for (String key : keys) {
             String line = answer.next();

@@ -60,7 +60,7 @@ public final class SystemdUnits implements FactSource<String, SystemdUnit> {
     /** Parses lines of {@code Name=value} and an empty line for each unit, in the order of {@code keys}. */
     @Override
     public Map<String, SystemdUnit> parse(byte[] output, List<String> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Map<String, SystemdUnit> units = new LinkedHashMap<>();
         for (String key : keys) {
             Map<String, String> properties = new HashMap<>();

@@ -157,7 +157,7 @@ public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
 
     @Override
     public Map<Key, Entries> parse(byte[] output, List<Key> keys) {
-        Answer answer = new Answer(name(), output);
+        AnswerReader answer = new AnswerReader(name(), output);
         Map<Key, Entries> trees = new LinkedHashMap<>();
         for (Key key : keys) {
             List<String> names = answer.names("in ");

@@ -63,7 +63,7 @@ public final class Triggers implements FactSource<String, Triggers.Recorded> {
 
     @Override
     public Map<String, Recorded> parse(byte[] output, List<String> keys) {
-        Answer answer = new Answer(name(), output);
+        AnswerReader answer = new AnswerReader(name(), output);
         Map<String, Recorded> recorded = new HashMap<>();
         for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
             String[] part = line.split(" ", -1);

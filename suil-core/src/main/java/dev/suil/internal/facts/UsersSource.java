@@ -73,7 +73,7 @@ public final class UsersSource implements FactSource<UserKey, UserAccount> {
 
     @Override
     public Map<UserKey, UserAccount> parse(byte[] output, List<UserKey> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         List<String[]> groups = new ArrayList<>();
         for (String line = answer.peek(); line != null && line.startsWith("group:"); line = answer.peek()) {
             groups.add(answer.next().split(":", -1));

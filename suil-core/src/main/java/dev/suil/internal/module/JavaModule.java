@@ -165,7 +165,7 @@ record JavaModule(
         return variables.confidential() ? problem.withHint(Messages.text("JavaModule.messageMayHoldSecret")) : problem;
     }
 
-    /** Contains neither code nor templates, because not everybody may see them. */
+    /** Contains neither code nor templates, because they can be confidential. */
     @Override
     public String toString() {
         return "module " + name() + " " + digest;

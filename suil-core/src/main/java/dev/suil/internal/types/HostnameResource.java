@@ -49,12 +49,12 @@ public record HostnameResource(@Description(single = true) String hostname) impl
         Plan plan = new Parts(facts, force)
                 .step(
                         !is.file().equals(hostname),
-                        new Change.Attribute("at the start", is.file(), hostname),
+                        new Change.Attribute("at boot", is.file(), hostname),
                         write,
                         then)
                 .step(
                         !is.kernel().equals(hostname),
-                        new Change.Attribute("by now", is.kernel(), hostname),
+                        new Change.Attribute("current", is.kernel(), hostname),
                         Operation.of(Messages.text("HostnameResource.set", hostname), script()),
                         then)
                 .plan();

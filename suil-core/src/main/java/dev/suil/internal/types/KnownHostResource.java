@@ -88,7 +88,7 @@ public record KnownHostResource(KeyFile file, String host, List<SshKey> keys) im
 
     /**
      * Whether {@code field}, a list of names or one hashed name, contains {@code host}. Lines with a marker such as
-     * {@code @cert-authority} are no keys of a host.
+     * {@code @cert-authority} are not host keys.
      */
     static boolean names(String field, String host) {
         return field.startsWith(HASHED)

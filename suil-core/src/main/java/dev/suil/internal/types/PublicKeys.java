@@ -12,13 +12,13 @@ final class PublicKeys {
 
     private PublicKeys() {}
 
-    /** True if {@code text} starts like an armoured key. */
+    /** True if {@code text} starts like an armored key. */
     static boolean areArmoured(String text) {
         return text.stripLeading().startsWith(BEGIN);
     }
 
-    /** {@code keys} in armoured form, with a line break at the end. Keys that are armoured already are not changed. */
-    static String armoured(byte[] keys) {
+    /** {@code keys} in armored form, with a line break at the end. Keys that are armored already are not changed. */
+    static String armored(byte[] keys) {
         String text = new String(keys, ISO_8859_1);
         if (areArmoured(text)) {
             return text.strip() + "\n";
@@ -29,7 +29,7 @@ final class PublicKeys {
                 + Base64.getEncoder().encodeToString(sum) + "\n" + END + "\n";
     }
 
-    /** The checksum at the end of an armoured key: RFC 4880, 6.1. */
+    /** The checksum at the end of an armored key: RFC 4880, 6.1. */
     private static int crc24(byte[] bytes) {
         int crc = 0xB704CE;
         for (byte b : bytes) {

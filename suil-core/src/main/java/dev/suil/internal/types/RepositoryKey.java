@@ -21,7 +21,7 @@ import java.util.Set;
 
 /**
  * The public key of a repository, which the node downloads once. A comment in the file says from where, so that another
- * address or checksum replaces it. A binary key becomes an armoured one, since apt expects what the file name says.
+ * address or checksum replaces it. A binary key becomes an armored one, since apt expects what the file name says.
  */
 record RepositoryKey(String path, Fetched from) implements Resource {
 

@@ -39,13 +39,13 @@ record RepositoryType(
         @Description("For apt: the architectures. Default: those of the node.")
         Optional<List<String>> architectures,
 
-        @Description("The public key of the repository, as armoured text.")
+        @Description("The public key of the repository, as armored text.")
         Optional<String> key,
 
-        @Description("The public key, as a file below the module's `files/`, armoured or not.")
+        @Description("The public key, as a file below the module's `files/`, armored or not.")
         Optional<String> keySource,
 
-        @Description("The address of the public key, armoured or not. The node downloads it once.")
+        @Description("The address of the public key, armored or not. The node downloads it once.")
         Optional<String> keyUrl,
 
         @Description("The digest of the file at `key_url`: `sha256:` and 64 hex digits.")
@@ -101,14 +101,14 @@ record RepositoryType(
         if (absent) {
             return List.of(new RepositoryResource(name, FileResource.absent(keyFile), FileResource.absent(file)));
         }
-        String armoured = key.map(text -> text.getBytes(StandardCharsets.UTF_8))
+        String armored = key.map(text -> text.getBytes(StandardCharsets.UTF_8))
                 .or(() -> keySource.map(files::moduleFile))
-                .map(PublicKeys::armoured)
+                .map(PublicKeys::armored)
                 .orElse(null);
         String signed = keyUrl.isPresent() ? keyFile : signedBy.orElse(null);
         String text = apt
-                ? deb822(node, armoured == null ? signed : embedded(armoured))
-                : repo(armoured == null ? signed : keyFile);
+                ? deb822(node, armored == null ? signed : embedded(armored))
+                : repo(armored == null ? signed : keyFile);
         FileResource sources = new FileResource(
                 file,
                 Bytes.of(text),
@@ -120,9 +120,9 @@ record RepositoryType(
                 ? new RepositoryKey(
                         keyFile,
                         new Fetched(keyUrl.get(), Fetched.checksum(keyChecksum).orElse("")))
-                : apt || armoured == null
+                : apt || armored == null
                         ? null
-                        : FileResource.of(keyFile, Bytes.of(armoured), new Attributes("root", "root", "0644"));
+                        : FileResource.of(keyFile, Bytes.of(armored), new Attributes("root", "root", "0644"));
         return List.of(new RepositoryResource(name, ownKey, sources));
     }
 

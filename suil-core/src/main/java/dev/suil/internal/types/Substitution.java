@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a text in place of what an {@link Ere} matches. In the text, {@code \1} stands for what the first group matches,
+ * Puts text in place of what an {@link Ere} matches. In the text, {@code \1} stands for what the first group matches,
  * and so on. The node does it with {@code sed -E}, and this class predicts the result.
  */
 final class Substitution {

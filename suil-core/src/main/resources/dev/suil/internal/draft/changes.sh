@@ -1,4 +1,4 @@
-# Prints what may differ from a fresh installation of Debian, and what is needed to decide that. Changes nothing.
+# Prints possible differences from a fresh installation of Debian, and the data to check them. Changes nothing.
 # Each line starts with a word that says what it is. Its fields are separated by tabs and never empty. Names with
 # control characters are left out. SKIPPED is a shell pattern for files with contents that must not be read.
 scripts='/var/lib/dpkg/info/*.preinst /var/lib/dpkg/info/*.postinst /var/lib/dpkg/info/*.config /var/lib/dpkg/info/*.postrm'
@@ -50,7 +50,7 @@ suil_entries() {
     find "$home/.ssh" -maxdepth 1 '(' -type d -o -type f '(' -name authorized_keys -o -name config -o -name 'id_*' ')' ')' "$@"
   done
 }
-# A link that a package makes only once, so that it stays away if somebody removed it.
+# A link that a package makes only once, so that it stays away if it was removed.
 suil_removed() {
   if [ -e "/var/lib/dpkg/info/$1.postinst" ] && [ ! -L "$2" ]; then
     printf 'entry\t%s\t-\t0\t-\t-\t0\t0\t=\t=%s\n' "$2" "$1"

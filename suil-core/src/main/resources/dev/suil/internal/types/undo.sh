@@ -315,7 +315,7 @@ $(cat "$1.handler")"
   base64 -d <"$input.input" | "$@"
 }
 
-# Stops what did not run before, and disables units that did not exist, as long as their own files are there to say how.
+# Stops units that did not run before, and disables new units, while their unit files still exist.
 stop_services() {
   [ -e "$undo/services" ] || return 0
   while read -r unit active enabled; do

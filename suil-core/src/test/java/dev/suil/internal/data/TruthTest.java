@@ -85,7 +85,7 @@ class TruthTest {
     }
 
     @Test
-    void whatHoldsSomethingIsTrueWhateverItIs() {
+    void everyNonEmptyValueIsTrue() {
         Scalar no = Scalar.text("no", HERE);
         assertThat(Truth.of(new Sequence(List.of(no), HERE))).isTrue();
         assertThat(Truth.of(new Mapping(

@@ -80,7 +80,7 @@ final class FoundSecretsTest {
     }
 
     @Test
-    void variablesOfScriptsAreNoSecrets() {
+    void variablesOfScriptsAreNotSecrets() {
         assertThat(hidden("/usr/local/bin/x", "#!/bin/sh\npassword=$1\nlogin --password \"$password\"\n"))
                 .doesNotContain("***");
     }

@@ -129,7 +129,7 @@ class DirectoryJsonTest {
     }
 
     @Test
-    void aProblemHasEveryFieldAndNullWhereThereIsNothingToSay() throws IOException {
+    void aProblemHasEveryFieldAndNullIfThereIsNothingToSay() throws IOException {
         Problem full = Problem.of(ProblemCode.MERGE_TYPE_MISMATCH, new Origin("data/a.yaml", 3, 5), "no")
                 .withNode("n")
                 .withPath(KeyPath.of("app", "a.b"))

@@ -18,7 +18,7 @@ final class RecordJsonTest {
             @Nullable String ended, boolean interrupted, List<Step> steps, Map<String, List<String>> modules) {}
 
     @Test
-    void componentsStandByNameInOrderWithoutThoseThatAreNull() throws IOException {
+    void componentsAreByNameInOrderWithoutThoseThatAreNull() throws IOException {
         Run run = new Run(
                 null,
                 true,

@@ -61,7 +61,7 @@ class IpLiteralTest {
                 "-1",
                 " 192.0.2.1"
             })
-    void isNoAddress(String text) {
+    void isNotAnAddress(String text) {
         assertThat(IpLiteral.is(text, Ip.V4)).isFalse();
         assertThat(IpLiteral.is(text, Ip.V6)).isFalse();
         assertThat(IpLiteral.is(text, Ip.ANY)).isTrue();

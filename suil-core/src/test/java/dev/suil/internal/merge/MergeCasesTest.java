@@ -30,7 +30,7 @@ import org.junit.jupiter.api.TestReporter;
 
 /**
  * Merges that other tools do, in a folder {@code merge-cases} of the corpora: what those tools mark in their own ways is
- * written with our tags, and the result must be theirs, but where we decided otherwise.
+ * written with our tags, and the result must be theirs, unless we differ on purpose.
  */
 class MergeCasesTest {
 
@@ -63,7 +63,7 @@ class MergeCasesTest {
     private static final String WHOLE = "a layer as a whole replaces nothing";
     private static final String BY_VALUE = "nothing deletes items by their value";
 
-    /** Where our result is another, and why. {@code docs/development/data-corpora.md} says the same. */
+    /** The cases with a different result, and why. {@code docs/development/data-corpora.md} lists them too. */
     private static final Map<String, String> DECIDED = Map.ofEntries(
             Map.entry("deep_merge-gem/line-0159", OTHER_TYPE),
             Map.entry("reclass-parameters/test_merge_dict_over_scalar_allow", OTHER_TYPE),
@@ -144,7 +144,7 @@ class MergeCasesTest {
     }
 
     /**
-     * How our result differs; null where it does not.
+     * How our result differs; null if it does not.
      *
      * @param expected null for an error
      */
@@ -154,7 +154,7 @@ class MergeCasesTest {
         boolean lowest = true;
         for (JsonNode layer : merge.get("layers_low_to_high")) {
             if (!layer.isObject()) {
-                return "a layer that is no mapping";
+                return "a layer that is not a mapping";
             }
             Written written = tagged.layer(layer, lowest);
             data = new Merge(problems).merge(data, Objects.requireNonNull(Contents.entries(written)));

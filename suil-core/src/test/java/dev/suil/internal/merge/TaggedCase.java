@@ -23,11 +23,11 @@ import java.util.Set;
 /**
  * Writes the layers of another tool with our tags.
  *
- * @param replaceLists whether a list stands in place of the one below
+ * @param replaceLists whether a list replaces the one below
  * @param prefixes whether {@code ~} before a key replaces
  * @param patches whether {@code $patch} says what to do, and null deletes
  * @param byName the keys of lists whose items are merged by name
- * @param replacing the keys whose values stand in place of those below
+ * @param replacing the keys whose values replace those below
  */
 record TaggedCase(boolean replaceLists, boolean prefixes, boolean patches, Set<String> byName, Set<String> replacing) {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How the fields of an item become the record of its type, and what is wrong with those that do not. */
+/** Binding the fields of an item to the record of its type, and the errors for invalid fields. */
 class ItemBindingTest {
 
     @TempDir
@@ -61,7 +61,7 @@ class ItemBindingTest {
     }
 
     @Test
-    void passwordThatIsNoHashIsExplainedEvenIfItIsSecret() {
+    void passwordThatIsNotAHashIsExplainedEvenIfItIsSecret() {
         assertThat(Workspace.problems(() ->
                         declare("- {user: ann, password: '{{ pw }}'}", SampleSecrets.yaml("pw"), secret -> "hunter2")))
                 .singleElement()

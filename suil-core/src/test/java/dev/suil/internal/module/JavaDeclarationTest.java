@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a module in Java says what it wants, what is wrong, and what it must know before. */
+/** How a Java module declares resources, reports problems and asks for facts. */
 class JavaDeclarationTest {
 
     @TempDir
@@ -110,7 +110,7 @@ class JavaDeclarationTest {
     }
 
     @Test
-    void whatTheConfigurationLeavesOutIsNoValueOfAField() {
+    void whatTheConfigurationLeavesOutIsNotAValueOfAField() {
         module("""
                         resources.file("/etc/x").content((String) configuration.get("text")).mode("0644");
                         resources.file((String) configuration.get("path"));
@@ -124,7 +124,7 @@ class JavaDeclarationTest {
     }
 
     @Test
-    void aCheckOfTheModuleTellsThePlaceInTheDataAndItsOwn() {
+    void aCheckOfTheModuleReportsThePlaceInTheDataAndItsOwn() {
         module("""
                         resources.problem("ports.1", "the port is taken");
                         resources.problem("", "too little is said");

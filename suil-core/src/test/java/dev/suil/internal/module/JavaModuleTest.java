@@ -108,7 +108,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void anotherLoadTakesTheCompiledClassesAndChangedSourcesAreCompiledAnew() throws IOException {
+    void anotherLoadTakesTheCompiledClassesAndChangedSourcesAreCompiledAgain() throws IOException {
         workspace.load("m");
         Path entry = compiled().get(0);
         Files.writeString(entry.resolve("mark"), "still here");
@@ -176,7 +176,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void whatTheCodeThrowsIsAProblemAtItsLine() {
+    void anExceptionOfTheModuleIsAProblemAtItsLine() {
         module("        throw new IllegalArgumentException(\"odd: \" + configuration.get(\"a\"));");
 
         assertThat(workspace.problems("x", "a: 1.10"))
@@ -189,7 +189,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void whatAClassThrowsWhenItIsLoadedIsToldToo() {
+    void whatAClassThrowsWhenItIsLoadedIsReportedToo() {
         workspace.file("modules/x/X.java", """
                         public class X implements dev.suil.module.Module<java.util.Map> {
                             static final int PORT = Integer.parseInt("none");
@@ -206,7 +206,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void whatTheCodeThrowsIsNotShownOnceItMayHoldAPlainText() {
+    void anExceptionOfTheModuleIsNotShownOnceItMayHoldAPlainText() {
         module("        throw new IllegalArgumentException(\"odd: \" + configuration.get(\"token\"));");
 
         assertThat(Workspace.problems(

@@ -190,7 +190,7 @@ class ModuleLoaderTest {
     }
 
     @Test
-    void whatIsWrongWithModulesYamlIsReportedBesides() {
+    void anErrorInModulesYamlIsReportedBesides() {
         workspace.file("modules.yaml", "moduls: {}\n").file("modules/m/module.yaml", "x: 1\n");
 
         assertThat(problems("m"))

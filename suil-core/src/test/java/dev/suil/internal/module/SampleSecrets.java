@@ -5,7 +5,7 @@ import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
 import java.nio.charset.StandardCharsets;
 
-/** Real ciphertexts, of a key that nobody has. */
+/** Real ciphertexts, of a key that was discarded. */
 final class SampleSecrets {
 
     private SampleSecrets() {}

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A resource type that keeps what its fields said, for tests of how a module declares. */
+/** A resource type that records its fields, for tests of declarations. */
 @Description("A thing.")
 record ThingType(
         String name,

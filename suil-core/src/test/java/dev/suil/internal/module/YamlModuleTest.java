@@ -346,7 +346,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void fieldsBelowTheirTypeAreOneProblemThatSaysWhereTheyStand() {
+    void fieldsBelowTheirTypeAreOneProblemThatSaysWhereTheyAre() {
         module("resources:\n  - name: x\n    thing:\n      template: t\n");
 
         assertThat(workspace.problems("m", "{}"))
@@ -455,7 +455,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void aSecretMayStandInTheModuleItself() {
+    void aSecretMayAppearInTheModuleItself() {
         module("resources: [{thing: a, content: " + SampleSecrets.payload() + "}]");
 
         assertThat(workspace.things("m", "{}").get(0).said().get("content")).startsWith("sha256:");

@@ -37,7 +37,7 @@ final class BatcherTest {
     }
 
     @Test
-    void whatFollowsEachOtherIsDoneInOneGo() {
+    void adjacentOperationsAreBatched() {
         assertThat(join(load("a"), load("b"), load("c"))).containsExactly("a: load a b c", "b: with a", "c: with a");
     }
 

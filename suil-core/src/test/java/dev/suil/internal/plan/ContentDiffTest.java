@@ -32,7 +32,7 @@ final class ContentDiffTest {
     }
 
     @Test
-    void tellsSizesAndDigestsOfBinaryContent() {
+    void reportsSizesAndDigestsOfBinaryContent() {
         String diff = ContentDiff.unified(new byte[] {0, 1}, new byte[] {(byte) 0xff});
 
         assertThat(diff)

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 final class DeclarationChecksTest {
 
     @Test
-    void twoWishesForOneResourceNameBothPlaces() {
+    void twoDeclarationsForOneResourceNameBothPlaces() {
         DeclaredResource other =
                 new DeclaredResource(Setting.of("a", "2"), List.of(), new Origin("modules/n/module.yaml", 9, 3));
 
@@ -42,7 +42,7 @@ final class DeclarationChecksTest {
     }
 
     @Test
-    void twoCommandsOfTheSameWordsAreToldToHaveNames() {
+    void twoCommandsOfTheSameWordsNeedNames() {
         assertThat(DeclarationChecks.problems(List.of(module("m", psql("psql", "/ann"), psql("psql", "/bob")))))
                 .extracting(Problem::hint)
                 .containsExactly("give each its own 'name'");
@@ -56,7 +56,7 @@ final class DeclarationChecksTest {
     }
 
     @Test
-    void theSameWishTwiceIsNoProblem() {
+    void theSameDeclarationTwiceIsNotAProblem() {
         assertThat(DeclarationChecks.problems(
                         List.of(module("m", set("a", "1"), set("a", "1")), module("n", set("a", "1")))))
                 .isEmpty();
@@ -142,7 +142,7 @@ final class DeclarationChecksTest {
     }
 
     @Test
-    void aSecretInAValueIsNoProblem() {
+    void aSecretInAValueIsNotAProblem() {
         assertThat(problems(declarations(set("a", "sha256:0")), declarations(set("a", "plain"))))
                 .isEqualTo("[]");
     }

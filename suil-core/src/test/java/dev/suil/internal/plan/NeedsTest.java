@@ -244,7 +244,7 @@ class NeedsTest {
                 new Mistake(
                         new MariadbDatabaseType(
                                 "shop", Optional.empty(), Optional.empty(), new DatabaseRemoval(false, false)),
-                        "MariaDB does not answer on its socket: install and start it before",
+                        "MariaDB does not answer on its socket: install and start it first",
                         null),
                 new Mistake(
                         new FileResource(
@@ -269,7 +269,7 @@ class NeedsTest {
 
     @ParameterizedTest
     @MethodSource("mistakes")
-    void whatIsDeclaredBeforeOrMayComeWithAPackageIsNoMistake(Mistake mistake) {
+    void whatIsDeclaredBeforeOrMayComeWithAPackageIsNotAMistake(Mistake mistake) {
         if (mistake.earlier() != null) {
             assertThat(plan(mistake.earlier(), mistake.resource()).problems()).isEmpty();
         }
@@ -316,7 +316,7 @@ class NeedsTest {
 
     /** An archive, a Git tree and a mount create the missing folders above them, as a directory does. */
     @Test
-    void foldersAboveANewFolderAreNoMistake() {
+    void foldersAboveANewFolderAreNotAMistake() {
         for (Resource made : List.of(
                 directory("/opt/app/new"),
                 new ArchiveResource(

@@ -38,7 +38,7 @@ final class PlannerTest {
     private static final Origin PLACE = new Origin("modules/m/module.yaml", 2, 3);
 
     @Test
-    void whatIsAsItShouldBeIsNotPlanned() {
+    void aCorrectResourceIsNotPlanned() {
         NodePlan plan = plan(Setting.facts("a", "1"), module("m", set("a", "1")));
 
         assertThat(plan.isEmpty()).isTrue();
@@ -66,7 +66,7 @@ final class PlannerTest {
     }
 
     @Test
-    void forceIssuesOperationsWhereNothingDiffers() {
+    void forceIssuesOperationsIfNothingDiffers() {
         Desired forced = module("m", set("a", "1", "h")).with(true, true);
 
         NodePlan plan = plan(Setting.facts("a", "1"), forced);
@@ -114,7 +114,7 @@ final class PlannerTest {
     }
 
     @Test
-    void aResourceOfTwoModulesIsChangedOnceAndOwesTheHandlersOfBoth() {
+    void aResourceOfTwoModulesIsChangedOnceAndNotifiesTheHandlersOfBoth() {
         NodePlan plan =
                 plan(Setting.facts("a", ""), module("m", set("a", "1", "h")), module("n", set("a", "1", "restart x")));
 
@@ -125,7 +125,7 @@ final class PlannerTest {
     }
 
     @Test
-    void whatIsOwedRunsThoughNothingDiffers() {
+    void pendingHandlersRunThoughNothingDiffers() {
         Set<HandlerRef> owed =
                 Set.of(new HandlerRef("m", "h"), new HandlerRef("gone", "h"), new HandlerRef("m", "gone"));
 
@@ -191,7 +191,7 @@ final class PlannerTest {
     }
 
     @Test
-    void whatIsPendingRunsAtTheFirstPointOfItsModule() {
+    void aPendingHandlerRunsAtTheFirstPointOfItsModule() {
         Desired m = module("m", set("a", "1"), declared(new RunHandlers()), set("b", "1"));
 
         NodePlan plan = Planner.plan(List.of(m), Setting.facts("a", "1", "b", "1"), Set.of(new HandlerRef("m", "h")));
@@ -252,7 +252,7 @@ final class PlannerTest {
     }
 
     @Test
-    void someResourcesArePlannedAgainOnWhatIsThereByNow() {
+    void someResourcesArePlannedAgainOnTheCurrentState() {
         List<Desired> all = List.of(module("m", set("a", "1", "h"), set("b", "1", "h"), set("c", "1")));
 
         List<PlannedResource> again = Planner.again(

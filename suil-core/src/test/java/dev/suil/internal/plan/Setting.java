@@ -17,13 +17,13 @@ import java.util.Set;
  * A resource of tests: a name that should have a value, and a label that should be there.
  *
  * @param source whose value is read; mostly {@code name}
- * @param brings the name of another setting, of which nobody knows what becomes of it; empty for none
+ * @param brings the name of another setting, whose later value is unknown; empty for none
  */
 record Setting(String name, String source, String value, String label, String brings) implements Resource {
 
     private static final String UNKNOWN = "?";
 
-    /** Values by name; what was never set is empty. */
+    /** Values by name; empty if never set. */
     static final FactSource<String, String> VALUES = new FactSource<>() {
         @Override
         public String name() {

@@ -28,7 +28,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A secret reaches a node on standard input alone. */
+/** A secret reaches a node only on standard input. */
 class VisibleSecretsTest {
 
     private static final Facts EMPTY_NODE = Facts.of(Map.of(

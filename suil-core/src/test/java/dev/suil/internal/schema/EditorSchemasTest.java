@@ -142,7 +142,7 @@ class EditorSchemasTest {
             modules  | modules: {labels: {}}
             requires | all: base
             """)
-    void whatIsMisspeltOrMisplacedIsRefused(String name, String text) {
+    void aMisspeltOrMisplacedKeyIsRefused(String name, String text) {
         assertThat(flaws(name, example(), text)).isNotEmpty();
     }
 
@@ -283,7 +283,7 @@ class EditorSchemasTest {
         return (Value) Objects.requireNonNull(read.root());
     }
 
-    /** What is wrong with {@code text} as an editor sees it: without its tags. */
+    /** The errors in {@code text} as an editor sees it: without its tags. */
     private static List<String> flaws(String name, KnownNames known, String text) {
         String seen = text.replaceAll("(?m)(^|[\\s\\[{])!(ENC|LOOKUP|replace|append|merge|delete)\\b ?", "$1");
         JsonNode tree = PublicTree.of(read(seen));

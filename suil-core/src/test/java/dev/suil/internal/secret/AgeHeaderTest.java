@@ -18,7 +18,7 @@ class AgeHeaderTest {
     }
 
     @Test
-    void whatIsMissingIsSaid() {
+    void aMissingValueIsReported() {
         assertThat(flaw("")).contains("start");
         assertThat(flaw("age-encryption.org/v2\n-> X25519 share\nbody\n--- mac\n" + "p".repeat(32)))
                 .contains("start");

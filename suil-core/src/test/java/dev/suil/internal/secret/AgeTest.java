@@ -53,7 +53,7 @@ class AgeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "!ENC[]", "!ENC[%%%]", "!ENC[abc", "secret text"})
-    void whatIsNoBase64IsNotRead(String text) {
+    void invalidBase64IsNotRead(String text) {
         assertThat(EncryptedValue.read(text)).isEmpty();
     }
 

@@ -31,7 +31,7 @@ class IdentitiesTest {
     }
 
     @Test
-    void onlyCommentsAreNoKey() {
+    void onlyCommentsAreNotAKey() {
         assertThat(Identities.parse(" # none\n").isEmpty()).isTrue();
     }
 

@@ -40,26 +40,26 @@ class RedactorTest {
     };
 
     @Test
-    void everyOccurrenceIsStruck() {
+    void everyOccurrenceIsRedacted() {
         assertThat(Redactor.of(List.of("hunter2")).redact("hunter2 is hunter2, nothunter23"))
                 .isEqualTo("*** is ***, not***3");
     }
 
     @Test
-    void whereOneSecretHoldsAnotherTheLongerIsStruckWhole() {
+    void ifOneSecretHoldsAnotherTheLongerIsRedactedWhole() {
         assertThat(Redactor.of(List.of("pass", "password", "sword fish")).redact("password; password fish"))
                 .isEqualTo("***; ***");
     }
 
     @Test
-    void secretsThatOverlapAreStruckAsOne() {
+    void secretsThatOverlapAreRedactedAsOne() {
         Redactor redactor = Redactor.of(List.of("abcdef", "defghi", "cde"));
         assertThat(redactor.redact("x abcdefghi y")).isEqualTo("x *** y");
         assertThat(redactor.redact("x abcdefabcdef y")).isEqualTo("x ****** y");
     }
 
     @Test
-    void aTextThatBreaksOffLosesTheBeginningOfASecretToo() {
+    void aStringThatBreaksOffLosesTheBeginningOfASecretToo() {
         Redactor redactor = Redactor.of(List.of("correct horse battery", "it's a \"staple\" of paper"));
         assertThat(redactor.redactCut("login correct ho")).isEqualTo("login ***");
         assertThat(redactor.redactCut("login correct horse batter")).isEqualTo("login ***");
@@ -69,7 +69,7 @@ class RedactorTest {
     }
 
     @Property
-    void ofATextThatBreaksOffInASecretAtMostSevenCharactersAreLeft(
+    void ofTextThatBreaksOffInASecretAtMostSevenCharactersAreLeft(
             @ForAll @AlphaChars @StringLength(min = 9, max = 30) String secret, @ForAll @IntRange(max = 29) int cut) {
         String begun = secret.substring(0, Math.min(cut, secret.length() - 1));
         String redacted = Redactor.of(List.of(secret)).redactCut("= " + begun);
@@ -86,7 +86,7 @@ class RedactorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "ab", "x1y"})
-    void aVeryShortSecretIsStruckOnlyWhereItStandsAlone(String secret) {
+    void aVeryShortSecretIsRedactedOnlyIfItIsAlone(String secret) {
         Redactor redactor = Redactor.of(List.of(secret));
         assertThat(redactor.redact("pin=" + secret + ";")).isEqualTo("pin=***;");
         assertThat(redactor.redact(secret)).isEqualTo("***");
@@ -94,7 +94,7 @@ class RedactorTest {
     }
 
     @Test
-    void linesOfASecretAreStruckOneByOneAndTinyOnesAreNot() {
+    void linesOfASecretAreRedactedOneByOneAndTinyOnesAreNot() {
         Redactor redactor = Redactor.of(List.of("-----BEGIN KEY-----\r\nbXkga2V5\r\n}\r\n-----END KEY-----\r\n"));
         assertThat(redactor.redact("    -----BEGIN KEY-----\n    bXkga2V5\n    }\n"))
                 .isEqualTo("    ***\n    ***\n    }\n");
@@ -106,7 +106,7 @@ class RedactorTest {
     }
 
     @Test
-    void spellingsInAShellAreStruck() {
+    void spellingsInAShellAreRedacted() {
         for (String secret : SECRETS) {
             Redactor redactor = Redactor.of(List.of(secret));
             assertThat(redactor.redact("echo " + Sh.quote("before " + secret + " after")))
@@ -123,7 +123,7 @@ class RedactorTest {
     @ValueSource(
             strings = {"printf '%q\\n' \"x $S y\"", "declare -p S", "echo \"${S@Q}\"", "echo \"$S\"", "set -x; : \"$S\""
             })
-    void whatAShellPrintsIsStruck(String line) throws IOException, InterruptedException {
+    void whatAShellPrintsIsRedacted(String line) throws IOException, InterruptedException {
         for (String secret : SECRETS) {
             for (String program : new String[] {"bash", "sh"}) {
                 if (program.equals("sh") && (line.contains("%q") || line.contains("@Q") || line.contains("declare"))) {
@@ -145,7 +145,7 @@ class RedactorTest {
     }
 
     @Test
-    void spellingsThatYamlWritersChooseAreStruck() {
+    void spellingsThatYamlWritersChooseAreRedacted() {
         for (String secret : SECRETS) {
             for (ScalarStyle style : ScalarStyle.values()) {
                 for (boolean unicode : new boolean[] {true, false}) {
@@ -166,7 +166,7 @@ class RedactorTest {
     }
 
     @Test
-    void spellingsInJsonAreStruck() throws JsonProcessingException {
+    void spellingsInJsonAreRedacted() throws JsonProcessingException {
         JsonMapper plain = new JsonMapper();
         JsonMapper ascii =
                 JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
@@ -184,7 +184,7 @@ class RedactorTest {
     }
 
     @Test
-    void spellingsInYamlAreStruck() {
+    void spellingsInYamlAreRedacted() {
         for (String secret : SECRETS) {
             assertThat(Redactor.of(List.of(secret)).redact("k: '" + secret.replace("'", "''") + "'"))
                     .as(secret)
@@ -193,7 +193,7 @@ class RedactorTest {
     }
 
     @Test
-    void spellingsInAUrlAreStruck() {
+    void spellingsInAUrlAreRedacted() {
         for (String secret : SECRETS) {
             Redactor redactor = Redactor.of(List.of(secret));
             String form = URLEncoder.encode(secret, StandardCharsets.UTF_8);
@@ -205,7 +205,7 @@ class RedactorTest {
     }
 
     @Test
-    void base64BrokenIntoLinesIsStruck() {
+    void base64BrokenIntoLinesIsRedacted() {
         String secret = "a long secret ".repeat(30);
         for (int width : new int[] {76, 64}) {
             String broken = Base64.getMimeEncoder(width, new byte[] {'\n'})
@@ -215,7 +215,7 @@ class RedactorTest {
     }
 
     @Property
-    void base64IsStruckWhateverStandsAroundTheSecret(
+    void base64IsRedactedWhateverIsAroundTheSecret(
             @ForAll @Size(max = 9) byte[] before,
             @ForAll @StringLength(min = 4, max = 40) String secret,
             @ForAll @Size(max = 9) byte[] after,

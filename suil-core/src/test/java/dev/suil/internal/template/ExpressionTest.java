@@ -141,7 +141,7 @@ class ExpressionTest {
                 "not absent",
                 "absent is empty"
             })
-    void whatIsMissingCountsAsEmpty(String expression) {
+    void aMissingValueCountsAsEmpty(String expression) {
         assertThat(isTrue(expression)).isTrue();
     }
 
@@ -216,7 +216,7 @@ class ExpressionTest {
                 "port >; ",
                 "port }} {{ ring;"
             })
-    void whatIsNoExpressionIsAProblemWithWhatToWrite(String expression, String hint) {
+    void anInvalidExpressionIsAProblemWithWhatToWrite(String expression, String hint) {
         TemplateException refused =
                 catchThrowableOfType(TemplateException.class, () -> templates.expression(expression, PLACE));
 

@@ -3,6 +3,7 @@ package dev.suil.internal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,33 +13,75 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Messages, help and documents use plain words, which readers of another first language know too. */
+/** Messages, documents, comments and test names use plain words, which non-native readers know too. */
 class WordsTest {
 
     private static final Pattern UNCLEAR = Pattern.compile(
-            "\\b(?:nobody|somebody|whoever|mend(?:s|ed)?|owe[sd]?|put right|is told|is said|tells|all is well|accepts none"
-                    + "|what is given|what somebody says|there is no place for|is no (?:valid )?name|in front of|came to be"
-                    + "|comes to be|thereof|whereby|hereby|lest)\\b",
+            "(?<![\\w/$-])(?:(?<!as |: |user )nobody|somebody|anybody|everybody|whoever|mend(?:s|ed)?|owe[sd]?|put right"
+                    + "|(?:is|are) (?:told|said)|tells|all is well|accepts none|what is given|there is no place for"
+                    + "|(?<!there )(?:is|are) no (?!longer|more)\\w+|in front of|(?:came|comes) to be|belongs? into"
+                    + "|stands? behind|anew|apply holds the node|a text(?! file| editor| block)|thereof|whereby|hereby|lest)\\b",
             Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern CODE = Pattern.compile("`[^`\n]*`|\\{@(?:code|link) [^}\n]*}");
+    private static final Pattern ALL = Pattern.compile(".+");
+    private static final Pattern XML = Pattern.compile("(?s)<!--.*?-->");
+    private static final Pattern SCRIPT = Pattern.compile("(?:# |description: ).*");
+    private static final Pattern JAVA =
+            Pattern.compile("/\\*\\*\\s(?s:.*?)\\*/|// .*|@Description\\((?s:.*?)\\)\\s|(?:void|ArchRule) \\w+");
+
+    @Test
+    void findsPhrasesInProseButNotInCode() {
+        assertThat(unclear("A.java", """
+                        /** Mend {@code owed}. */
+                        @Description("This is no name.")
+                        void errorIsSaid() { run("somebody"); } // there is no name
+                        """)).containsExactly("A.java:1: Mend", "A.java:2: is no name", "A.java:3: Is Said");
+        assertThat(unclear("run", "mend # anew")).containsExactly("run:1: anew");
+        assertThat(unclear("pom.xml", "<mend/><!-- anew -->")).containsExactly("pom.xml:1: anew");
+    }
 
     @Test
     void noUnclearPhrases() throws IOException {
-        List<Path> files = new ArrayList<>(List.of(Path.of("../README.md")));
-        MessagesTest.FILES.forEach(file -> files.add(Path.of("..", file)));
-        try (Stream<Path> docs = Files.walk(Path.of("../docs"))) {
-            docs.filter(file -> file.toString().endsWith(".md")).forEach(files::add);
-        }
         List<String> found = new ArrayList<>();
-        for (Path file : files) {
-            int line = 0;
-            for (String text : Files.readAllLines(file)) {
-                line++;
-                Matcher phrase = UNCLEAR.matcher(text.replaceAll("`[^`]*`", "`"));
-                while (phrase.find()) {
-                    found.add(file + ":" + line + ": " + phrase.group());
-                }
-            }
+        for (Path file : files(Path.of(".."))) {
+            found.addAll(unclear(file.toString(), new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
         }
         assertThat(found).isEmpty();
+    }
+
+    /** The sources and documents of the project, without test data and the output of the build. */
+    private static List<Path> files(Path folder) throws IOException {
+        List<Path> files = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(folder)) {
+            for (Path entry : entries.sorted().toList()) {
+                if (!entry.getName(1).toString().matches("suil-\\w+|docs|\\.ci|\\.github|pom\\.xml|README\\.md")
+                        || Stream.of("target", "test/resources", "WordsTest.java").anyMatch(entry::endsWith)) {
+                    continue;
+                }
+                files.addAll(Files.isDirectory(entry) ? files(entry) : List.of(entry));
+            }
+        }
+        return files;
+    }
+
+    private static List<String> unclear(String file, String content) {
+        Pattern prose = switch (file.substring(file.lastIndexOf('.') + 1)) {
+            case "md", "properties" -> ALL;
+            case "java" -> JAVA;
+            case "xml" -> XML;
+            default -> SCRIPT;
+        };
+        List<String> found = new ArrayList<>();
+        for (Matcher part = prose.matcher(content); part.find(); ) {
+            String words = part.group().matches("(void|ArchRule) \\w+")
+                    ? part.group().replaceAll("(?=[A-Z])", " ")
+                    : CODE.matcher(part.group()).replaceAll("`").replaceAll("\n[ *]*", " ");
+            for (Matcher phrase = UNCLEAR.matcher(words); phrase.find(); ) {
+                long line = content.substring(0, part.start() + 1).lines().count();
+                found.add(file + ":" + line + ": " + phrase.group());
+            }
+        }
+        return found;
     }
 }

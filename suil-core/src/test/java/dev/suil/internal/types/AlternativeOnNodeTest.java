@@ -47,7 +47,7 @@ class AlternativeOnNodeTest {
     }
 
     @OnEveryNode
-    void whatIsMissingIsKnownBefore(LocalNode any) throws IOException {
+    void aMissingValueIsKnownBefore(LocalNode any) throws IOException {
         LocalNode node = withOwnAlternatives(any);
         assertThat(missing(node, new AlternativeType("x", Optional.of(folder + "/one"))))
                 .isEmpty();

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What database servers are told: passwords as hashes, names that stay names, and no more than differs. */
+/** The SQL for database servers: hashed passwords, quoted names, and only the differences. */
 class DatabaseTypesTest {
 
     private static final String PASSWORD = "p\u00e4ssw\u00f6rd \u20ac";

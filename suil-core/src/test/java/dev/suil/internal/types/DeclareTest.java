@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** From the fields of an item to resources, or to what is wrong with them. */
+/** The fields of an item become resources or errors. */
 class DeclareTest {
 
     private static final List<SshKey> KEY = List.of(SshKey.of("ssh-rsa AAAAone a", ""));
@@ -609,7 +609,7 @@ class DeclareTest {
                 new Bad("cron", "a", Map.of("command", "x", "schedule", "*/0 * * * *"), "0 to 59"),
                 new Bad("cron", "a", Map.of("command", "x", "schedule", "* * * * fri-mon"), "0 to 7"),
                 new Bad("cron", "a", Map.of("command", "x", "schedule", "* * * *"), "use five fields"),
-                new Bad("repository", "a", Map.of("uris", "https://x", "key", "x"), "armoured"),
+                new Bad("repository", "a", Map.of("uris", "https://x", "key", "x"), "armored"),
                 new Bad("file", "etc/motd", Map.of(), "must start with /"),
                 new Bad("file", "/etc/../motd", Map.of(), "without . and .."),
                 new Bad("file", "/", Map.of(), "/ itself"),

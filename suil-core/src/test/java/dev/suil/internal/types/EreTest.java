@@ -100,7 +100,7 @@ class EreTest {
                 "a\nb",
                 "a\r"
             })
-    void whatOnlySomeKnowIsRefused(String expression) {
+    void unportableSyntaxIsRefused(String expression) {
         assertThatExceptionOfType(BadResource.class)
                 .isThrownBy(() -> Ere.compile("match", expression))
                 .withMessageStartingWith("match ");

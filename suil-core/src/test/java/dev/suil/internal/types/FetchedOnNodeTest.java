@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Archives, Git trees and what is waited for, for real. */
+/** Archives, Git trees and {@code wait_for}, in real shells. */
 class FetchedOnNodeTest {
 
     /** A repository of two commits, the first with the tag v1. */
@@ -65,7 +65,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void fileIsFetchedAndPutInPlaceOnlyWhereItIsTheOneThatWasMeant(LocalNode node) throws IOException {
+    void fileIsFetchedAndPutInPlaceOnlyIfItIsTheOneThatWasMeant(LocalNode node) throws IOException {
         Files.writeString(folder.resolve("there"), "new");
         Files.writeString(folder.resolve("tool"), "old");
         String url = "file://" + folder + "/there";
@@ -85,7 +85,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void archiveIsUnpackedOnceAndAnewWhenItChanges(LocalNode node) throws IOException {
+    void archiveIsUnpackedOnceAndAgainWhenItChanges(LocalNode node) throws IOException {
         Files.createDirectories(folder.resolve("x-1/bin"));
         Files.writeString(folder.resolve("x-1/bin/tool"), "one");
         shell(node, "tar -cf - x-1 | gzip > one.tar.gz");

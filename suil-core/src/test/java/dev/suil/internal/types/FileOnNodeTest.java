@@ -127,7 +127,7 @@ class FileOnNodeTest {
     }
 
     @OnEveryNode
-    void contentIsReadOnlyWhereItDiffersAndIsSmall(LocalNode node) throws IOException {
+    void contentIsReadOnlyIfItDiffersAndIsSmall(LocalNode node) throws IOException {
         Files.writeString(folder.resolve("same"), "same");
         Files.writeString(folder.resolve("other"), "other");
         Files.write(folder.resolve("large"), new byte[FilesSource.CONTENT_LIMIT + 1]);
@@ -212,7 +212,7 @@ class FileOnNodeTest {
     }
 
     @OnEveryNode
-    void accessListOfAFileStaysAndGivesNobodyMore(LocalNode node) throws IOException {
+    void accessListOfAFileStaysAndGrantsNothingMore(LocalNode node) throws IOException {
         assumeTrue(
                 Files.isExecutable(Path.of("/usr/bin/setfacl")) && !node.name().equals("busybox"));
         Files.createFile(folder.resolve("shared"));

@@ -505,7 +505,7 @@ class HostileUserTest {
 
     /** Some containers allow no mounts. */
     @Test
-    void gitOfRootIsRefusedWhereItCannotBeProtected() throws IOException {
+    void gitOfRootIsRefusedIfItCannotBeProtected() throws IOException {
         Path programs = Files.createDirectories(folder.resolve("bin"));
         program(programs.resolve("unshare"), "exit 1");
         LocalNode host = new LocalNode("host", List.of("/bin/sh"), programs + ":" + node.searchPath());

@@ -61,7 +61,7 @@ class JoinedFilesTest {
     }
 
     @OnEveryNode
-    void nothingIsWrittenWhereTheDirectoryIsMissing(LocalNode node) {
+    void nothingIsWrittenIfTheDirectoryIsMissing(LocalNode node) {
         LocalNode.Output output = node.run(joined(node, List.of(file("no/a", "1", "0644"), file("no/b", "2", "0644")))
                 .get(0));
 
@@ -142,7 +142,7 @@ class JoinedFilesTest {
     }
 
     @OnEveryNode
-    void whatIsThereKeepsWhatIsNotAskedForAndOthersAreNew(LocalNode node) throws IOException {
+    void existingFilesKeepUndeclaredAttributesAndOthersAreNew(LocalNode node) throws IOException {
         Path there = Files.writeString(folder.resolve("there"), "old");
         Files.setPosixFilePermissions(there, PosixFilePermissions.fromString("rw-r-x--x"));
         Path asked = Files.writeString(folder.resolve("asked"), "old");

@@ -51,7 +51,7 @@ record LocalNode(String name, List<String> shell, String searchPath) {
                 });
     }
 
-    /** What a resource reads, read for real. */
+    /** Reads the facts of a resource in a real shell. */
     Facts read(Resource... resources) {
         Set<Fact<?, ?>> facts = new LinkedHashSet<>();
         for (Resource resource : resources) {
@@ -79,7 +79,7 @@ record LocalNode(String name, List<String> shell, String searchPath) {
         source.parse(output.out(), asked).forEach((key, value) -> known.put(new Fact<>(source, key), value));
     }
 
-    /** Plans on what is read, and applies. */
+    /** Reads the facts, plans and applies. */
     Plan apply(Resource resource) {
         Plan plan = resource.plan(read(resource), false);
         run(plan);

@@ -37,7 +37,7 @@ final class PackageTransactionTest {
     }
 
     @Test
-    void keepsTwoWishesForOnePackageApart() {
+    void keepsTwoDeclarationsForOnePackageApart() {
         assertThat(NGINX.and(transaction(Kind.INSTALL, "curl"))).isEmpty();
         assertThat(NGINX.and(transaction(Kind.INSTALL, "curl:amd64"))).isEmpty();
     }

@@ -57,7 +57,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is planned for a state: the case, the resource, the facts, the changes as text, the operations' summaries. */
+/** Expected plans: the case, the resource, the facts, the changes as text, the operations' summaries. */
 class PlanCasesTest {
 
     private static final Attributes MODE = new Attributes(null, null, "0600");
@@ -792,7 +792,7 @@ class PlanCasesTest {
         assertThat(missing(new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, false), "", true))
                 .singleElement()
                 .asString()
-                .startsWith("the host cannot tell what to upgrade");
+                .startsWith("the host cannot list its upgrades");
     }
 
     private static List<String> missing(Resource resource, String candidate, boolean release) {
@@ -870,7 +870,7 @@ class PlanCasesTest {
         return with(user(Set.of(), null), ShadowSource.of("ann"), new ShadowSource.Entry(password, days));
     }
 
-    /** What is known of packages, of which apt knows all and none is needed. */
+    /** Facts of packages that apt knows and that no other package needs. */
     private static Map<Fact<?, ?>, Object> apt(Map<String, PackageStatus> packages) {
         Map<Fact<?, ?>, Object> facts = new HashMap<>(Map.of(DpkgInterrupted.FACT, false));
         packages.forEach((name, status) -> {

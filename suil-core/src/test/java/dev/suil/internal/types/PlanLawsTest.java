@@ -44,14 +44,14 @@ class PlanLawsTest {
             new SystemdServiceResource("nginx", null, null, null), new OpenRcServiceResource("nginx", null, null));
 
     @Property(tries = 5000, edgeCases = EdgeCasesMode.NONE)
-    void whatIsPredictedIsAsItShouldBe(@ForAll("cases") States.Case any) {
+    void thePredictedStateNeedsNoChange(@ForAll("cases") States.Case any) {
         Plan plan = any.resource().plan(any.facts(), false);
         Facts then = any.facts().with(plan.predicted());
         assertThat(any.resource().plan(then, false)).isEqualTo(Plan.nothing());
     }
 
     @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
-    void whatIsPredictedWhenForcedIsAsItShouldBe(@ForAll("cases") States.Case any) {
+    void thePredictedStateOfAForcedRunNeedsNoChange(@ForAll("cases") States.Case any) {
         Facts then = any.facts().with(any.resource().plan(any.facts(), true).predicted());
         assertThat(any.resource().plan(then, false)).isEqualTo(Plan.nothing());
     }
@@ -153,7 +153,7 @@ class PlanLawsTest {
                 .filter(PlanLawsTest::isNotRefused);
     }
 
-    /** What a resource refuses to change, it refuses whether forced or not. */
+    /** Force does not override a refusal. */
     private static boolean isNotRefused(States.Case any) {
         try {
             any.resource().plan(any.facts(), false);

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is written of a repository and of its key. */
+/** The files for a repository and its key. */
 class RepositoryTypeTest {
 
     /** As gpg --armor --export prints it. */
@@ -37,7 +37,7 @@ class RepositoryTypeTest {
             """;
 
     @Test
-    void theKeyOfAptStandsInTheFileOfSourcesSoThatBothAreTriedTogether() {
+    void theKeyOfAptIsInTheFileOfSourcesSoThatBothAreTriedTogether() {
         RepositoryResource repository =
                 declare("debian", Map.of("uris", "https://x/y", "suites", "stable", "key", KEY));
 
@@ -57,7 +57,7 @@ class RepositoryTypeTest {
     }
 
     @Test
-    void aRepositoryOfRpmIsCheckedAgainstTheKeysOfTheNodeWhereItHasNone() {
+    void aRepositoryOfRpmIsCheckedAgainstTheKeysOfTheNodeIfItHasNone() {
         assertThat(text(declare("redhat", Map.of("uris", "https://x/y")).sources()))
                 .contains("gpgcheck=1\n");
 
@@ -71,8 +71,8 @@ class RepositoryTypeTest {
         String base64 = KEY.lines()
                 .filter(line -> !line.isEmpty() && !line.startsWith("-") && !line.startsWith("="))
                 .collect(Collectors.joining());
-        assertThat(PublicKeys.armoured(Base64.getDecoder().decode(base64))).isEqualTo(KEY);
-        assertThat(PublicKeys.armoured((KEY + "\n\n").getBytes(UTF_8))).isEqualTo(KEY);
+        assertThat(PublicKeys.armored(Base64.getDecoder().decode(base64))).isEqualTo(KEY);
+        assertThat(PublicKeys.armored((KEY + "\n\n").getBytes(UTF_8))).isEqualTo(KEY);
     }
 
     @Test

@@ -37,7 +37,7 @@ class RunAsTest {
     }
 
     @Test
-    void whatAFileDecidesIsDecidedWhoeverWritesIt() {
+    void whatAFileDecidesIsDecidedForEveryWriter() {
         FileResource file = FileResource.of("/etc/x", Bytes.of("a"), Attributes.ANY);
 
         assertThat(new RunAs(file, "ann").fills()).isEqualTo(file.fills()).isNotEmpty();

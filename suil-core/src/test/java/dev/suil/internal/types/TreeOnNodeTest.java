@@ -74,7 +74,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void modeOfADirectoryIsPutRight(LocalNode node) throws IOException {
+    void modeOfADirectoryIsCorrected(LocalNode node) throws IOException {
         Path there = Files.createDirectory(folder.resolve("there"));
         Files.setPosixFilePermissions(there, PosixFilePermissions.fromString("rwxrwxrwx"));
         Files.createFile(there.resolve("inside"));
@@ -124,9 +124,9 @@ class TreeOnNodeTest {
         assertThat(mode("shared/in it")).isEqualTo("rwx------");
     }
 
-    /** Where something is mounted is told by the facts alone: a folder that is bound is like any other to programs. */
+    /** Only the facts show mount points: to programs, a bind mount looks like any other folder. */
     @OnEveryNode
-    void whatIsMountedInADirectoryIsNoPartOfIt(LocalNode node) throws IOException {
+    void whatIsMountedInADirectoryIsNotPartOfIt(LocalNode node) throws IOException {
         for (String name : List.of("top/mount", "top/a/mount")) {
             Files.createDirectories(folder.resolve(name));
             Files.setPosixFilePermissions(folder.resolve(name), PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -207,7 +207,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void whatIsNoDirectoryIsNeitherReplacedNorRemoved(LocalNode node) throws IOException {
+    void aNonDirectoryIsNeitherReplacedNorRemoved(LocalNode node) throws IOException {
         Files.createDirectory(folder.resolve("target"));
         Files.createSymbolicLink(folder.resolve("link"), folder.resolve("target"));
         Files.createFile(folder.resolve("file"));
@@ -349,7 +349,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void commandThatCameToBeDoneMeanwhileOrIsForcedDoesNotRunTwice(LocalNode node) throws IOException {
+    void commandThatWasDoneMeanwhileOrIsForcedDoesNotRunTwice(LocalNode node) throws IOException {
         Command command = new Command(List.of("echo again >> runs; touch made"), true);
         Command done = new Command(List.of("test", "-e", path("made")), false);
         Command open = new Command(List.of("test", "!", "-e", path("made")), false);
@@ -397,7 +397,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void checkThatIsNoCommandAtAllIsANo(LocalNode node) {
+    void checkThatIsNotACommandAtAllIsANo(LocalNode node) {
         for (Command broken : List.of(
                 new Command(List.of("if ( ) '"), true),
                 new Command(List.of("if", "then"), false),
@@ -412,7 +412,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void aCheckRunsAsItsUserAndAsRootWhereThereIsNoSuchUser(LocalNode node) {
+    void aCheckRunsAsItsUserAndAsRootIfThereIsNoSuchUser(LocalNode node) {
         assumeTrue(isRoot(), "only root runs commands as others");
         assumeFalse(node.name().equals("busybox"), "the BusyBox of Debian has no su");
         for (Map.Entry<String, String> run :
@@ -446,7 +446,7 @@ class TreeOnNodeTest {
         assertThat(resources).allMatch(resource -> resource.plan(after, false).equals(Plan.nothing()));
     }
 
-    /** What is planned where nothing is. */
+    /** The plan for an empty host. */
     private static Plan onNothing(Resource resource) {
         Map<Fact<?, ?>, Object> nothing = new HashMap<>();
         resource.reads()

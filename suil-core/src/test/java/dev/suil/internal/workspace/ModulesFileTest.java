@@ -29,7 +29,7 @@ class ModulesFileTest {
     }
 
     @Test
-    void withoutTheFileNothingIsSaid() {
+    void withoutTheFileNothingIsReported() {
         ModulesFile file = ModulesFile.read(folder);
 
         assertThat(file.present()).isFalse();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Reads the os-release files of real systems that {@code suil.corpora} holds, and compares with what others read. */
 class OsReleaseCorpusTest {
 
-    /** Ansible's families by ours. Where it has a word of its own for a single distribution, there is nothing to compare. */
+    /** Ansible's families by ours. Families that Ansible has for a single distribution are not compared. */
     private static final Map<String, String> FAMILIES = Map.of(
             "Debian",
             "debian",

@@ -18,7 +18,7 @@ class AnchorsTest {
     }
 
     @Test
-    void mergedKeysStandWhereTheMergeKeyStandsAndExplicitOnesWin() {
+    void mergedKeysAreWhereTheMergeKeyIsAndExplicitOnesWin() {
         assertThat(Reads.at(BASE + "one:\n  a: 0\n  <<: *b\n  y: 3\n", "one"))
                 .hasToString("{a: 0, x: 1, y: 3, l: [1]}");
         assertThat(Reads.at(BASE + "one: {y: 3, <<: *b}\n", "one")).hasToString("{y: 3, x: 1, l: [1]}");
@@ -49,7 +49,7 @@ class AnchorsTest {
     }
 
     @Test
-    void theMergeKeyTakesMappingsOnlyAndStandsOnce() {
+    void theMergeKeyTakesMappingsOnlyAndIsOnce() {
         assertThat(Reads.problems("a: &t text\nb: {<<: *t}\nc:\n  <<: [1, {}]\nd:\n  <<:\n"))
                 .containsExactly("yaml.bad-key 1:7 b.<<", "yaml.bad-key 4:8 c.<<", "yaml.bad-key 6:6 d.<<");
         assertThat(Reads.problems(BASE + "c: {<<: *b, <<: *o}\n")).containsExactly("yaml.duplicate-key 3:13 c.<<");
@@ -61,7 +61,7 @@ class AnchorsTest {
     }
 
     @Test
-    void anUnknownAnchorIsReportedWhereTheAliasStands() {
+    void anUnknownAnchorIsReportedWhereTheAliasIs() {
         var problem = Reads.onlyProblem("a: 1\nb: [*far, 2]\n");
         assertThat(Reads.problems("a: 1\nb: [*far, 2]\n")).containsExactly("yaml.syntax 2:5 b");
         assertThat(problem.hint()).contains("its own file");
@@ -81,7 +81,7 @@ class AnchorsTest {
     }
 
     @Test
-    void aColonThatBelongsToAnAliasIsSaid() {
+    void aColonThatBelongsToAnAliasIsReported() {
         assertThat(Reads.onlyProblem("a: &x name\nb:\n  *x: 1\n").hint()).contains("space before the ':'");
     }
 }

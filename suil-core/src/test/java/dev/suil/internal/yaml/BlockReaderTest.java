@@ -160,7 +160,7 @@ class BlockReaderTest {
                 "a: 'b' c\n",
                 "a: \"b\"#c\n"
             })
-    void whatIsNotSoSimpleIsLeftToTheLibrary(String text) {
+    void complexInputIsLeftToTheLibrary(String text) {
         assertThat(read(text)).isNull();
     }
 

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Texts that are made to hurt their reader. The program reads one after the other and tells what came of each. */
+/** Inputs that attack the parser. The program reads each one and prints the result. */
 final class HostileTexts {
 
     private static final int MOST = 16 * 1024 * 1024;
@@ -94,7 +94,7 @@ final class HostileTexts {
         return bytes(text.toString());
     }
 
-    /** Reads each, or those that are named, and tells what came of it and in how many milliseconds. */
+    /** Reads all inputs, or the named ones, and prints each result and its time in milliseconds. */
     public static void main(String[] names) {
         all().forEach((name, text) -> {
             if (names.length == 0 || Arrays.asList(names).contains(name.split(" ")[0])) {

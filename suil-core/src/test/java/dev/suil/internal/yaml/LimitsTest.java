@@ -66,7 +66,7 @@ class LimitsTest {
     }
 
     @Test
-    void aliasesOfAnHonestFileAreNoBomb() {
+    void aliasesOfAValidFileAreNotABomb() {
         String text =
                 "base: &b {a: [1, 2, 3], t: text}\nl:\n" + "- *b\n".repeat(20_000) + "- {<<: *b}\n".repeat(20_000);
         assertThat(Reads.layer(text).problems()).isEmpty();

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LookupsTest {
 
     @Test
-    void whatIsNotSaidHasItsDefault() {
+    void aMissingFieldHasItsDefault() {
         assertThat(Reads.at("a: !LOOKUP {field: x.y}", "a"))
                 .isEqualTo(new LookupMarker(
                         KeyPath.of("x", "y"),
@@ -31,7 +31,7 @@ class LookupsTest {
     }
 
     @Test
-    void everythingThatIsSaidIsKept() {
+    void everythingThatIsWrittenIsKept() {
         LookupMarker marker = marker("""
                 field: 'services."a.b".0'
                 nodes: 'db-*'
@@ -101,7 +101,7 @@ class LookupsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a..b", "''", "'\"a'", ".a"})
-    void aFieldThatIsNoPathIsRefused(String field) {
+    void aFieldThatIsNotAPathIsRefused(String field) {
         assertThat(Reads.problems("a: !LOOKUP {field: " + field + "}")).containsExactly("lookup.bad-key 1:20 a.field");
     }
 

@@ -89,7 +89,7 @@ class ReadingLawsTest {
     }
 
     @Property(tries = 3000)
-    void whereAnHonestFileIsBrokenItIsReadOrRefusedWithAPlace(
+    void ifAValidFileIsBrokenItIsReadOrRefusedWithAPlace(
             @ForAll("data") Data data, @ForAll("pieces") String piece, @ForAll int where) {
         String text = data.text();
         int at = Math.floorMod(where, text.length() + 1);

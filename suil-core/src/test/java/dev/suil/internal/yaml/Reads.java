@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
-/** Short ways to read a text in a test, and to say what came of it. */
+/** Helpers that parse a string and describe the result. */
 final class Reads {
 
     static final String FILE = "data/roles/web.yaml";

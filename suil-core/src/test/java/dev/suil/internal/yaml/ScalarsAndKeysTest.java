@@ -87,7 +87,7 @@ class ScalarsAndKeysTest {
     }
 
     @Test
-    void anAliasToATextMayBeAKey() {
+    void anAliasToAStringMayBeAKey() {
         assertThat(Reads.entries(Reads.data("a: &x name\n*x : 1\n")).keys()).containsExactly("a", "name");
     }
 
@@ -111,7 +111,7 @@ class ScalarsAndKeysTest {
     }
 
     @Test
-    void aKeyThatIsNoSingleTextIsRefused() {
+    void aKeyThatIsNotASingleTextIsRefused() {
         assertThat(Reads.problems("a:\n  ? [x]\n  : 1\n  ? {y: z}\n  : 2\n  ok: 3\n"))
                 .containsExactly("yaml.bad-key 2:5 a", "yaml.bad-key 4:5 a");
         assertThat(Reads.problems("? # none\n: x\n")).containsExactly("yaml.bad-key 1:2");
@@ -122,7 +122,7 @@ class ScalarsAndKeysTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "\n\n", "# only a comment\n", "---\n", "---\n# c\n...\n", "\uFEFF", "\uFEFF# c\n", "~\n"})
-    void whatHoldsNothingIsAnEmptyLayer(String text) {
+    void anEmptyFileIsAnEmptyLayer(String text) {
         assertThat(Reads.data(text))
                 .isInstanceOfSatisfying(
                         Mapping.class,
@@ -148,7 +148,7 @@ class ScalarsAndKeysTest {
     }
 
     @Test
-    void aTopLevelThatIsNoMappingIsRefusedWhereItStarts() {
+    void aTopLevelThatIsNotAMappingIsRefusedWhereItStarts() {
         assertThat(Reads.problems("# c\n- a\n")).containsExactly("yaml.top-level 2:1");
         assertThat(Reads.problems("text")).containsExactly("yaml.top-level 1:1");
         assertThat(Reads.problems("!replace {a: 1}")).containsExactly("yaml.top-level 1:1");

@@ -35,12 +35,12 @@ class SecretFormsTest {
                 "a: S\nb: 'S'",
                 "\"\uD83D\uDE00\": 1\na: S"
             })
-    void aSecretMayStandWhereverAValueMay(String text) {
+    void aSecretMayAppearWhereverAValueMay(String text) {
         assertThat(Reads.at(text.replace("S", SECRET), "a")).isEqualTo(Secret.of(AGE, Origin.file("")));
     }
 
     @Test
-    void aSecretMayBeAnItemAndStandBehindAMergeTag() {
+    void aSecretMayBeAnItemAndFollowAMergeTag() {
         String text = "a: [S, S]\nb:\n- S\n-   S\n".replace("S", SECRET);
         assertThat(Reads.data(text).toString().split("sha256:", -1)).hasSize(5);
     }
@@ -98,7 +98,7 @@ class SecretFormsTest {
     }
 
     @Test
-    void aSyntaxErrorBehindASecretIsStillTheOneReported() {
+    void aSyntaxErrorAfterASecretIsStillTheOneReported() {
         assertThat(Reads.problems("# S\na: [S, @]\n".replace("S", SECRET)))
                 .containsExactly("yaml.syntax 2:" + (7 + SECRET.length()));
     }

@@ -26,7 +26,7 @@ class SyntaxTest {
                 "port:\u00A080\\nb: 1 | 2:2 | special space",
                 "a: \"x\"# c | 1:7 | ",
             })
-    void whatYamlRefusesHasItsPlaceAndAWayOut(String text, String place, String hint) {
+    void aSyntaxErrorHasItsPlaceAndAHint(String text, String place, String hint) {
         ReadFile read = Reads.layer(text.replace("\\n", "\n").replace("\\t", "\t"));
         assertThat(read.root()).isNull();
         assertThat(Reads.brief(read)).containsExactly("yaml.syntax " + place);
@@ -36,7 +36,7 @@ class SyntaxTest {
     }
 
     @Test
-    void whatIsIndentedWronglyIsSaidWithoutTheWordsOfAParser() {
+    void wrongIndentationIsReportedWithoutTheWordsOfAParser() {
         for (String text : List.of("a:\n  b: 1\n c: 2\n", "- a: 1\nb: 2\n", "a: 1\n- b\n", "a: [1] b\n")) {
             assertThat(Reads.onlyProblem(text).message()).doesNotContain("<").doesNotContain("parsing");
         }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TagsTest {
 
     @Test
-    void onlyWhatHoldsATagOrAMarkerIsNoValue() {
+    void onlyWhatHoldsATagOrAMarkerIsNotAValue() {
         WrittenMapping root =
                 (WrittenMapping) Reads.data("a: {x: [1]}\nb: {y: [!replace 2]}\nc: [!LOOKUP {field: z}]\n");
         assertThat(root.entries().get("a")).isInstanceOf(Mapping.class);

@@ -92,7 +92,7 @@ final class YamlWriterTest {
                 "a\n---\nb",
                 "\uFEFFa"
             })
-    void everyTextReadsAsItselfWhereverItStands(String text) {
+    void everyTextReadsAsItselfWhereverItIs(String text) {
         Value scalar = Scalar.text(text, PLACE);
         Value whole = mapping(
                 "plain",
@@ -107,7 +107,7 @@ final class YamlWriterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"10m", "192.0.2.10", "a.example.com", "deb822", "1.2.3", "!x", "5-9"})
-    void quotesStandOnlyWhereTheyAreNeeded(String text) {
+    void quotesAreOnlyWhereTheyAreNeeded(String text) {
         boolean needed = text.startsWith("!");
 
         assertThat(YamlWriter.write(mapping("a", Scalar.text(text, PLACE))))

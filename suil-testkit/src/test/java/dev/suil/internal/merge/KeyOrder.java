@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The order of keys, said another way than the merge says it: for each key, what the layers contribute to it, lowest
- * first. A deletion takes the key away together with its place, and a replacement starts anew in place.
+ * A second definition of the order of keys, independent of the merge: for each key, what the layers contribute, lowest
+ * first. A deletion removes the key and its position, and a replacement keeps the position.
  */
 final class KeyOrder {
 
@@ -52,7 +52,7 @@ final class KeyOrder {
         return outline.toString();
     }
 
-    /** The same outline of what came out. */
+    /** The same outline of the result. */
     static String of(Entries<? extends Written> merged) {
         StringBuilder outline = new StringBuilder();
         for (int i = 0; i < merged.size(); i++) {

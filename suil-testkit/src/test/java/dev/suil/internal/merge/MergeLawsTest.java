@@ -37,7 +37,7 @@ final class MergeLawsTest {
     }
 
     @Property
-    void anEmptyLayerChangesNothingWhereverItStands(
+    void anEmptyLayerChangesNothingWhereverItIs(
             @ForAll("stack") List<String> texts, @ForAll @IntRange(max = 5) int position) {
         Stack stack = Stack.read(texts);
         List<Layer> more = new ArrayList<>(stack.layers());
@@ -135,7 +135,7 @@ final class MergeLawsTest {
     }
 
     @Property
-    void keysStandInTheOrderOfTheirFirstAppearanceSinceTheyWereLastDeleted(@ForAll("stack") List<String> texts) {
+    void keysAreInTheOrderOfTheirFirstAppearanceSinceTheyWereLastDeleted(@ForAll("stack") List<String> texts) {
         Stack stack = Stack.read(texts);
         assertThat(KeyOrder.of(stack.merged().data()))
                 .isEqualTo(KeyOrder.expected(
@@ -143,7 +143,7 @@ final class MergeLawsTest {
     }
 
     @Property
-    void thePlaceOfEveryLeafAndKeyIsWhereItsTextStands(@ForAll("stack") List<String> texts) {
+    void thePlaceOfEveryLeafAndKeyIsWhereItsTextIs(@ForAll("stack") List<String> texts) {
         Stack stack = Stack.read(texts);
         MergedTrees.all(
                 stack.merged().data(),

@@ -39,7 +39,7 @@ record Stack(List<String> texts, List<Layer> layers) {
         return (Entries<Written>) Objects.requireNonNull(Contents.entries(Objects.requireNonNull(read.root())));
     }
 
-    /** What came of merging: data and problems. */
+    /** The result of a merge: data and problems. */
     record Result(Entries<Written> data, List<Problem> problems) {}
 
     /** Merges them one after the other, nothing kept. */

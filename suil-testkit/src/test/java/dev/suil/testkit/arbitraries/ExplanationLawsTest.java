@@ -77,7 +77,7 @@ final class ExplanationLawsTest {
     }
 
     @Property
-    void whatIsThereWasSetAndWhatIsGoneWasDeleted(@ForAll("stacks") List<String> texts) {
+    void presentKeysWereSetAndMissingKeysWereDeleted(@ForAll("stacks") List<String> texts) {
         for (Part part : everyPart(explain(texts).root())) {
             if (part.value() == null && !part.path().equals(APP)) {
                 assertThat(part.contributions().stream().map(Contribution::effect))
@@ -91,7 +91,7 @@ final class ExplanationLawsTest {
         }
     }
 
-    /** Whether a lookup stands in place of the whole value, so that the items are its own. */
+    /** Whether the whole value is a lookup, so that the items come from it. */
     private static boolean isLookedUp(Part part) {
         return highest(part).effect() == Effect.LOOKED_UP
                 || !part.lookups().isEmpty() && part.parts().isEmpty();

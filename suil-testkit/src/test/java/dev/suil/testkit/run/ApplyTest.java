@@ -89,7 +89,7 @@ final class ApplyTest {
     }
 
     @Test
-    void aFileEditedByHandShowsInADryRunAndIsPutRightByAnApply() throws IOException {
+    void aFileEditedByHandShowsInADryRunAndIsCorrectedByAnApply() throws IOException {
         apply();
         Files.writeString(root.resolve("pages/two"), "edited\n");
 

@@ -53,7 +53,7 @@ final class DryRunLawsTest {
     private final Path scratch = Files.createDirectories(node.root().resolve("workspaces"));
     private int tries;
 
-    /** What is at a path before anything is declared; {@code kind} is what {@link #put} knows. */
+    /** The initial state of a path; {@link #put} lists the values of {@code kind}. */
     record Found(String path, String kind, String text, String mode) {}
 
     DryRunLawsTest() throws IOException {}
@@ -64,7 +64,7 @@ final class DryRunLawsTest {
     }
 
     @Property(tries = 12, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
-    void whatADryRunSaysIsWhatAnApplyDoes(@ForAll("found") List<Found> found, @ForAll("wanted") List<String> wanted)
+    void aDryRunPredictsTheApply(@ForAll("found") List<Found> found, @ForAll("wanted") List<String> wanted)
             throws IOException {
         Path root = Files.createDirectories(node.root().resolve("try" + tries));
         for (Found one : found) {
@@ -83,12 +83,12 @@ final class DryRunLawsTest {
         NodeEnded ended = of(made, NodeEnded.class).get(0);
         if (ended.result() == NodeResult.FAILED) {
             assertThat(of(dry, NodeEnded.class).get(0).message())
-                    .as("what cannot be done is said by a dry run")
+                    .as("a dry run reports impossible changes")
                     .isEqualTo(String.valueOf(ended.message()).replace(", so nothing was changed", ""));
             return;
         }
         List<ResourcePlanned> planned = of(dry, ResourcePlanned.class);
-        // A command may bring what is to be absent. These bring nothing of that kind, which only the apply can tell.
+        // A command may create a path that must be absent. These do not, but only the apply can know that.
         List<ResourcePlanned> certain =
                 planned.stream().filter(one -> !one.undecided()).toList();
         assertThat(of(made, OperationStarted.class).stream()
@@ -151,7 +151,7 @@ final class DryRunLawsTest {
                 .map(fields -> "  - directory: '{{ root }}/dir'\n" + fields);
     }
 
-    /** What is wanted at one path; often nothing. */
+    /** The resources for one path; often none. */
     private static Arbitrary<String> resource(String path) {
         String at = "'{{ root }}/" + path + "'\n";
         Arbitrary<String> mode = Arbitraries.of("", "    mode: '0644'\n", "    mode: '0600'\n");
@@ -172,7 +172,7 @@ final class DryRunLawsTest {
                 made(path));
     }
 
-    /** What a command makes, at a path of its own: through a link that was found it would make something elsewhere. */
+    /** The file that a command creates. It has its own path, because an existing link would lead elsewhere. */
     private static Arbitrary<String> made(String path) {
         String at = "'{{ root }}/made-" + path.replace('/', '-') + "'";
         return Arbitraries.just("  - command: [touch, " + at + "]\n    creates: " + at + "\n");

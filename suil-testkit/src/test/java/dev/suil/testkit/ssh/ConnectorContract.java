@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every SSH server must see suil do, whoever wrote it. */
+/** How suil must behave with every SSH server. */
 @Timeout(120)
 @Tag("slow")
 abstract class ConnectorContract {
@@ -98,7 +98,7 @@ abstract class ConnectorContract {
             try {
                 talk = Talk.run(connection, "exit 5", new byte[LARGE]);
             } catch (IOException closed) {
-                // the server may say that nobody reads
+                // the server may report that the input is closed
                 return;
             }
             assertThat(talk.status()).isEqualTo(5);
@@ -170,8 +170,8 @@ abstract class ConnectorContract {
                 assertThat(exec.stdout().read()).isEqualTo('u');
             }
             assertThat(connection.isOpen()).isTrue();
-            // the command tells of its own end, or was killed outright; either way nobody holds its name any more, but
-            // the one who asks, whose pattern must not find itself
+            // The command reports its own end, or was killed. Either way, no process has its name any more.
+            // The pattern must not match the process that searches.
             String name = gone.resolveSibling("[g]one") + "; exit";
             Talk.run(
                             connection,
@@ -220,7 +220,7 @@ abstract class ConnectorContract {
     }
 
     @Test
-    void aChangedHostKeyIsRefusedEvenWhereNewOnesAreAccepted() throws Exception {
+    void aChangedHostKeyIsRefusedEvenIfNewOnesAreAccepted() throws Exception {
         Path file = folder.resolve("known_hosts");
         Files.writeString(file, "# first line\n");
         connect(way().knownHosts(file).acceptUnknown()).close();
@@ -258,7 +258,7 @@ abstract class ConnectorContract {
     }
 
     @Test
-    void aKeyFileThatIsMissingOrNoKeyIsSaidToBe() throws Exception {
+    void aKeyFileThatIsMissingOrNoKeyIsReported() throws Exception {
         TransportException missing = refused(way().key(folder.resolve("nowhere")));
         assertThat(missing.kind()).isEqualTo(Kind.KEY);
         assertThat(missing).hasMessageContaining("does not exist");

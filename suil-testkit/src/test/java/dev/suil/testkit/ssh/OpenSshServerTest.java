@@ -125,7 +125,7 @@ class OpenSshServerTest extends ConnectorContract {
     }
 
     @Test
-    void aHostThatHeardOfTooManyKeysIsSaidToHaveHungUpForThat() throws Exception {
+    void aHostThatHeardOfTooManyKeysIsReported() throws Exception {
         try (OpenSshServer strict = OpenSshServer.start("MaxAuthTries 1")) {
             Path key = folder.resolve("other");
             OpenSshServer.keygen(key, "ed25519", "");
@@ -145,7 +145,7 @@ class OpenSshServerTest extends ConnectorContract {
     }
 
     @Test
-    void manyGetInWhereOneAtATimeIsLetIn() throws Exception {
+    void manyGetInIfOneAtATimeIsLetIn() throws Exception {
         try (OpenSshServer strict = OpenSshServer.start("MaxStartups 1")) {
             List<CompletableFuture<Void>> all = new ArrayList<>();
             ExecutorService threads = Executors.newFixedThreadPool(12);

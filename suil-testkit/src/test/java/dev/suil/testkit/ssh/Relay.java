@@ -31,7 +31,7 @@ final class Relay implements AutoCloseable {
         silent = true;
     }
 
-    /** How often the client spoke in the silence, once it has hung up. */
+    /** The number of keep-alive messages that the client sent before it disconnected. */
     int heard() throws InterruptedException {
         up.join();
         return heard;
@@ -43,7 +43,7 @@ final class Relay implements AutoCloseable {
             down.start();
             pass(client, server, true);
         } catch (IOException e) {
-            // nobody came
+            // no client connected
         }
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an ssh configuration says counts where the data says nothing. */
+/** The ssh configuration applies if the data has no value. */
 @Timeout(60)
 @Tag("slow")
 class SshConfigurationTest {
@@ -63,7 +63,7 @@ class SshConfigurationTest {
     }
 
     @Test
-    void includesAndMatchesAreReadWhereThereIsAnSshClient() throws Exception {
+    void includesAndMatchesAreReadIfThereIsAnSshClient() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/ssh")), "there is no ssh client on this machine");
         Path more = Files.writeString(
                 folder.resolve("more"), "Match host web\n  Port " + node.port() + "\n  HostName 127.0.0.1\n");
@@ -82,7 +82,7 @@ class SshConfigurationTest {
     }
 
     @Test
-    void aNewHostIsKeptHashedWhereThatIsWantedAndKnownAgain() throws Exception {
+    void aNewHostIsKeptHashedIfThatIsWantedAndKnownAgain() throws Exception {
         Path known = folder.resolve("known");
         Path config = config("Host *\n  HashKnownHosts yes\n");
         connect(way().knownHosts(known).config(config).acceptUnknown()).close();
@@ -119,7 +119,7 @@ class SshConfigurationTest {
     }
 
     @Test
-    void aHostThatIsDownBehindAnotherIsSaidToBeDown() throws Exception {
+    void aHostThatIsDownBehindAnotherIsReported() throws Exception {
         int free;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             free = socket.getLocalPort();
@@ -157,7 +157,7 @@ class SshConfigurationTest {
     }
 
     @Test
-    void aConfigurationThatSshCannotReadIsSaidToBeWrong() throws Exception {
+    void aConfigurationThatSshCannotReadIsReported() throws Exception {
         Path config = config("Host *\n  NoSuchKeyword yes\n");
         assertThat(refused(way().config(config))).hasMessageContaining("ssh configuration");
     }

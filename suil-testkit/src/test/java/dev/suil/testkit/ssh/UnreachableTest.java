@@ -109,7 +109,7 @@ class UnreachableTest {
     }
 
     @Test
-    void aCommandBeyondTheHostsLimitOfSessionsIsRefusedAndTheConnectionStands() throws Exception {
+    void aCommandBeyondTheHostsLimitOfSessionsIsRefusedAndTheConnectionStaysOpen() throws Exception {
         assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start("MaxSessions 1");
                 Connection connection = connect(Way.of(server.deployment()));

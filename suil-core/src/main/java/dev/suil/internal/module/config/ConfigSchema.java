@@ -97,7 +97,7 @@ public final class ConfigSchema {
 
     /** {@code configuration}, with words such as {@code no} converted to booleans if the schema requires a boolean. */
     public Mapping typed(Mapping configuration) {
-        return new SchemaBooleans(new SchemaParts(tree)).typed(configuration) instanceof Mapping typed
+        return new SchemaBooleans(new Subschemas(tree)).typed(configuration) instanceof Mapping typed
                 ? typed
                 : configuration;
     }
@@ -107,7 +107,7 @@ public final class ConfigSchema {
      * the data it has the {@code default} of the schema, or is null.
      */
     public Map<String, @Nullable Object> completed(Map<String, @Nullable Object> configuration) {
-        return new SchemaDefaults(new SchemaParts(tree)).completed(configuration);
+        return new SchemaDefaults(new Subschemas(tree)).completed(configuration);
     }
 
     /** All violations of the schema in {@code configuration}. A secret counts as a string whose content is unknown. */
@@ -122,7 +122,7 @@ public final class ConfigSchema {
      *
      * @param parts the schema
      */
-    private record SchemaBooleans(SchemaParts parts) {
+    private record SchemaBooleans(Subschemas parts) {
 
         Value typed(Value value) {
             return typed(value, List.of(parts.root()));
@@ -139,13 +139,13 @@ public final class ConfigSchema {
                     typed.add(
                             entries.key(i),
                             entries.keyOrigin(i),
-                            typed(entries.value(i), SchemaParts.ofKey(entries.key(i), all)));
+                            typed(entries.value(i), Subschemas.ofKey(entries.key(i), all)));
                 }
                 return new Mapping(typed.build(), mapping.origin());
             } else if (value instanceof Sequence sequence) {
                 List<Value> typed = new ArrayList<>();
                 for (Value item : sequence.items()) {
-                    typed.add(typed(item, SchemaParts.ofItem(typed.size(), all)));
+                    typed.add(typed(item, Subschemas.ofItem(typed.size(), all)));
                 }
                 return new Sequence(typed, sequence.origin());
             }

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Adds the keys that a schema knows to plain values. See {@link ConfigSchema#completed}. */
-record SchemaDefaults(SchemaParts parts) {
+record SchemaDefaults(Subschemas parts) {
 
     Map<String, @Nullable Object> completed(Map<String, @Nullable Object> configuration) {
         return completed(configuration, parts.ofSameValue(List.of(parts.root())));
@@ -21,7 +21,7 @@ record SchemaDefaults(SchemaParts parts) {
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         map.forEach((key, value) -> {
             String name = String.valueOf(key);
-            values.put(name, completed(value, SchemaParts.ofKey(name, schemas)));
+            values.put(name, completed(value, Subschemas.ofKey(name, schemas)));
         });
         Map<String, @Nullable Object> defaults = new LinkedHashMap<>();
         for (JsonNode schema : schemas) {
@@ -45,7 +45,7 @@ record SchemaDefaults(SchemaParts parts) {
             return completed(map, all);
         } else if (value instanceof List<?> list) {
             List<@Nullable Object> items = new ArrayList<>();
-            list.forEach(item -> items.add(completed(item, SchemaParts.ofItem(items.size(), all))));
+            list.forEach(item -> items.add(completed(item, Subschemas.ofItem(items.size(), all))));
             return Collections.unmodifiableList(items);
         }
         return value;

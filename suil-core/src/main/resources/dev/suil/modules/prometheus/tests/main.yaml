@@ -17,7 +17,7 @@ an applied host stays as it is:
   state: applied
   want: nothing
 
-a job belongs into jobs:
+a job belongs in jobs:
   config: {hosts: !replace [], settings: {scrape_configs: []}}
   want:
     problems: [prometheus.settings.scrape_configs]

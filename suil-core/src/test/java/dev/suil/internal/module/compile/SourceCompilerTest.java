@@ -74,7 +74,7 @@ class SourceCompilerTest {
     }
 
     @Test
-    void aModuleThatJavaTakesForItsOwnIsToldWhatToImport() throws IOException {
+    void aModuleThatJavaTakesForItsOwnGetsAnImportHint() throws IOException {
         write("A.java", "class A implements Module<String> {}");
 
         assertThat(compile("A.java", "classes")).isFalse();
@@ -84,7 +84,7 @@ class SourceCompilerTest {
     }
 
     @Test
-    void warningsAreNoProblems() throws IOException {
+    void warningsAreNotProblems() throws IOException {
         write("A.java", "@SuppressWarnings(\"x\") class A { @Deprecated int i; java.util.List raw; }");
 
         assertThat(compile("A.java", "classes")).isTrue();

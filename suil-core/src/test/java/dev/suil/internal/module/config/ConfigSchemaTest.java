@@ -92,7 +92,7 @@ class ConfigSchemaTest {
     }
 
     @Test
-    void whatIsMisspeltIsAnsweredWithWhatIsKnown() {
+    void aTypoGetsTheKnownNames() {
         assertThat(problems("port: 80\nnmae: a")).extracting(Problem::hint).containsExactly("did you mean 'name'?");
         assertThat(problems(
                         "$defs: {size: {enum: [small, large]}}\nproperties: {size: {$ref: '#/$defs/size'}}",
@@ -115,14 +115,14 @@ class ConfigSchemaTest {
             {dependentRequired: {a: [b]}}                                         | {a: 1}          | 'b' is missing, which 'a' needs
             {not: {type: string}}                                                 | a               | must not match {"type":"string"}
             """)
-    void aViolationIsSaidInPlainWords(String schema, String value, String message) {
+    void aViolationIsReportedInPlainWords(String schema, String value, String message) {
         assertThat(problems("properties: {x: " + schema + "}", "x: " + value))
                 .extracting(Problem::message)
                 .containsExactly(message);
     }
 
     @Test
-    void aSecretIsATextOfWhichNothingMoreIsKnown() {
+    void aSecretIsAStringOfWhichNothingMoreIsKnown() {
         String payload = EncryptedValue.write(Age.encrypt(
                 "x".getBytes(StandardCharsets.UTF_8),
                 Recipients.parse(Age.newKey().recipient())));

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 final class NodeApply {
 
     /**
-     * How often the modules declare anew in one apply. Without a limit, a module whose facts change with every change
+     * How often the modules declare again in one apply. Without a limit, a module whose facts change with every change
      * that it makes would never end.
      */
     private static final int DECLARATIONS = 5;

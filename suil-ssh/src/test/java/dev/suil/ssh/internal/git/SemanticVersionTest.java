@@ -35,7 +35,7 @@ class SemanticVersionTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"v1", "1.2", "01.2.3", "1.2.3-01", "1.2.3-", "release-1.2.3", "V1.2.3", "1.2.3 ", "1.2.3.4", ""})
-    void whatIsNoVersionIsNone(String tag) {
+    void anInvalidVersionIsRejected(String tag) {
         assertThat(SemanticVersion.parse(tag)).isEmpty();
     }
 }

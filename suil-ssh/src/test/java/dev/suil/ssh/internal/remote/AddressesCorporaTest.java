@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Addresses as {@code host.addresses} has them, from what {@code ip} said on real hosts. */
+/** Addresses as {@code host.addresses} has them, from the output of {@code ip} on real hosts. */
 final class AddressesCorporaTest {
 
     @TempDir

@@ -114,7 +114,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void whatTakesTooLongIsEndedWithAllThatItStarted(String shell) throws Exception {
+    void aSlowOperationIsEndedWithAllThatItStarted(String shell) throws Exception {
         Path late = folder.resolve("late");
 
         List<Outcome> outcomes = run(
@@ -129,7 +129,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void whatTakesTooLongIsEndedAlsoInAProcessGroupOfItsOwn(String shell) throws Exception {
+    void aSlowOperationIsEndedAlsoInAProcessGroupOfItsOwn(String shell) throws Exception {
         Path late = folder.resolve("late");
 
         // 'timeout' makes a process group
@@ -282,7 +282,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void whatIsOwedIsNotedBeforeTheChangeAndStruckOffByItsHandler(String shell) throws Exception {
+    void pendingHandlersAreSavedBeforeTheChangeAndRemovedWhenTheyRun(String shell) throws Exception {
         Path owed = folder.resolve("owed");
         List<String> notes = List.of("nginx/reload nginx", "cdn/purge it's");
 
@@ -336,7 +336,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void aHandlerThatFailsStaysOwed(String shell) throws Exception {
+    void aHandlerThatFailsStaysPending(String shell) throws Exception {
         run(
                 shell,
                 new Request(number++, Kind.RESOURCE, Operation.of("x", ":"), LIMIT, List.of("a/b"), List.of()),
@@ -358,7 +358,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void aRebootIsOwedUntilTheNodeWasStartedAnewByWhomever(String shell) throws Exception {
+    void aRebootIsPendingUntilTheNodeHasRebooted(String shell) throws Exception {
         List<String> notes = List.of("kernel/reboot", "nginx/reload nginx");
         run(shell, new Request(number++, Kind.RESOURCE, Operation.of("x", ":"), LIMIT, notes, List.of()));
         run(shell, resource(":"));
@@ -482,7 +482,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void theHostItselfUndoesWhatNobodyConfirms(String shell) throws Exception {
+    void theHostItselfUndoesAnUnconfirmedApply(String shell) throws Exception {
         Path file = Files.writeString(folder.resolve("file"), "old\n");
         ShellConnection connection = connection(shell).likeSshd();
         ApplyChannel channel = ApplyChannel.open(connection, NONE, "me");

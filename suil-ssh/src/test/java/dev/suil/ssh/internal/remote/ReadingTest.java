@@ -114,7 +114,7 @@ final class ReadingTest {
 
     @ParameterizedTest
     @MethodSource("dev.suil.ssh.internal.remote.ShellConnection#shells")
-    void theMachineTellsItsOsAndItself(String shell) throws Exception {
+    void theMachineReportsItsOsAndItself(String shell) throws Exception {
         List<Answer> answers =
                 read(shell, Machine.sections().stream().map(Section::script).toArray(String[]::new));
 
@@ -129,7 +129,7 @@ final class ReadingTest {
 
     @ParameterizedTest
     @MethodSource("dev.suil.ssh.internal.remote.ShellConnection#shells")
-    void aRebootIsNotOwedAfterANewStart(String shell) throws Exception {
+    void aRebootIsNotPendingAfterANewStart(String shell) throws Exception {
         Files.writeString(folder.resolve("owed"), "kernel/reboot\nnginx/reload nginx\n");
         assertThat(text(read(shell, Machine.pendingHandlers().script()).get(0))).isEqualTo("nginx/reload nginx\n");
 

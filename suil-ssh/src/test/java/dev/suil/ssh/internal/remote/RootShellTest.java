@@ -42,7 +42,7 @@ final class RootShellTest {
     }
 
     @Test
-    void whatLoginFilesPrintIsSkipped() throws Exception {
+    void outputOfLoginFilesIsSkipped() throws Exception {
         Path login = executable("login", "echo 'Welcome!'; printf 'no newline'; echo noise >&2; exec /bin/sh \"$@\"");
 
         assertThat(echo(new ShellConnection("/bin/sh", login.toString(), folder), NONE))
@@ -58,13 +58,13 @@ final class RootShellTest {
     }
 
     @Test
-    void anAccountWithoutShellIsSaidToBeOne() throws Exception {
+    void anAccountWithoutShellIsReported() throws Exception {
         for (String stream : List.of("1", "2")) {
             Path login =
                     executable("login", "echo 'This account is currently not available.' >&" + stream + "; exit 1");
             for (Elevation elevation : List.of(NONE, NO_PASSWORD)) {
                 if (stream.equals("2") && elevation.sudo()) {
-                    continue; // nobody can tell whose word that is
+                    continue; // the source of that word is unknown
                 }
                 TransportException failure =
                         refused(new ShellConnection("/bin/sh", login.toString(), folder), elevation);
@@ -76,14 +76,14 @@ final class RootShellTest {
     }
 
     @Test
-    void sudoIsToldItsPasswordOnceItAsks() throws Exception {
+    void sudoGetsItsPasswordOnceItAsks() throws Exception {
         sudoThatAsks("right");
 
         assertThat(echo(sudoConnection(), new Elevation(true, null, "right"))).isEqualTo("here\n");
     }
 
     @Test
-    void sudoThatDoesNotAskIsToldNothing() throws Exception {
+    void sudoThatDoesNotAskGetsNothing() throws Exception {
         fakeSudo("exec \"$@\"");
 
         assertThat(echo(sudoConnection(), new Elevation(true, null, "right"))).isEqualTo("here\n");
@@ -101,7 +101,7 @@ final class RootShellTest {
     }
 
     @Test
-    void aWrongPasswordThatSudoAsksForOnceIsSaidToBeOne() throws Exception {
+    void aWrongPasswordThatSudoAsksForOnceIsReported() throws Exception {
         fakeSudo("printf '%s' \"$prompt\" >&2; read -r given; echo 'sudo: 1 incorrect password attempt' >&2; exit 1");
 
         assertThat(refused(sudoConnection(), new Elevation(true, null, "wrong")))
@@ -131,7 +131,7 @@ final class RootShellTest {
     }
 
     @Test
-    void doasIsToldItsPasswordAtATerminal() throws Exception {
+    void doasGetsItsPasswordAtATerminal() throws Exception {
         Path script = Path.of("/usr/bin/script");
         assumeTrue(Files.exists(script), "there is no /usr/bin/script on this machine");
         executable("doas", """
@@ -162,19 +162,19 @@ final class RootShellTest {
     }
 
     @Test
-    void aNodeWithoutSudoIsSaidToHaveNone() {
+    void aNodeWithoutSudoIsReported() {
         assertThat(refused(withoutSudo(), NO_PASSWORD)).hasMessageContaining("neither sudo nor doas");
     }
 
     @Test
-    void whereThereIsNoSudoDoasIsTaken() throws Exception {
+    void ifThereIsNoSudoDoasIsTaken() throws Exception {
         executable("doas", "export PATH=/usr/bin:/bin; [ \"$1 $2 $3 $4\" = '-n -u app --' ] && shift 4 && exec \"$@\"");
 
         assertThat(echo(withoutSudo(), new Elevation(true, "app", null))).isEqualTo("here\n");
     }
 
     @Test
-    void doasThatAsksOrRefusesIsSaidToDoSo() throws Exception {
+    void doasThatAsksOrRefusesIsReported() throws Exception {
         executable("doas", "echo 'doas: Authentication required' >&2; exit 1");
         assertThat(refused(withoutSudo(), NO_PASSWORD)).hasMessageContaining("doas asks deploy for a password");
 
@@ -183,7 +183,7 @@ final class RootShellTest {
     }
 
     @Test
-    void aShellThatNeverStandsIsGivenUp() throws Exception {
+    void aShellThatNeverStartsIsGivenUp() throws Exception {
         fakeSudo("exec cat");
 
         TransportException failure = catchThrowableOfType(

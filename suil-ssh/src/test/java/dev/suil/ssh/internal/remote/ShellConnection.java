@@ -30,7 +30,7 @@ public final class ShellConnection implements Connection {
     private @Nullable Process last;
 
     /**
-     * @param shell what stands for /bin/sh
+     * @param shell the replacement for /bin/sh
      * @param login the login shell that reads the command
      */
     public ShellConnection(String shell, String login, Path state) {

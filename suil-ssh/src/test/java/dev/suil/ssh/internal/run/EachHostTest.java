@@ -42,7 +42,7 @@ final class EachHostTest {
     }
 
     @Test
-    void everyNodeRunsTheCommandAndItsOutputIsTold() {
+    void everyNodeRunsTheCommandAndItsOutputIsReported() {
         RunResult result = run("echo said; echo warned >&2");
 
         assertThat(result.ok()).isTrue();

@@ -47,7 +47,7 @@ final class FactsOfModulesTest extends WorkspaceFixture {
     }
 
     @Test
-    void aChangedFactDecidesAnew() throws IOException {
+    void aChangedFactDecidesAgain() throws IOException {
         apply(Run.node("web-01"));
         Files.createFile(root.resolve("flag"));
 

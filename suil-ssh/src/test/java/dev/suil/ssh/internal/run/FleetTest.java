@@ -75,7 +75,7 @@ final class FleetTest {
     }
 
     @Test
-    void whatAnActionThrowsIsNotLost() {
+    void anExceptionOfAnActionIsNotLost() {
         assertThatThrownBy(() -> Fleet.each(numbers(3), 2, number -> {
                     throw new IllegalArgumentException("no");
                 }))

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 final class RunEngineBatchTest extends RunEngineFixture {
 
     @Test
-    void whatIsDoneTogetherOwesTheHandlersOfAllFromTheStart() {
+    void aBatchNotifiesTheHandlersOfAllFromTheStart() {
         inputs.node("a", null)
                 .module(
                         "m",
@@ -43,7 +43,7 @@ final class RunEngineBatchTest extends RunEngineFixture {
     }
 
     @Test
-    void whatFailsTogetherStaysOwedForAll() {
+    void aFailedBatchStaysPendingForAll() {
         inputs.node("a", null)
                 .module(
                         "m",

@@ -41,7 +41,7 @@ final class RunEngineConfirmTest extends RunEngineFixture {
     }
 
     @Test
-    void whatLocksTheNextRunOutIsUndoneAndNoMoreNodesStart() throws IOException {
+    void aLockOutIsUndoneAndNoMoreNodesStart() throws IOException {
         Path noted = root.resolve("noted");
         inputs.node("b", null)
                 .module(

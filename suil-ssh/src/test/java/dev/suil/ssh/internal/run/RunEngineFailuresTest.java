@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a failed node stops, and what goes on. */
+/** The effect of a failed node on the rest of the run. */
 final class RunEngineFailuresTest extends RunEngineFixture {
 
     @BeforeEach

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs of the engine on real shells, with real files, and modules said in Java. */
+/** Runs of the engine on real shells, with real files, and modules written in Java. */
 @Tag("slow")
 abstract class RunEngineFixture {
 

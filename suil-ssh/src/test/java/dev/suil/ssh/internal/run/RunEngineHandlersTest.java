@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a run notified: handlers that are still to run. */
+/** Pending handlers: notified, but not run yet. */
 final class RunEngineHandlersTest extends RunEngineFixture {
 
     @Test
-    void whatIsOwedIsPaidByTheNextApplyEvenWhereNothingDiffers() throws IOException {
+    void pendingHandlersRunInTheNextApplyEvenIfNothingDiffers() throws IOException {
         inputs.node("a", null)
                 .module(
                         "m",
@@ -62,7 +62,7 @@ final class RunEngineHandlersTest extends RunEngineFixture {
     }
 
     @Test
-    void handlersLeftForLaterStayOwedAndTheNextApplyPaysThem() {
+    void handlersLeftForLaterStayPendingAndTheNextApplyRunsThem() {
         Path noted = root.resolve("noted");
         inputs.node("a", null)
                 .module(

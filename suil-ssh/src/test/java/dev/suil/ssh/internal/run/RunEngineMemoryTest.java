@@ -36,7 +36,7 @@ final class RunEngineMemoryTest extends RunEngineFixture {
     }
 
     @Test
-    void aColleagueIsToldWhatIsNoLongerDeclared() throws IOException {
+    void aColleagueSeesWhatIsNoLongerDeclared() throws IOException {
         inputs.node("a", null).module("m", () -> declare(file("motd", "hello\n"), file("old", "x\n")));
         apply();
 

@@ -19,7 +19,7 @@ final class RunEngineProbesTest extends RunEngineFixture {
 
     private Fact<?, Boolean> there;
 
-    /** A module that wants a file once another is there. */
+    /** A module that declares a file if another one exists. */
     @BeforeEach
     void module() {
         there = CommandChecks.exists(root.resolve("there").toString());

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a run leaves in the records of the workspace. */
+/** The records of a run in the workspace. */
 final class RunEngineRecordsTest extends RunEngineFixture {
 
     @Test

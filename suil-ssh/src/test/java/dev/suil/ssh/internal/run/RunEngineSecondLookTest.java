@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What an operation may have changed is looked at again before it is changed. */
+/** Facts that an operation may have changed are read again before the next change. */
 final class RunEngineSecondLookTest extends RunEngineFixture {
 
     @Test

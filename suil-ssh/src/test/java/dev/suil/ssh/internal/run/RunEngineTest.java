@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The engine on real shells, with real files, and modules said in Java. */
+/** The engine on real shells, with real files, and modules written in Java. */
 final class RunEngineTest extends RunEngineFixture {
 
     @Test
@@ -179,7 +179,7 @@ final class RunEngineTest extends RunEngineFixture {
     }
 
     @Test
-    void whatIsDueOnlyByWhatWasChangedIsDoneToo() throws IOException {
+    void changesThatBecomeNecessaryAreAppliedToo() throws IOException {
         Files.writeString(root.resolve("source"), "1\n");
         Files.writeString(root.resolve("built"), "1\n");
         Command build = new Command(List.of("cp source built; echo ran >>runs"), true);
@@ -304,7 +304,7 @@ final class RunEngineTest extends RunEngineFixture {
     }
 
     @Test
-    void whatIsNoLongerDeclaredIsSaidAndStays() {
+    void aResourceThatIsNoLongerDeclaredIsReportedAndStays() {
         inputs.node("a", null).module("m", () -> declare(file("old", "1\n"), file("new", "1\n")));
         apply();
         inputs.module("m", () -> declare(file("new", "1\n")));

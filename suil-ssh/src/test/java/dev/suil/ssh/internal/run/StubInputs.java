@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A workspace said in a test: nodes and modules made in Java. */
+/** A workspace for tests, with nodes and modules defined in Java. */
 final class StubInputs implements RunInputs {
 
     static final Origin PLACE = new Origin("modules/m/module.yaml", 3, 5);
@@ -42,7 +42,7 @@ final class StubInputs implements RunInputs {
     Supplier<Integer> parallel = () -> 1;
     Duration confirm = Duration.ZERO;
 
-    /** Adds a node; what is probed of its OS in a run is known from then on. */
+    /** Adds a node. Its OS is known after a run has read it. */
     StubInputs node(String name, @Nullable OsFacts os) {
         nodes.put(name, os);
         return this;

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a program gets that applies a workspace: results, events and records. */
+/** The results, events and records for a program that applies a workspace. */
 @Timeout(120)
 final class SuilRunTest extends WorkspaceFixture {
 
@@ -83,7 +83,7 @@ final class SuilRunTest extends WorkspaceFixture {
     }
 
     @Test
-    void aRunWithoutNodesIsNoSuccess() throws IOException {
+    void aRunWithoutNodesIsNotASuccess() throws IOException {
         Files.delete(workspace.resolve("data/nodes/a.yaml"));
         Files.delete(workspace.resolve("data/nodes/b.yaml"));
 

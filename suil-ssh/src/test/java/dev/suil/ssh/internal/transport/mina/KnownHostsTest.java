@@ -90,7 +90,7 @@ class KnownHostsTest {
     }
 
     @Test
-    void aRevokedKeyIsRefusedEvenWhereAnotherLineKnowsIt() throws IOException {
+    void aRevokedKeyIsRefusedEvenIfAnotherLineKnowsIt() throws IOException {
         for (int port : new int[] {22, 2222}) {
             assertThat(judge("web " + KEY + "\n@revoked * " + KEY, "web", port, KEY))
                     .isInstanceOf(Revoked.class);
@@ -118,13 +118,13 @@ class KnownHostsTest {
     }
 
     @Test
-    void linesThatNobodyCouldReadHideNothing() throws IOException {
+    void unreadableLinesHideNothing() throws IOException {
         assertThat(judge("web\nweb ssh-ed25519\nweb ssh-ed25519 %%%\n@new web x y\nweb " + KEY, "web", 22, KEY))
                 .isInstanceOf(Known.class);
     }
 
     @Test
-    void aKeyThatIsCutOffOrOfAnotherTypeThanItsLineSaysIsNoKeyOfTheHost() throws IOException {
+    void aKeyThatIsCutOffOrOfAnotherTypeThanItsLineSaysIsNotAKeyOfTheHost() throws IOException {
         for (String line : List.of(
                 "web ssh-ed25519 AAAATgAAAAdz",
                 "web ssh-ed25519 AAAAC3NzaC1lZDI1NTE5",
@@ -135,7 +135,7 @@ class KnownHostsTest {
     }
 
     @Test
-    void aFileThatCannotBeReadIsNoEmptyOne() {
+    void aFileThatCannotBeReadIsNotAnEmptyOne() {
         assertThatThrownBy(() -> KnownHosts.read(List.of(folder), "web", 22, null))
                 .isInstanceOf(IOException.class);
     }

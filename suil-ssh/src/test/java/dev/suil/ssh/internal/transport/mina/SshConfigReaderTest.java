@@ -56,7 +56,7 @@ class SshConfigReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ssh", NO_CLIENT})
-    void whatNoFileSaysIsTheDefault(String program) throws IOException {
+    void anUnsetValueHasItsDefault(String program) throws IOException {
         assumePresent(program);
         SshConfig config = read(program, "web.example.com", "");
         assertThat(config.host()).isEqualTo("web.example.com");

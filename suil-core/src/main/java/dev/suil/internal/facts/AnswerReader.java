@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Reads a script's answer line by line. Error messages contain the line's number but never its content: an answer may
  * contain data that must not be shown.
  */
-final class Answer {
+final class AnswerReader {
 
     private final String source;
     private final String text;
@@ -20,11 +20,11 @@ final class Answer {
     private int read;
 
     /** For an answer whose bytes must be preserved: each byte becomes the character with the same number. */
-    Answer(String source, byte[] output) {
+    AnswerReader(String source, byte[] output) {
         this(source, output, StandardCharsets.ISO_8859_1);
     }
 
-    Answer(String source, byte[] output, Charset charset) {
+    AnswerReader(String source, byte[] output, Charset charset) {
         this.source = source;
         this.text = new String(output, charset);
     }
@@ -39,7 +39,7 @@ final class Answer {
     String next() {
         String line = peek();
         if (line == null) {
-            throw new FactException(Messages.text("Answer.answerEndsEarlyAfter", source, read));
+            throw new FactException(Messages.text("AnswerReader.answerEndsEarlyAfter", source, read));
         }
         at += line.length() + 1;
         read++;
@@ -74,6 +74,6 @@ final class Answer {
 
     /** An error about the last line that was read. */
     FactException wrong() {
-        return new FactException(Messages.text("Answer.lineAnswerUnexpected", read, source));
+        return new FactException(Messages.text("AnswerReader.lineAnswerUnexpected", read, source));
     }
 }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  *
  * @param root the schema
  */
-record SchemaParts(JsonNode root) {
+record Subschemas(JsonNode root) {
 
     private static final List<String> ALTERNATIVES = List.of("allOf", "anyOf", "oneOf");
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What must run on a host after one of its files has changed. */
-final class Handlers {
+final class DraftedHandlers {
 
     /** Files whose change needs a command: pattern, name of the handler, command. */
     private static final List<List<String>> COMMANDS = List.of(
@@ -31,7 +31,7 @@ final class Handlers {
     private final ModuleDraft draft;
     private final Set<String> active;
 
-    Handlers(HostReport report, ModuleDraft draft) {
+    DraftedHandlers(HostReport report, ModuleDraft draft) {
         this.report = report;
         this.draft = draft;
         this.active = report.column("active");

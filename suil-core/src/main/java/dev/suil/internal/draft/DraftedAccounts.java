@@ -13,13 +13,13 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Users and groups that were made by hand, with their keys, and the files of all users that programs read. */
-final class Accounts {
+final class DraftedAccounts {
 
-    private static final String GROUP = Messages.text("Accounts.heading");
+    private static final String GROUP = Messages.text("DraftedAccounts.heading");
 
-    /** Accounts with lower numbers belong to the system or to packages. */
+    /** DraftedAccounts with lower numbers belong to the system or to packages. */
     private static final int FIRST = 1000;
-    /** Accounts with lower numbers are part of every installation. */
+    /** DraftedAccounts with lower numbers are part of every installation. */
     private static final int FIRST_OF_PACKAGES = 100;
 
     private static final int NOBODY = 65534;
@@ -33,7 +33,7 @@ final class Accounts {
 
     private final Map<String, Set<String>> memberships = new HashMap<>();
 
-    private Accounts(HostReport report, ModuleDraft draft) {
+    private DraftedAccounts(HostReport report, ModuleDraft draft) {
         this.draft = draft;
         this.ofPackages = report.column("packaged");
         this.homes = report.column("home");
@@ -66,7 +66,7 @@ final class Accounts {
     }
 
     static void draft(HostReport report, ModuleDraft draft, DraftedFiles files) {
-        Accounts accounts = new Accounts(report, draft);
+        DraftedAccounts accounts = new DraftedAccounts(report, draft);
         List<String[]> users = accounts(report, "user", 7);
         Set<String> own = new HashSet<>();
         users.stream().filter(accounts::isByHand).forEach(user -> own.add(user[0]));
@@ -147,7 +147,7 @@ final class Accounts {
             draft.secret(name + "_password", password)
                     .ifPresentOrElse(
                             secret -> item.put("password", secret),
-                            () -> draft.leaveOut(ModuleDraft.SECRETS, Messages.text("Accounts.password", name)));
+                            () -> draft.leaveOut(ModuleDraft.SECRETS, Messages.text("DraftedAccounts.password", name)));
         }
         return item;
     }
@@ -167,7 +167,7 @@ final class Accounts {
     private List<String> keys(String path, DraftedFiles files) {
         String text = files.take(path).orElse("");
         if (!FoundSecrets.parts(path, text).isEmpty()) {
-            draft.leaveOut(Messages.text("Accounts.keysWhoseOptionsHave"), path);
+            draft.leaveOut(Messages.text("DraftedAccounts.keysWhoseOptionsHave"), path);
             return List.of();
         }
         return text.lines()
