@@ -12,6 +12,8 @@ import dev.suil.cli.command.Subcommand;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.process.ProcessContext;
+import dev.suil.cli.render.HelpText;
+import dev.suil.cli.render.WrappingStream;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.secret.SecretException;
 import dev.suil.internal.text.Messages;
@@ -20,7 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the command in the arguments, and turns errors into messages and an exit code. */
@@ -42,8 +46,8 @@ final class Dispatcher {
     Dispatcher(ProcessContext context, PrintStream out, PrintStream err) {
         this.context = context;
         this.out = out;
-        this.err = err;
-        this.errors = new ErrorPrinter(out, err, context);
+        this.err = new WrappingStream(err, context::errWidth);
+        this.errors = new ErrorPrinter(out, this.err, context);
     }
 
     int run(List<String> args) {
@@ -73,8 +77,7 @@ final class Dispatcher {
         Definition definition = command.definition().with(Options.COMMON);
         Arguments parsed = Arguments.read(definition, args);
         if (parsed.has(Options.HELP)) {
-            out.print(definition.help(name));
-            return ExitCode.OK;
+            return help(List.of(name));
         }
         boolean json = parsed.has(Options.JSON);
         @Nullable Invocation invocation = null;
@@ -109,13 +112,14 @@ final class Dispatcher {
     }
 
     private int help(List<String> words) {
-        out.print(
-                words.isEmpty()
-                        ? overview()
-                        : command(words.get(0))
-                                .definition()
-                                .with(Options.COMMON)
-                                .help(words.get(0)));
+        HelpText help = new HelpText(context.width());
+        if (words.isEmpty()) {
+            Map<String, Definition> commands = new LinkedHashMap<>();
+            Commands.NAMES.forEach(name -> commands.put(name, command(name).definition()));
+            out.print(help.overview(commands));
+        } else {
+            out.print(help.of(words.get(0), command(words.get(0)).definition().with(Options.COMMON)));
+        }
         return ExitCode.OK;
     }
 
@@ -136,30 +140,5 @@ final class Dispatcher {
         } catch (InvalidPathException e) {
             throw CommandException.usage(Messages.text("Dispatcher.cNotValidPath", name), null);
         }
-    }
-
-    private static String overview() {
-        StringBuilder text = new StringBuilder("""
-                Suil provisions Linux hosts over SSH from layered YAML.
-
-                Usage: suil [-C DIR] COMMAND [OPTION ...]
-                       suil                      on a terminal: choose a role, see its run, apply it
-
-                """);
-        for (String name : Commands.NAMES) {
-            text.append(String.format("  %-10s %s%n", name, summary(name)));
-        }
-        return text.append("""
-
-                        suil help COMMAND explains a command; suil --version prints the version.
-                        Exit codes: 0 success, 1 a run failed, 2 wrong usage, 3 the workspace's data is wrong,
-                        4 with --detailed-exit-code something would change, 130 interrupted.
-                        """).toString();
-    }
-
-    /** The summary, without its full stop. */
-    private static String summary(String name) {
-        String first = Commands.named(name).orElseThrow().definition().summary();
-        return first.substring(0, first.length() - 1);
     }
 }

@@ -68,7 +68,7 @@ final class ErrorPrinter {
         if (json) {
             writeJson(problems);
         } else {
-            err.print(new ProblemText(workspace, colours(workspace)).of(problems));
+            err.print(new ProblemText(workspace, colours(workspace), context::errWidth).of(problems));
         }
         if (workspace != null) {
             err.print(new Annotations(context.env(), workspace).errors(problems));

@@ -95,7 +95,7 @@ final class MergeRequestTest {
         assertThat(result.out())
                 .startsWith("### Plan for role web: 1 node would change\n")
                 .contains("| web | `file " + node.root()
-                        + "/secret` | `type: absent -> file`<br>`mode: nothing -> 0600`<br>"
+                        + "/secret` | `new file, mode 0600`<br>"
                         + "`content differs (secret)` |")
                 .contains("<details><summary><code>file " + node.root()
                         + "/text: +30 lines</code></summary>\n\n```diff\n@@ ")

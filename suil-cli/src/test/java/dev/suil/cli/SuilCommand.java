@@ -38,6 +38,7 @@ public record SuilCommand(Path folder, Map<String, String> env) {
                         "PATH", Objects.requireNonNullElse(System.getenv("PATH"), "/usr/bin:/bin"),
                         "HOME", home.toString(),
                         "XDG_CACHE_HOME", home.resolve("cache").toString(),
+                        "TZ", "UTC",
                         "NO_COLOR", "1"));
     }
 

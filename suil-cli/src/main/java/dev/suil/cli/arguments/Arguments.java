@@ -33,12 +33,12 @@ public final class Arguments {
      * @throws CommandException for wrong usage
      */
     public static Arguments read(Definition definition, List<String> words) {
-        return read(definition.commandLine(""), words);
+        return read(definition.commandLine(), words);
     }
 
     /** Reads the options before the first other word. That word and all words after it are the {@link #positionals}. */
     public static Arguments readLeading(Definition definition, List<String> words) {
-        return read(definition.commandLine("").setStopAtPositional(true), words);
+        return read(definition.commandLine().setStopAtPositional(true), words);
     }
 
     private static Arguments read(CommandLine command, List<String> words) {

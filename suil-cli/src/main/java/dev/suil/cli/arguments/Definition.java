@@ -20,8 +20,6 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 public record Definition(
         String summary, String details, List<Option> options, List<Positional> positionals, List<Example> examples) {
 
-    private static final int WIDTH = 100;
-
     /**
      * An argument that belongs to no option.
      *
@@ -87,26 +85,9 @@ public record Definition(
         return new Definition(summary, details, options, positionals, longer);
     }
 
-    /** The help of the command called {@code name}. */
-    public String help(String name) {
-        return commandLine("suil " + name).getUsageMessage(CommandLine.Help.Ansi.OFF);
-    }
-
     /** Converts this definition for picocli. Use the result only once: picocli stores the parsed arguments in it. */
-    CommandLine commandLine(String name) {
-        CommandSpec spec = CommandSpec.create().name(name);
-        spec.usageMessage()
-                .width(WIDTH)
-                .sortOptions(false)
-                .abbreviateSynopsis(true)
-                .description(summary, details);
-        if (!examples.isEmpty()) {
-            spec.usageMessage()
-                    .footerHeading("%nExamples:%n")
-                    .footer(examples.stream()
-                            .map(example -> "  " + example.line().replace("%", "%%") + "%n      " + example.purpose())
-                            .toArray(String[]::new));
-        }
+    CommandLine commandLine() {
+        CommandSpec spec = CommandSpec.create();
         options.forEach(option -> spec.addOption(spec(option)));
         for (int i = 0; i < positionals.size(); i++) {
             spec.addPositional(spec(i, positionals.get(i)));
@@ -115,8 +96,7 @@ public record Definition(
     }
 
     private static OptionSpec spec(Option option) {
-        OptionSpec.Builder builder =
-                OptionSpec.builder(option.names().toArray(String[]::new)).description(option.description());
+        OptionSpec.Builder builder = OptionSpec.builder(option.names().toArray(String[]::new));
         return switch (option.kind()) {
             case FLAG ->
                 builder.arity("0")
@@ -141,7 +121,6 @@ public record Definition(
                 .type(positional.many() ? List.class : String.class)
                 .auxiliaryTypes(String.class)
                 .paramLabel(positional.label())
-                .description(positional.description())
                 .build();
     }
 

@@ -32,12 +32,12 @@ final class AutoupdateCommand implements Subcommand {
             return GitProblems.exitCode(update.problems());
         }
         invocation
-                .out()
+                .text()
                 .print(Columns.of(update.moved().stream()
                         .map(moved -> List.of(moved.name(), moved.from() + " -> " + moved.to()))
                         .toList()));
         if (update.moved().isEmpty() && update.problems().isEmpty()) {
-            invocation.out().println(Messages.text("AutoupdateCommand.everyModuleNewestVersion"));
+            invocation.text().println(Messages.text("AutoupdateCommand.everyModuleNewestVersion"));
         } else if (update.problems().isEmpty()) {
             invocation.err().println(Messages.text("AutoupdateCommand.runSuilInstallClone"));
         }

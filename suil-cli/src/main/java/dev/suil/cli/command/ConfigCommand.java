@@ -67,7 +67,7 @@ final class ConfigCommand implements Subcommand {
         } else if (invocation.json()) {
             invocation.print(out -> DirectoryJson.write(directory, invocation.has(ORIGINS), out));
         } else {
-            invocation.page(new RunText(invocation.colours(), invocation.width())
+            invocation.pageData(new RunText(invocation.colours(), invocation.width())
                     .configuration(directory, invocation.has(ORIGINS)));
         }
         return invocation.end(directory.problems());
@@ -92,7 +92,7 @@ final class ConfigCommand implements Subcommand {
             List<List<String>> rows = new ArrayList<>();
             values.forEach((node, value) ->
                     rows.add(List.of(node, YamlWriter.bare(value).strip())));
-            invocation.page(Columns.of(rows));
+            invocation.page(Columns.of(rows, invocation.width()));
         }
     }
 
@@ -100,7 +100,7 @@ final class ConfigCommand implements Subcommand {
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, json -> PublicJson.write(value, json)));
         } else {
-            invocation.page(YamlWriter.bare(value));
+            invocation.pageData(YamlWriter.bare(value));
         }
     }
 }

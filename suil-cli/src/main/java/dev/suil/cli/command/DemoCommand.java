@@ -37,7 +37,7 @@ final class DemoCommand implements Subcommand {
             Path scratch = Folders.scratch("suil-demo");
             try {
                 int exitCode = run(invocation, scratch);
-                invocation.out().print("\n" + ending(exitCode, scratch, invocation.has(KEEP)) + "\n");
+                invocation.text().print("\n" + ending(exitCode, scratch, invocation.has(KEEP)) + "\n");
                 return exitCode;
             } finally {
                 if (!invocation.has(KEEP)) {
@@ -63,12 +63,12 @@ final class DemoCommand implements Subcommand {
                 environment(context.env(), scratch),
                 workspace,
                 context.terminal());
-        Demo demo = new Demo(workspace, arguments -> invocation.suil().run(arguments, inWorkspace), invocation.out());
+        Demo demo = new Demo(workspace, arguments -> invocation.suil().run(arguments, inWorkspace), invocation.text());
         try (EmbeddedNode node = EmbeddedNode.builder().root(root).start()) {
             Map<String, String> deployment = new LinkedHashMap<>(node.deployment());
             deployment.put("ssh_config_file", "/dev/null"); // the user's own file is not for the demo
             demo.reach(deployment, root);
-            invocation.out().print("# A copy of the example workspace is in " + workspace + "\n");
+            invocation.text().print("# A copy of the example workspace is in " + workspace + "\n");
             return demo.run();
         }
     }

@@ -32,7 +32,7 @@ final class FactsCommand implements Subcommand {
         Run run = RunOptions.of(invocation);
         RunResult result = TouchingRun.run(invocation, run, TouchingRun.settings(invocation), true, Diffs.NONE);
         if (!invocation.json() && invocation.verbosity() >= 0) {
-            invocation.out().print(systems(invocation.open().resolveForReading(run, KeyPath.of("deployment"))));
+            invocation.text().print(systems(invocation.open().resolveForReading(run, KeyPath.of("deployment"))));
         }
         SuilException.throwIfAny(result.problems());
         return TouchingRun.exitCode(result);

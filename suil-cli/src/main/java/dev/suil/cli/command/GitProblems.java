@@ -1,7 +1,6 @@
 package dev.suil.cli.command;
 
 import dev.suil.cli.process.ExitCode;
-import dev.suil.cli.render.ProblemText;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.List;
@@ -13,7 +12,7 @@ final class GitProblems {
 
     static void report(List<Problem> problems, Invocation invocation) {
         invocation.out().flush();
-        invocation.err().print(new ProblemText(invocation.workspace(), invocation.errColours()).of(problems));
+        invocation.err().print(invocation.problemText().of(problems));
     }
 
     /** The exit code: FAILED if some repositories cannot be reached and there is no other problem, else DATA. */

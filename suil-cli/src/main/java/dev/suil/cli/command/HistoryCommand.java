@@ -5,13 +5,12 @@ import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.render.HistoryText;
 import dev.suil.cli.render.HistoryText.Apply;
+import dev.suil.cli.render.Times;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.text.Messages;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -37,7 +36,10 @@ final class HistoryCommand implements Subcommand {
 
     @Override
     public int run(Invocation invocation) {
-        Instant since = invocation.option(SINCE).map(HistoryCommand::moment).orElse(Instant.EPOCH);
+        Instant since = invocation
+                .option(SINCE)
+                .map(text -> moment(text, invocation.times()))
+                .orElse(Instant.EPOCH);
         List<Apply> applies = new ArrayList<>();
         return TouchingRun.print(
                 invocation,
@@ -47,7 +49,7 @@ final class HistoryCommand implements Subcommand {
                 () -> {
                     applies.sort(Apply.NEWEST_FIRST);
                     return HistoryText.of(
-                            applies, invocation.verbosity() > 0, invocation.width(), invocation.colours());
+                            applies, invocation.verbosity() > 0, invocation.width(), invocation.colours(), invocation.times());
                 },
                 Messages.text("HistoryCommand.noAppliesLogsThese"),
                 json -> {
@@ -63,7 +65,7 @@ final class HistoryCommand implements Subcommand {
                 });
     }
 
-    private static Instant moment(String text) {
+    private static Instant moment(String text, Times times) {
         Matcher ago = AGO.matcher(text);
         if (ago.matches()) {
             long number = Long.parseLong(ago.group(1));
@@ -77,9 +79,7 @@ final class HistoryCommand implements Subcommand {
                             });
         }
         try {
-            return text.contains("T")
-                    ? Instant.parse(text)
-                    : LocalDate.parse(text).atStartOfDay(ZoneId.systemDefault()).toInstant();
+            return times.parse(text);
         } catch (DateTimeException e) {
             throw CommandException.usage(Messages.text("HistoryCommand.mustTimeSuchD", SINCE, text), null);
         }

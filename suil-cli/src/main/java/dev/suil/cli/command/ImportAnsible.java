@@ -91,7 +91,7 @@ final class ImportAnsible {
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, json -> write(written, result.notes(), json)));
         } else {
-            invocation.out().print(report(result));
+            invocation.text().print(report(result));
         }
         return ExitCode.OK;
     }

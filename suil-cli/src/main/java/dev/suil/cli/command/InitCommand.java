@@ -55,7 +55,7 @@ final class InitCommand implements Subcommand {
             NewModuleCommand.printWritten(invocation, List.of(COMMON, IGNORE));
             return ExitCode.OK;
         }
-        invocation.out().print("""
+        invocation.text().print("""
                         Created a workspace:
                           data/common.yaml   how to connect, and the hierarchy of layers
                           data/os/           FAMILY/RELEASE.yaml for an operating system

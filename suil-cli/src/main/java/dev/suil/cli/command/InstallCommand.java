@@ -44,10 +44,10 @@ final class InstallCommand implements Subcommand {
 
     private static void show(Installation installation, Invocation invocation) {
         if (installation.installed().isEmpty() && installation.problems().isEmpty()) {
-            invocation.out().println(Messages.text("InstallCommand.noModuleComesRepository"));
+            invocation.text().println(Messages.text("InstallCommand.noModuleComesRepository"));
         }
         invocation
-                .out()
+                .text()
                 .print(Columns.of(installation.installed().stream()
                         .map(module -> List.of(
                                 module.name(),

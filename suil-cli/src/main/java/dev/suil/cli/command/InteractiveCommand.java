@@ -1,6 +1,8 @@
 package dev.suil.cli.command;
 
 import dev.suil.OpenWorkspace.NodeName;
+import dev.suil.Run;
+import dev.suil.SuilException;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.interactive.Choice;
 import dev.suil.cli.interactive.FilteringPicker;
@@ -13,6 +15,8 @@ import dev.suil.cli.process.RawTerminal;
 import dev.suil.cli.process.ShutdownHook;
 import dev.suil.cli.render.RunText;
 import dev.suil.internal.text.Messages;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +28,6 @@ import java.util.TreeMap;
  * what the run would change. It runs normal commands of suil for this, and prints each command.
  */
 public final class InteractiveCommand implements Subcommand {
-
-    private static final String WHAT_NOW =
-            "\n[d] show what would change   [a] apply   [r] another role   [q] leave\nWhat now? ";
-    private static final String NOT_AS_IT_IS =
-            "\n[w] let lookups see the whole workspace   [r] another role   [q] leave\nWhat now? ";
 
     @Override
     public Definition definition() {
@@ -43,16 +42,16 @@ public final class InteractiveCommand implements Subcommand {
                     Messages.text("InteractiveCommand.noCommandStandardInput"),
                     Messages.text("InteractiveCommand.suilHelpListsCommands"));
         }
-        LineReader lines = new LineReader(context.in(), invocation.out());
+        LineReader lines = new LineReader(context.in(), invocation.text());
         // After Ctrl-C, the cursor is still in the line of a question.
         try (ShutdownHook line =
-                new ShutdownHook(() -> invocation.out().append('\n').flush())) {
+                new ShutdownHook(() -> invocation.text().append('\n').flush())) {
             while (true) {
                 Optional<String> role = role(invocation, lines);
                 if (role.isEmpty()) {
                     return ExitCode.OK;
                 }
-                Optional<Integer> end = ask(invocation, List.of("apply", "--role", role.get()), lines);
+                Optional<Integer> end = ask(invocation, command(invocation, role.get()), lines);
                 if (end.isPresent()) {
                     return end.get();
                 }
@@ -63,32 +62,45 @@ public final class InteractiveCommand implements Subcommand {
     /**
      * Shows the run, then does what the user chooses. Returns the exit code, or empty if the user wants another role.
      */
-    private static Optional<Integer> ask(Invocation invocation, List<String> run, LineReader lines) {
-        List<String> apply = run;
+    private static Optional<Integer> ask(Invocation invocation, List<String> apply, LineReader lines) {
         int shown = suil(invocation, apply);
         while (true) {
             boolean good = shown == ExitCode.OK;
-            String answer = lines.ask(good ? WHAT_NOW : NOT_AS_IT_IS).orElse("q");
+            String menu =
+                    good ? Messages.text("InteractiveCommand.menu") : Messages.text("InteractiveCommand.menuAfterError");
+            String answer = lines.ask(menu).orElse("q");
             if (answer.equals("q")) {
                 return Optional.of(shown);
             } else if (answer.equals("r")) {
                 return Optional.empty();
-            } else if (answer.equals("w") && !good) {
-                apply = List.of("apply", "--role", run.get(2), "--scope", "workspace");
-                shown = suil(invocation, apply);
             } else if (answer.equals("d") && good) {
                 int ignored = suil(invocation, apply, "--dry-run"); // it has reported its own problems
             } else if (answer.equals("a") && good) {
-                String sure = lines.ask(Messages.text("InteractiveCommand.typeYesApplyRole", run.get(2)))
+                String sure = lines.ask(Messages.text("InteractiveCommand.typeYesApplyRole", apply.get(2)))
                         .orElse("");
                 if (sure.equals("yes")) {
                     return Optional.of(suil(invocation, apply, "--confirm"));
                 }
-                invocation.out().print(Messages.text("InteractiveCommand.nothingApplied"));
+                invocation.text().print(Messages.text("InteractiveCommand.nothingApplied"));
             } else {
-                invocation.out().print(Messages.text("InteractiveCommand.rQNot", good ? "d, a" : "w", answer));
+                invocation.text().print(Messages.text("InteractiveCommand.unknownAnswer", good ? "d, a, r" : "r", answer));
             }
         }
+    }
+
+    /** The command for a role. Its lookups search the whole workspace if they find nothing in the role. */
+    private static List<String> command(Invocation invocation, String role) {
+        List<Problem> problems;
+        try {
+            problems = invocation.open().resolve(Run.role(role)).problems();
+        } catch (SuilException e) {
+            problems = e.problems();
+        }
+        if (problems.stream().noneMatch(problem -> problem.code() == ProblemCode.LOOKUP_EMPTY)) {
+            return List.of("apply", "--role", role);
+        }
+        invocation.text().println(Messages.text("InteractiveCommand.wholeWorkspace", role));
+        return List.of("apply", "--role", role, "--scope", "workspace");
     }
 
     private static Optional<String> role(Invocation invocation, LineReader lines) {
@@ -108,19 +120,19 @@ public final class InteractiveCommand implements Subcommand {
             Optional<RawTerminal> raw = RawTerminal.open();
             if (raw.isPresent()) {
                 try (RawTerminal open = raw.get()) {
-                    return new FilteringPicker(context.in(), invocation.out(), invocation.terminal())
+                    return new FilteringPicker(context.in(), invocation.text(), invocation.terminal())
                             .pick("role", choices);
                 }
             }
         }
-        return new PlainPicker(lines, invocation.out()).pick("role", choices);
+        return new PlainPicker(lines, invocation.text()).pick("role", choices);
     }
 
     private static int suil(Invocation invocation, List<String> command, String... more) {
         List<String> words = new ArrayList<>(command);
         words.addAll(List.of(more));
-        invocation.out().print("\n" + invocation.colours().faint("$ suil " + String.join(" ", words)) + "\n");
-        invocation.out().flush();
+        invocation.text().print("\n" + invocation.colours().faint("$ suil " + String.join(" ", words)) + "\n");
+        invocation.text().flush();
         if (invocation.verbosity() != 0) {
             words.add(invocation.verbosity() > 0 ? Options.VERBOSE : Options.QUIET);
         }

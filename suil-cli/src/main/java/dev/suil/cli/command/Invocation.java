@@ -14,6 +14,9 @@ import dev.suil.cli.process.Terminal;
 import dev.suil.cli.render.Annotations;
 import dev.suil.cli.render.Colours;
 import dev.suil.cli.render.ProblemText;
+import dev.suil.cli.render.Times;
+import dev.suil.cli.render.Wrapping;
+import dev.suil.cli.render.WrappingStream;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.problem.Problem;
@@ -107,9 +110,22 @@ public record Invocation(
 
     /** The maximum width of text on standard output; {@code Integer.MAX_VALUE} for no limit. */
     public int width() {
-        return context.terminal() || context.env().containsKey("COLUMNS")
-                ? terminal().columns()
-                : Integer.MAX_VALUE;
+        return context.width();
+    }
+
+    /** Standard output for text that people read, which is wrapped at words. Data goes to {@link #out}. */
+    public PrintStream text() {
+        return new WrappingStream(out, context::width);
+    }
+
+    /** Formats problems for standard error. */
+    ProblemText problemText() {
+        return new ProblemText(workspace(), errColours(), context::errWidth);
+    }
+
+    /** Reads and formats times in the user's time zone. */
+    Times times() {
+        return Times.of(context.env());
     }
 
     /** The size of the terminal. */
@@ -143,7 +159,7 @@ public record Invocation(
     public int end(List<Problem> problems) {
         if (!json()) {
             out.flush();
-            err.print(new ProblemText(workspace(), errColours()).of(problems));
+            err.print(problemText().of(problems));
             err.flush();
         }
         return ExitCode.of(problems);
@@ -151,13 +167,18 @@ public record Invocation(
 
     /** Prints warnings on standard error. */
     public void warn(List<Problem> warnings) {
-        err.print(new ProblemText(workspace(), errColours()).warnings(warnings));
+        err.print(problemText().warnings(warnings));
         err.print(new Annotations(context.env(), workspace()).warnings(warnings));
         err.flush();
     }
 
-    /** Prints {@code text}, in a pager if it is longer than the terminal. */
+    /** Prints {@code text}, wrapped at words, in a pager if it is longer than the terminal. */
     public void page(String text) {
+        pageData(Wrapping.indented(text, width()));
+    }
+
+    /** Prints {@code text} unchanged, in a pager if it is longer than the terminal. */
+    public void pageData(String text) {
         if (context.terminal() && text.lines().count() >= terminal().rows()) {
             out.flush();
             if (Pager.of(settings(), context.env())

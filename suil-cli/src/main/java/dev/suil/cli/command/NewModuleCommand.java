@@ -85,12 +85,12 @@ final class NewModuleCommand implements Subcommand {
             return ExitCode.OK;
         }
         if (copied.isPresent()) {
-            invocation.out().print("""
+            invocation.text().print("""
                         Copied suil's module %2$s to modules/%1$s. To use the copy, write '%1$s: {}' in modules.yaml.
                         """.formatted(name, copied.get()));
             return ExitCode.OK;
         }
-        invocation.out().print("""
+        invocation.text().print("""
                         Created modules/%1$s:
                           module.yaml       the resources that a node should have
                           data/main.yaml    default values of its configuration

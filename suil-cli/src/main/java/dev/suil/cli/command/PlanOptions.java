@@ -105,7 +105,7 @@ final class PlanOptions {
         if (invocation.json()) {
             invocation.print(plan::write);
         } else {
-            invocation.page(PlanMarkdown.of(plan, diffs));
+            invocation.pageData(PlanMarkdown.of(plan, diffs));
             invocation.out().flush();
             invocation.err().println(Messages.text("PlanOptions.noHostContactedConfirm"));
         }

@@ -99,7 +99,7 @@ final class RekeyCommand implements Subcommand {
             if (invocation.verbosity() >= 0) {
                 file.encrypted()
                         .forEach(span -> invocation
-                                .out()
+                                .text()
                                 .println(Messages.text(
                                         "RekeyCommand.encryptedAgain",
                                         span.place(),
@@ -108,7 +108,7 @@ final class RekeyCommand implements Subcommand {
             }
         }
         invocation
-                .out()
+                .text()
                 .println(Messages.text(
                         "RekeyCommand.encryptedAgain2",
                         RunText.count(secrets, "secret"),

@@ -64,7 +64,7 @@ final class RunsCommand implements Subcommand {
         if (invocation.json()) {
             invocation.print(out -> RunsJson.list(listed, out));
         } else {
-            invocation.page(RunsText.list(listed));
+            invocation.page(RunsText.list(listed, invocation.width(), invocation.times()));
         }
     }
 
@@ -73,9 +73,9 @@ final class RunsCommand implements Subcommand {
         if (invocation.json()) {
             invocation.print(out -> RunsJson.show(run, nodes, out));
         } else if (invocation.has(HTML)) {
-            invocation.out().print(RunsHtml.page(run, nodes));
+            invocation.out().print(RunsHtml.page(run, nodes, invocation.times()));
         } else {
-            invocation.page(RunsText.show(run, nodes, invocation.verbosity() > 0, invocation.colours()));
+            invocation.page(RunsText.show(run, nodes, invocation.verbosity() > 0, invocation.colours(), invocation.times()));
         }
     }
 

@@ -49,7 +49,7 @@ final class SchemaCommand implements Subcommand {
             }));
         } else if (name.isEmpty()) {
             invocation
-                    .out()
+                    .text()
                     .print(Columns.of(EditorSchemas.NAMES.stream()
                             .map(known -> List.of(known, EditorSchemas.files(known)))
                             .toList()));

@@ -101,7 +101,7 @@ final class SecretsCommand implements Subcommand {
                                 span.path().toString(),
                                 RunText.count(recipients(span), "recipient"),
                                 span.secret().digest()))));
-        invocation.out().print(Columns.of(rows));
+        invocation.text().print(Columns.of(rows));
         return ExitCode.OK;
     }
 
@@ -161,7 +161,7 @@ final class SecretsCommand implements Subcommand {
             String open =
                     secrets == 0 ? "there are no secrets" : RunText.count(secrets, "secret") + ", all can be decrypted";
             invocation
-                    .out()
+                    .text()
                     .println(open
                             + (plain.isEmpty() ? "" : "; " + RunText.count(plain.size(), "value") + " not encrypted"));
         }

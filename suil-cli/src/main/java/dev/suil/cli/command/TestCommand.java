@@ -53,7 +53,7 @@ final class TestCommand implements Subcommand {
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, json -> write(results, json)));
         } else {
-            show(results, invocation.out(), invocation.verbosity() > 0);
+            show(results, invocation.text(), invocation.verbosity() > 0);
         }
         return results.stream().allMatch(TestResult::passed) ? ExitCode.OK : ExitCode.FAILED;
     }

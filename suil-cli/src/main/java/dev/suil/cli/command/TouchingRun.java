@@ -15,6 +15,7 @@ import dev.suil.cli.render.Layout;
 import dev.suil.cli.render.LiveProgress;
 import dev.suil.cli.render.ProgressJson;
 import dev.suil.cli.render.ProgressText;
+import dev.suil.cli.render.WrappingStream;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.text.Messages;
@@ -84,7 +85,7 @@ final class TouchingRun {
     /** Reports a run as text, with its results on {@code out}. */
     static ProgressText text(Invocation invocation, PrintStream out, boolean readingOnly, Diffs diffs) {
         ProgressText text = new ProgressText(
-                new ProgressText.Target(out, invocation.colours()),
+                new ProgressText.Target(new WrappingStream(out, invocation::width), invocation.colours()),
                 new ProgressText.Target(invocation.err(), invocation.errColours()),
                 new Layout(invocation.width(), diffs),
                 invocation.verbosity(),

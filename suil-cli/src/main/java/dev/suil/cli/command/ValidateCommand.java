@@ -69,8 +69,8 @@ final class ValidateCommand implements Subcommand {
         } else {
             found += checked.unchecked().isEmpty() ? "OK" : "no errors found";
         }
-        invocation.out().println(found);
-        checked.unchecked().forEach(invocation.out()::println);
+        invocation.text().println(found);
+        checked.unchecked().forEach(invocation.text()::println);
         return ExitCode.OK;
     }
 

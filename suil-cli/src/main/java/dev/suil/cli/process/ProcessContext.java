@@ -40,6 +40,22 @@ public record ProcessContext(
         this(in, out, err, env, directory, terminal, false, false);
     }
 
+    /** The maximum width of text on standard output; {@code Integer.MAX_VALUE} for no limit. */
+    public int width() {
+        return width(terminal);
+    }
+
+    /** The maximum width of text on standard error; {@code Integer.MAX_VALUE} for no limit. */
+    public int errWidth() {
+        return width(errTerminal);
+    }
+
+    private int width(boolean isTerminal) {
+        // GitHub reads commands from the lines of its log. Wrapping could break one, or create one.
+        boolean limited = (isTerminal || env.containsKey("COLUMNS")) && !"true".equals(env.get("GITHUB_ACTIONS"));
+        return limited ? Terminal.size(env).columns() : Integer.MAX_VALUE;
+    }
+
     /** The same context with another standard output and error. */
     public ProcessContext withOutput(OutputStream otherOut, OutputStream otherErr) {
         return new ProcessContext(in, otherOut, otherErr, env, directory, terminal, errTerminal, inTerminal);

@@ -9,10 +9,15 @@ public final class Columns {
 
     /** Returns a line for each row. Each column is as wide as its longest cell. */
     public static String of(List<List<String>> rows) {
-        Table table = new Table(Integer.MAX_VALUE, 0);
+        return of(rows, Integer.MAX_VALUE);
+    }
+
+    /** Wraps the cells, so that the rows fit {@code width}. */
+    public static String of(List<List<String>> rows, int width) {
+        Table table = new Table(width, 0);
         int columns = rows.stream().mapToInt(List::size).max().orElse(0);
         for (int i = 0; i < columns; i++) {
-            table.column(text -> text);
+            table.wrapping(text -> text);
         }
         rows.forEach(row -> table.row(row.toArray(String[]::new)));
         return table.toString();

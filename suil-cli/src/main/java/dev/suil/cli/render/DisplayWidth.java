@@ -1,5 +1,7 @@
 package dev.suil.cli.render;
 
+import java.util.regex.Pattern;
+
 /** The number of terminal columns that characters take. */
 final class DisplayWidth {
 
@@ -12,10 +14,17 @@ final class DisplayWidth {
         0x1F32D, 0x1F64F, 0x1F680, 0x1F6FF, 0x1F7E0, 0x1F7EB, 0x1F90C, 0x1FAFF, 0x20000, 0x3FFFD
     };
 
+    private static final Pattern COLOUR = Pattern.compile("\u001B\\[[0-9;]*m");
+
     private DisplayWidth() {}
 
-    /** The columns of {@code text}, which must have no line ends and no tabs. */
-    static int of(String text) {
+    static String withoutColours(String text) {
+        return text.indexOf('\u001B') < 0 ? text : COLOUR.matcher(text).replaceAll("");
+    }
+
+    /** The columns of {@code line}, which must have no line ends and no tabs. */
+    static int of(String line) {
+        String text = withoutColours(line);
         int columns = 0;
         for (int at = 0; at < text.length(); at += Character.charCount(text.codePointAt(at))) {
             int point = text.codePointAt(at);

@@ -25,6 +25,7 @@ public final class ExplanationText {
     private static final List<String> HEADER = List.of("lowest layer first", "effect", "what it says");
 
     private final Colours colours;
+    private final int width;
     private final boolean allLayers;
     private final LookupText lookups;
 
@@ -32,7 +33,8 @@ public final class ExplanationText {
      * @param allLayers whether to show layers that do not affect the value too
      * @param verbose whether to show long results in full
      */
-    public ExplanationText(Colours colours, boolean allLayers, boolean verbose) {
+    public ExplanationText(Colours colours, boolean allLayers, boolean verbose, int width) {
+        this.width = width;
         this.colours = colours;
         this.allLayers = allLayers;
         this.lookups = new LookupText(verbose);
@@ -80,7 +82,7 @@ public final class ExplanationText {
         if (allLayers) {
             rows = withFinders(rows, explanation.layers());
         }
-        List<String> lines = Columns.of(rows).lines().toList();
+        List<String> lines = Columns.of(rows, width - 2).lines().toList();
         text.append("  ").append(colours.faint(lines.get(0))).append('\n');
         lines.subList(1, lines.size())
                 .forEach(line -> text.append("  ").append(line).append('\n'));

@@ -28,7 +28,7 @@ public final class HistoryText {
      *
      * @param all whether to list every changed resource
      */
-    public static String of(List<Apply> applies, boolean all, int width, Colours colours) {
+    public static String of(List<Apply> applies, boolean all, int width, Colours colours, Times times) {
         if (applies.isEmpty()) {
             return "";
         }
@@ -41,7 +41,7 @@ public final class HistoryText {
         for (Apply apply : applies) {
             LogEntry entry = apply.entry();
             table.row(
-                    Harmless.inLine(RunsText.seconds(entry.time())),
+                    Harmless.inLine(times.brief(entry.time())),
                     Harmless.inLine(apply.node()),
                     Harmless.inLine(entry.outcome()),
                     Harmless.inLine(entry.by() + "@" + entry.machine()),

@@ -1,10 +1,10 @@
 package dev.suil.cli.render;
 
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * The last lines of a terminal, which show what runs now and are repainted often. All other output goes above them. One
@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 final class LiveLines implements AutoCloseable {
 
     private static final long PAUSE_MILLIS = 200;
-    private static final Pattern COLOUR = Pattern.compile("\u001B\\[[0-9;]*m");
 
     private final PrintStream terminal;
     private final Supplier<List<String>> lines;
@@ -75,7 +74,8 @@ final class LiveLines implements AutoCloseable {
             return;
         }
         painted = List.copyOf(lines.get());
-        painted.forEach(line -> terminal.print(line + "\n"));
+        // As bytes, so that the stream does not wrap them: erase() must know the number of rows.
+        painted.forEach(line -> terminal.writeBytes((line + "\n").getBytes(StandardCharsets.UTF_8)));
         terminal.flush();
     }
 
@@ -89,7 +89,7 @@ final class LiveLines implements AutoCloseable {
 
     /** The rows that a line takes now: if the terminal became narrower, it has wrapped the line. */
     private int rows(String line) {
-        int width = DisplayWidth.of(COLOUR.matcher(line).replaceAll(""));
+        int width = DisplayWidth.of(line);
         return Math.max(1, (width + columns.getAsInt() - 1) / columns.getAsInt());
     }
 }

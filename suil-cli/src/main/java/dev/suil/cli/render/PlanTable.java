@@ -1,10 +1,13 @@
 package dev.suil.cli.render;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.facts.FileState;
 import dev.suil.internal.problem.Harmless;
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -82,9 +85,28 @@ final class PlanTable {
 
     /** A line for each of {@code changes}. */
     static String changes(List<ShownChange> changes) {
-        return changes.isEmpty()
-                ? "already correct, repeated because of --force"
-                : String.join("\n", changes.stream().map(PlanTable::change).toList());
+        if (changes.isEmpty()) {
+            return Messages.text("PlanTable.forced");
+        }
+        ShownChange first = changes.get(0);
+        if (!first.what().equals("type") || first.to() == null || !isNew(first)) {
+            return String.join("\n", changes.stream().map(PlanTable::change).toList());
+        }
+        StringBuilder created = new StringBuilder(Messages.text("PlanTable.created", first.to()));
+        StringBuilder rest = new StringBuilder();
+        for (ShownChange change : changes.subList(1, changes.size())) {
+            if (change.secret() || change.diff() != null) {
+                rest.append('\n').append(change(change));
+            } else {
+                created.append(", ").append(change.what()).append(' ').append(side(change.to()));
+            }
+        }
+        return created.append(rest).toString();
+    }
+
+    private static boolean isNew(ShownChange type) {
+        List<String> missing = Arrays.asList(FileState.Type.ABSENT.toString(), FileState.Type.UNKNOWN.toString());
+        return missing.contains(type.from()) && !missing.contains(type.to());
     }
 
     private static String change(ShownChange change) {

@@ -6,6 +6,7 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +21,10 @@ public final class ProblemText {
     /**
      * @param workspace the folder that the files of the problems are relative to; null if there is none
      * @param colours for the stream that the text is printed on
+     * @param columns the width of that stream
      */
-    public ProblemText(@Nullable Path workspace, Colours colours) {
-        this.lines = new SourceLines(workspace);
+    public ProblemText(@Nullable Path workspace, Colours colours, IntSupplier columns) {
+        this.lines = new SourceLines(workspace, columns);
         this.colours = colours;
     }
 

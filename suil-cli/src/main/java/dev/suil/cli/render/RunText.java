@@ -116,7 +116,8 @@ public final class RunText {
                 .collect(Collectors.joining(between));
     }
 
-    private void add(StringBuilder text, Node node, boolean origins) {
+    private static String head(Node node, Colours colours) {
+        StringBuilder text = new StringBuilder();
         text.append("  ").append(colours.heading(node.name())).append("  role ").append(node.role());
         OsFacts os = node.os();
         text.append(os == null ? "" : ", " + os.family() + " " + os.release());
@@ -127,6 +128,11 @@ public final class RunText {
                     .append(node.name())
                     .append("' reads it\n");
         }
+        return text.toString();
+    }
+
+    private void add(StringBuilder text, Node node, boolean origins) {
+        text.append(Wrapping.indented(head(node, colours), width));
         if (origins) {
             text.append("    deployment:")
                     .append(AnnotatedYaml.withOrigins(node.deployment(), 6, colours))

@@ -1,5 +1,6 @@
 package dev.suil.cli.render;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.RunRecord;
@@ -35,13 +36,13 @@ public final class RunsHtml {
      *
      * @param nodes the nodes to show
      */
-    public static String page(PastRun run, List<String> nodes) {
+    public static String page(PastRun run, List<String> nodes, Times times) {
         RunsHtml html = new RunsHtml(run, nodes);
-        html.write();
+        html.write(times);
         return html.page.toString();
     }
 
-    private void write() {
+    private void write(Times times) {
         RunRecord record = run.record();
         page.append("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n")
                 .append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n")
@@ -55,13 +56,19 @@ public final class RunsHtml {
                 .append("</h1>\n<p>")
                 .append(escaped(RunsText.counts(record)));
         String end = RunsText.end(record);
-        page.append(end.isEmpty() ? "" : "; " + escaped(end)).append("</p>\n<p class=\"dim\">");
-        String commit = record.commit() == null ? "" : ", commit " + record.workspace();
-        page.append(escaped(run.name() + ", by " + record.by() + commit + ", " + RunsText.seconds(record.started())));
+        page.append(end.isEmpty() ? "" : "; " + escaped(end)).append("</p>\n<dl>\n");
+        fact(Messages.text("RunsHtml.by"), RunsText.who(record));
+        fact(
+                Messages.text("RunsHtml.commit"),
+                record.commit() == null ? Messages.text("RunsHtml.noCommit") : record.workspace());
+        fact(Messages.text("RunsHtml.started"), times.exact(record.started()));
         if (record.ended() != null) {
-            page.append(escaped(" to " + RunsText.seconds(record.ended()) + took(length(record))));
+            fact(Messages.text("RunsHtml.duration"), Durations.text(Duration.ofMillis(length(record))));
         }
-        page.append("</p>\n</header>\n");
+        fact(Messages.text("RunsHtml.record"), run.name());
+        page.append("</dl>\n<p class=\"dim\">")
+                .append(escaped(Messages.text("RunsHtml.clickHost")))
+                .append("</p>\n</header>\n");
         Set<String> wanted = new HashSet<>(nodes);
         for (RunRecord.Phase phase : record.phases()) {
             List<String> members =
@@ -75,6 +82,10 @@ public final class RunsHtml {
             }
         }
         page.append("</body>\n</html>\n");
+    }
+
+    private void fact(String name, String value) {
+        page.append("<div><dt>" + escaped(name) + "</dt><dd>" + escaped(value) + "</dd></div>\n");
     }
 
     private void node(String name) {
@@ -220,10 +231,6 @@ public final class RunsHtml {
                 .mapToLong(node -> since(record.started(), node.started()) + node.took())
                 .max()
                 .orElse(0);
-    }
-
-    private static String took(long millis) {
-        return ", " + Durations.text(Duration.ofMillis(millis));
     }
 
     private static long since(String start, String moment) {

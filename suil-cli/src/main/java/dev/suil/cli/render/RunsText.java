@@ -4,15 +4,12 @@ import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.RunRecord;
 import dev.suil.ssh.internal.record.RunsDiff;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats past runs as text. */
@@ -21,12 +18,20 @@ public final class RunsText {
     private RunsText() {}
 
     /** A line for each run. */
-    public static String list(List<PastRun> runs) {
-        List<List<String>> rows = new ArrayList<>();
+    public static String list(List<PastRun> runs, int width, Times times) {
+        Table table = new Table(width, 0)
+                .column(text -> text)
+                .column(text -> text)
+                .column(text -> text)
+                .wrapping(text -> text)
+                .wrapping(text -> text);
         for (PastRun run : runs) {
-            rows.add(List.of(run.name(), what(run.record()), counts(run.record()), end(run.record())));
+            RunRecord record = run.record();
+            String person = who(record).replaceAll("@[^,]*", "");
+            String result = counts(record) + (end(record).isEmpty() ? "" : "; " + end(record));
+            table.row(run.name(), times.brief(record.started()), person, what(record), result);
         }
-        return Columns.of(rows);
+        return table.toString();
     }
 
     /**
@@ -35,18 +40,18 @@ public final class RunsText {
      * @param nodes the nodes to show
      * @param more whether to show the steps and the changes of each node too
      */
-    public static String show(PastRun run, List<String> nodes, boolean more, Colours colours) {
+    public static String show(PastRun run, List<String> nodes, boolean more, Colours colours, Times times) {
         RunRecord record = run.record();
         StringBuilder text = new StringBuilder()
                 .append(run.name())
                 .append(": ")
                 .append(what(record))
                 .append("\nby ")
-                .append(record.by())
+                .append(who(record))
                 .append(record.commit() == null ? "" : "\ncommit " + record.workspace())
                 .append("\nfrom ")
-                .append(seconds(record.started()))
-                .append(record.ended() == null ? "" : " to " + seconds(record.ended()))
+                .append(times.exact(record.started()))
+                .append(record.ended() == null ? "" : " to " + times.exact(record.ended()))
                 .append('\n');
         String end = end(record);
         text.append(counts(record)).append(end.isEmpty() ? "" : "; " + end).append('\n');
@@ -179,13 +184,11 @@ public final class RunsText {
         return record.interrupted() ? "interrupted" : record.ended() == null ? "still running, or stopped early" : "";
     }
 
-    /** Removes the fractions of a second from a time. */
-    static String seconds(String moment) {
-        try {
-            return Instant.parse(moment).truncatedTo(ChronoUnit.SECONDS).toString();
-        } catch (DateTimeException e) {
-            return moment;
-        }
+    /** Who started the run and on which machine, without the process. */
+    static String who(RunRecord record) {
+        return Stream.of(record.by().replaceAll(" \\(process [^)]*\\)", "").split(", "))
+                .distinct()
+                .collect(Collectors.joining(", "));
     }
 
     static String words(@Nullable String result) {

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +33,10 @@ final class SourceLines {
     private static final String PAYLOAD = "!ENC[";
 
     private final @Nullable Path workspace;
+    private final IntSupplier columns;
 
-    SourceLines(@Nullable Path workspace) {
+    SourceLines(@Nullable Path workspace, IntSupplier columns) {
+        this.columns = columns;
         this.workspace = workspace;
     }
 
@@ -53,14 +56,15 @@ final class SourceLines {
                 line.length() - line.stripLeading().length());
         StringBuilder shown = new StringBuilder();
         StringBuilder padding = new StringBuilder();
-        int from = start(line, at);
+        int width = Math.max(2, Math.min(WIDTH, columns.getAsInt() - INDENT.length() - 2 * CUT.length()));
+        int from = start(line, at, width);
         if (from > 0) {
             shown.append(CUT);
             padding.append(" ".repeat(CUT.length()));
         }
         int i = from;
         int points = 0;
-        while (i < line.length() && points++ < WIDTH) {
+        while (i < line.length() && points++ < width) {
             int point = line.codePointAt(i);
             int next = i + Character.charCount(point);
             shown.appendCodePoint(point);
@@ -74,10 +78,10 @@ final class SourceLines {
     }
 
     /** Where to start if the line is too long: the caret should be in the middle. */
-    private static int start(String line, int at) {
+    private static int start(String line, int at, int width) {
         int behind = line.codePointCount(at, line.length());
         int before = line.codePointCount(0, at);
-        int skipped = Math.min(before - WIDTH / 2, before + behind - WIDTH);
+        int skipped = Math.min(before - width / 2, before + behind - width);
         return skipped <= 0 ? 0 : line.offsetByCodePoints(0, skipped);
     }
 

@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Formats rows of text in columns that fit a width. If the text is too wide, columns that can wrap break it into
- * several lines. Nothing is cut off.
+ * several lines. If even their words do not fit side by side, the cells go below each other. Nothing is cut off.
  */
 final class Table {
 
@@ -63,7 +63,11 @@ final class Table {
         StringBuilder text = new StringBuilder();
         for (Object row : rows) {
             if (row instanceof List<?> cells) {
-                add(text, cells, widths);
+                if (total(widths) <= width) {
+                    add(text, cells, widths);
+                } else {
+                    stack(text, cells, widths[0]);
+                }
             } else {
                 text.append(row);
             }
@@ -94,12 +98,40 @@ final class Table {
         }
     }
 
+    /** Adds a row without columns: cells follow each other while they fit, and then start an indented line. */
+    private void stack(StringBuilder text, List<?> cells, int firstWidth) {
+        String margin = " ".repeat(indent + 2 * GAP.length());
+        String first = (String) cells.get(0);
+        String line = " ".repeat(indent)
+                + columns.get(0).style().apply(first)
+                + " ".repeat(Math.max(0, firstWidth - DisplayWidth.of(first)));
+        List<String> lines = new ArrayList<>();
+        for (int i = 1; i < cells.size(); i++) {
+            List<String> parts = ((String) cells.get(i)).lines().toList();
+            for (String part : parts) {
+                String styled = columns.get(i).style().apply(part);
+                if (parts.size() == 1 && DisplayWidth.of(line + GAP + part) <= width) {
+                    line += GAP + styled;
+                } else {
+                    lines.add(line);
+                    line = margin + styled;
+                }
+            }
+        }
+        lines.add(line);
+        lines.stream()
+                .filter(each -> !DisplayWidth.withoutColours(each).isBlank())
+                .forEach(each -> text.append(Wrapping.indented(each.stripTrailing() + "\n", width)));
+    }
+
     private int[] widths() {
         int[] widths = natural();
+        int[] words = total(widths) > width ? longest("[ \n]") : widths;
         while (total(widths) > width) {
             int widest = -1;
             for (int i = 0; i < widths.length; i++) {
-                if (columns.get(i).wraps() && widths[i] > NARROWEST && (widest < 0 || widths[i] > widths[widest])) {
+                boolean shrinks = columns.get(i).wraps() && widths[i] > Math.max(NARROWEST, words[i]);
+                if (shrinks && (widest < 0 || widths[i] > widths[widest])) {
                     widest = i;
                 }
             }
@@ -116,11 +148,16 @@ final class Table {
     }
 
     private int[] natural() {
+        return longest("\n");
+    }
+
+    /** For each column, the width of the longest text between two separators. */
+    private int[] longest(String separator) {
         int[] widths = new int[columns.size()];
         for (Object row : rows) {
             if (row instanceof List<?> cells) {
                 for (int i = 0; i < cells.size(); i++) {
-                    for (String line : ((String) cells.get(i)).split("\n", -1)) {
+                    for (String line : ((String) cells.get(i)).split(separator, -1)) {
                         widths[i] = Math.max(widths[i], DisplayWidth.of(line));
                     }
                 }

@@ -2,28 +2,84 @@ package dev.suil.cli.render;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Fits text to a number of columns, by wrapping or cutting it. */
-final class Wrapping {
-
+/** Fits text to a number of columns, by wrapping or cutting it. Colours take no columns. */
+public final class Wrapping {
     private static final String CUT = "…";
     private static final int TAB = 8;
 
+    /** Spaces and the word after them. A command in quotes is one word, so that the user can copy it. */
+    private static final Pattern WORD_OR_COMMAND = Pattern.compile("\\G( *+)('suil [^']*+'[^ ]*+|[^ ]++)");
+
+    private static final Pattern WORD = Pattern.compile("\\G( *+)([^ ]++)");
+
     private Wrapping() {}
 
-    /** Breaks {@code text} into lines of at most {@code width} columns, at spaces or after separators in names. */
+    /** Wraps each line of {@code text} at spaces, and indents the lines that continue it. */
+    public static String indented(String text, int width) {
+        if (width == Integer.MAX_VALUE) {
+            return text;
+        }
+        List<String> lines = new ArrayList<>();
+        for (String line : text.split("\n", -1)) {
+            lines.addAll(wrap(line, width, margin(DisplayWidth.withoutColours(line), width)));
+        }
+        return String.join("\n", lines);
+    }
+
+    /** A row continues below its last column if there is room, and quoted output keeps its bar. */
+    private static String margin(String line, int width) {
+        int indent = line.length() - line.stripLeading().length();
+        if (line.startsWith("| ", indent)) {
+            return line.substring(0, indent + 2);
+        }
+        int gap = line.lastIndexOf("  ");
+        return " ".repeat(gap > indent && gap < width / 2 ? gap + 2 : Math.min(indent + 2, width / 2));
+    }
+
+    /** Breaks {@code text} at spaces. A word that is wider than {@code width} stays whole, on a line of its own. */
     static List<String> wrap(String text, int width) {
         List<String> lines = new ArrayList<>();
         for (String line : text.split("\n", -1)) {
-            String rest = line;
-            while (DisplayWidth.of(rest) > width) {
-                int end = breakAt(rest, fitting(rest, width));
-                lines.add(rest.substring(0, end).stripTrailing());
-                rest = rest.substring(end).stripLeading();
-            }
-            lines.add(rest);
+            lines.addAll(wrap(line, width, ""));
         }
         return lines;
+    }
+
+    private static List<String> wrap(String line, int width, String margin) {
+        if (DisplayWidth.of(line) <= width) {
+            return List.of(line);
+        }
+        List<String> lines = new ArrayList<>();
+        StringBuilder current = new StringBuilder();
+        int used = 0;
+        for (String spaced : words(line, width - margin.length())) {
+            String word = spaced;
+            if (used > 0 && used + DisplayWidth.of(word) > width) {
+                lines.add(current.toString());
+                current.setLength(0);
+                used = 0;
+                word = margin + word.stripLeading();
+            }
+            current.append(word);
+            used += DisplayWidth.of(word);
+        }
+        // A question ends with a space.
+        lines.add(current + (line.endsWith(" ") && used < width ? " " : ""));
+        return lines;
+    }
+
+    private static List<String> words(String line, int room) {
+        return WORD_OR_COMMAND
+                .matcher(line)
+                .results()
+                .flatMap(found -> DisplayWidth.of(found.group(2)) <= room
+                        ? Stream.of(found)
+                        : WORD.matcher(found.group()).results())
+                .map(found -> found.group())
+                .toList();
     }
 
     /** Cuts {@code line} to {@code width} columns. If it is longer, it ends with an ellipsis. */
@@ -45,18 +101,5 @@ final class Wrapping {
             at += Character.charCount(point);
         }
         return at;
-    }
-
-    private static int breakAt(String text, int limit) {
-        int space = text.lastIndexOf(' ', limit);
-        if (space > 0) {
-            return space;
-        }
-        for (int at = limit; at > limit / 2; at--) {
-            if ("/,.-_:".indexOf(text.charAt(at - 1)) >= 0) {
-                return at;
-            }
-        }
-        return limit;
     }
 }

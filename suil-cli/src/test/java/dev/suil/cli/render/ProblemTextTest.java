@@ -143,7 +143,7 @@ final class ProblemTextTest {
     void onATerminalThePlaceAndTheCaretStandOut() throws IOException {
         file("a: 1\n");
 
-        assertThat(new ProblemText(workspace, new Colours(true)).of(List.of(problem(1, 4))))
+        assertThat(new ProblemText(workspace, new Colours(true), () -> 200).of(List.of(problem(1, 4))))
                 .startsWith("\u001B[1mf.yaml:1:4\u001B[0m: a list over")
                 .contains("       \u001B[1;31m^\u001B[0m\n");
     }
@@ -165,12 +165,12 @@ final class ProblemTextTest {
 
     @Test
     void severalProblemsAreCounted() {
-        assertThat(new ProblemText(workspace, new Colours(false)).of(List.of(problem(1, 1), problem(2, 1))))
+        assertThat(new ProblemText(workspace, new Colours(false), () -> 200).of(List.of(problem(1, 1), problem(2, 1))))
                 .endsWith("2 problems\n");
     }
 
     private String text(Problem problem) {
-        return new ProblemText(workspace, new Colours(false)).of(List.of(problem));
+        return new ProblemText(workspace, new Colours(false), () -> 200).of(List.of(problem));
     }
 
     private static Problem problem(int line, int column) {

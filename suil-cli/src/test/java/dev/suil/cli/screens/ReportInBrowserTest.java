@@ -3,53 +3,74 @@ package dev.suil.cli.screens;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.cli.documents.ExampleWorld;
-import java.io.File;
-import java.nio.charset.StandardCharsets;
+import dev.suil.cli.SuilCommand;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the HTML page of a run in a real browser, in a light (1) and a dark (0) colour scheme. */
+/**
+ * Draws the HTML page of a run in a real browser, wide and narrow side by side. {@code screens/measure.html} lists the
+ * faults of the layout. The pictures stay in {@code target/}.
+ */
 @Tag("slow")
 final class ReportInBrowserTest {
-
     private static final String BROWSER = "chromium";
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1})
-    void pageOfARunHasNothingToComplainOf(int scheme, @TempDir Path scratch) throws Exception {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, BROWSER))),
-                "there is no " + BROWSER);
-        Path page = scratch.resolve("page.html");
-        try (ExampleWorld world = ExampleWorld.in(scratch)) {
-            Files.writeString(page, world.suil().run("runs", "show", "--html").out());
-        }
-        Path complaints = scratch.resolve("complaints");
+    @CsvSource({"dark, 0", "light, 1"})
+    void pageHasNoOverflowNoBrokenWordAndEnoughContrast(String scheme, int number, @TempDir Path scratch)
+            throws Exception {
+        assumeTrue(Screen.installed(BROWSER), BROWSER + " is not installed");
+        String report = report(scratch).replace("&", "&amp;").replace("\"", "&quot;");
+        Path page = Files.writeString(
+                scratch.resolve("page.html"),
+                Files.readString(Path.of("src/test/resources/screens/measure.html"))
+                        .replace("REPORT", report));
+        Path errors = scratch.resolve("errors");
+        Path drawn = scratch.resolve("drawn");
         Process browser = new ProcessBuilder(List.of(
                         BROWSER,
                         "--headless",
                         "--no-sandbox",
                         "--disable-gpu",
+                        "--host-resolver-rules=MAP * ~NOTFOUND",
                         "--user-data-dir=" + scratch.resolve("profile"),
-                        "--blink-settings=preferredColorScheme=" + scheme,
+                        "--blink-settings=preferredColorScheme=" + number,
                         "--enable-logging=stderr",
+                        "--window-size=1500,2000",
+                        "--screenshot=" + Path.of("target/report-" + scheme + ".png").toAbsolutePath(),
                         "--dump-dom",
                         page.toUri().toString()))
-                .redirectError(complaints.toFile())
+                .redirectError(errors.toFile())
+                .redirectOutput(drawn.toFile())
                 .start();
-        String seen = new String(browser.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        try {
+            assertThat(browser.waitFor(2, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            browser.destroy();
+        }
 
-        assertThat(browser.waitFor(2, TimeUnit.MINUTES)).isTrue();
-        assertThat(seen).contains("web-01.example.com", "failed with status 1", "not reached");
-        assertThat(Files.readString(complaints)).doesNotContain("CONSOLE");
+        assertThat(Files.readAllLines(drawn))
+                .filteredOn(line -> line.startsWith("<title>measured"))
+                .containsExactly("<title>measured 3 hosts, %1$s: OK; 3 hosts, %1$s: OK</title>".formatted(scheme));
+        assertThat(Files.readString(errors)).doesNotContain("CONSOLE");
+    }
+
+    /** The page of a run in which one host changed, one failed and one was not reached. */
+    private static String report(Path scratch) throws IOException {
+        try (Site site = Site.in(scratch)) {
+            site.put("web-01", "go");
+            site.put("web-02", "go");
+            site.put("web-02", "broken");
+            SuilCommand suil = SuilCommand.in(site.workspace(), scratch);
+            assertThat(suil.run("apply", "--role", "web", "--confirm").exit()).isEqualTo(1);
+            return suil.run("runs", "show", "--html").out();
+        }
     }
 }

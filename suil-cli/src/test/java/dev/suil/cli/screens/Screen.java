@@ -31,8 +31,12 @@ final class Screen implements AutoCloseable {
 
     /** Whether tmux is installed. */
     static boolean canBe() {
+        return installed("tmux");
+    }
+
+    static boolean installed(String program) {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "tmux")));
+                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     }
 
     /**
@@ -117,6 +121,12 @@ final class Screen implements AutoCloseable {
         return tmux("capture-pane", "-p", "-J", "-S", "-")
                         .replaceAll(" +\n", "\n")
                         .stripTrailing() + "\n";
+    }
+
+    /** The lines that were too long, so that the terminal broke them at its edge. */
+    List<String> overflowing() {
+        int columns = Integer.parseInt(tmux("display-message", "-p", "#{pane_width}").strip());
+        return text().lines().filter(line -> line.length() > columns).toList();
     }
 
     /** All text with its colours, as escape sequences. */

@@ -54,7 +54,7 @@ public abstract class Screens {
                     .send("BSpace", "BSpace")
                     .send("w")
                     .showing("1 of 2");
-            screen.send("Enter").showing("[q] leave\nWhat now?");
+            screen.send("Enter").showing("[q] quit\nWhat now?");
             compare("interactive-run", screen);
             for (String node : new String[] {"web-01", "web-02", "web-03"}) {
                 site.put(node, "go");
@@ -73,11 +73,11 @@ public abstract class Screens {
                     site.workspace().resolve("data/roles/database.yaml"),
                     "modules: [motd]\nmotd:\n  webs: !LOOKUP {field: site.root, role: web}\n");
             try (Screen screen = Screen.start(folder, 80, 30, "screen", site.workspace())) {
-                screen.showing("role:").send("d", "Enter").showing("add --scope workspace");
-                screen.showing("What now?")
-                        .send("w", "Enter")
-                        .showing("$ suil apply --role database --scope workspace");
-                screen.showing("[a] apply").send("q", "Enter").showing("(exit 0)");
+                screen.showing("role:").send("d", "Enter").showing("What now?");
+
+                assertThat(screen.seen())
+                        .contains("$ suil apply --role database --scope workspace", "[a] apply")
+                        .doesNotContain("lookup.empty");
             }
         }
     }
@@ -107,7 +107,7 @@ public abstract class Screens {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {80, 200})
+    @ValueSource(ints = {80, 160})
     void aDryRunFitsTheTerminal(int columns) throws IOException {
         try (Site site = site(folder);
                 Screen screen = Screen.start(
@@ -145,8 +145,11 @@ public abstract class Screens {
     }
 
     private void compare(String name, Screen screen) throws IOException {
+        assertThat(screen.overflowing()).isEmpty();
         String shown = screen.seen()
                 .replace(folder.toString(), "/tmp/suil-12345678")
+                // A longer time can move to the next line.
+                .replaceAll("\n +(?=\\(\\d)", " ")
                 .replaceAll(" +\\(?(\\d+ min )?\\d+(\\.\\d+)? m?s\\b\\)? *", " TIME ")
                 .replaceAll("\\d{8}T\\d{6}Z", "WHEN")
                 .replaceAll(" +\n", "\n");

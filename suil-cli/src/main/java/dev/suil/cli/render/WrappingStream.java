@@ -1,0 +1,34 @@
+package dev.suil.cli.render;
+
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** A stream for text that people read. It wraps the strings that it prints at words. Bytes pass unchanged. */
+public final class WrappingStream extends PrintStream {
+    private final IntSupplier columns;
+    private volatile int width;
+
+    /** @param columns called only if there is something to print, because asking the terminal takes time */
+    public WrappingStream(PrintStream target, IntSupplier columns) {
+        super(target, false, StandardCharsets.UTF_8);
+        this.columns = columns;
+    }
+
+    @Override
+    public void print(@Nullable String text) {
+        if ("".equals(text)) {
+            return;
+        }
+        if (width == 0) {
+            width = columns.getAsInt();
+        }
+        super.print(Wrapping.indented(String.valueOf(text), width));
+    }
+
+    @Override
+    public void println(@Nullable String text) {
+        print(text + "\n");
+    }
+}
