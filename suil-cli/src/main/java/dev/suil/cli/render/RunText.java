@@ -4,6 +4,7 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.YamlWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,9 +147,21 @@ public final class RunText {
 
     private static String modules(Node node) {
         List<String> names = new ArrayList<>();
-        for (Node.NodeModule module : node.modules()) {
-            names.add(
-                    module.name() + (module.requiredBy() == null ? "" : " (required by " + module.requiredBy() + ")"));
+        List<Node.NodeModule> modules = node.modules();
+        int group = 0; // neighbours that the same module requires share one note
+        for (int i = 0; i < modules.size(); i++) {
+            String name = modules.get(i).name();
+            String by = modules.get(i).requiredBy();
+            group = by == null ? 0 : group + 1;
+            if (by == null || (i + 1 < modules.size() && by.equals(modules.get(i + 1).requiredBy()))) {
+                names.add(name);
+            } else {
+                names.add(
+                        group == 1
+                                ? Messages.text("RunText.requiredBy", name, by)
+                                : Messages.text("RunText.severalRequiredBy", name, group, by));
+                group = 0;
+            }
         }
         return names.isEmpty() ? "none" : String.join(", ", names);
     }

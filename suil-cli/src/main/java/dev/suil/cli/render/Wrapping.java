@@ -10,8 +10,9 @@ public final class Wrapping {
     private static final String CUT = "…";
     private static final int TAB = 8;
 
-    /** Spaces and the word after them. A command in quotes is one word, so that the user can copy it. */
-    private static final Pattern WORD_OR_COMMAND = Pattern.compile("\\G( *+)('suil [^']*+'[^ ]*+|[^ ]++)");
+    /** Spaces and the word after them. A duration is one word, and so is a command in quotes, for copying. */
+    private static final Pattern WORD_OR_COMMAND =
+            Pattern.compile("\\G( *+)((?:'suil [^']*+'|\\([0-9][0-9. a-z]*s\\))[^ ]*+|[^ ]++)");
 
     private static final Pattern WORD = Pattern.compile("\\G( *+)([^ ]++)");
 
