@@ -5,7 +5,7 @@
 
   <groupId>dev.suil</groupId>
   <artifactId>suil</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Suil</name>
   <description>Provisions Linux hosts over SSH from declarative, layered data.</description>
@@ -317,8 +317,12 @@
 
   <profiles>
     <profile>
-      <!-- -Prelease: the jars of sources and Javadoc that Maven Central wants besides. -->
+      <!-- -Prelease: adds sources, Javadoc and signatures. 'deploy' publishes them to suil.repository. -->
       <id>release</id>
+      <properties>
+        <suil.repository>file:${session.executionRootDirectory}/target/repository</suil.repository>
+        <altDeploymentRepository>release::${suil.repository}</altDeploymentRepository>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -338,11 +342,25 @@
             <configuration>
               <quiet>true</quiet>
               <doclint>all,-missing</doclint>
+              <sourceFileExcludes>
+                <exclude>**/internal/**</exclude>
+              </sourceFileExcludes>
             </configuration>
             <executions>
               <execution>
                 <goals>
                   <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.7</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>sign</goal>
                 </goals>
               </execution>
             </executions>

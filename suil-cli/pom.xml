@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.suil</groupId>
     <artifactId>suil</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>suil-cli</artifactId>
   <name>Suil command line</name>
@@ -14,6 +14,10 @@
   <properties>
     <distribution.name>suil-${project.version}</distribution.name>
     <picocli.sources>${project.build.directory}/picocli</picocli.sources>
+    <!-- This module is not a library. It is released as a tar.gz and a Debian package. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.source.skip>true</maven.source.skip>
   </properties>
 
   <dependencies>
