@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the role or the node; empty for all nodes
  * @param limits each a glob over names, or {@code label.X=V}; with {@code !} before it, it excludes nodes
  * @param only the names of the nodes to select from those that match the rest; empty for all
+ * @param phase the name of the phase whose nodes to select; null for all
  * @param shard the part of the nodes to select; null for all
  * @param scope the nodes that lookups search; null for the value of {@code lookups} in common.yaml
  * @param overrides {@code PATH=VALUE} layers above all others, lowest first
@@ -28,6 +29,7 @@ public record Run(
         String name,
         List<String> limits,
         List<String> only,
+        @Nullable String phase,
         @Nullable Shard shard,
         @Nullable Scope scope,
         List<String> overrides,
@@ -90,7 +92,7 @@ public record Run(
      * @param limit a glob over names, or {@code label.X=V}
      */
     public Run limit(String limit) {
-        return new Run(kind, name, plus(limits, limit), only, shard, scope, overrides, where, phases);
+        return new Run(kind, name, plus(limits, limit), only, phase, shard, scope, overrides, where, phases);
     }
 
     /**
@@ -100,17 +102,22 @@ public record Run(
      * @param nodes at least one
      */
     public Run only(Collection<String> nodes) {
-        return new Run(kind, name, limits, List.copyOf(nodes), shard, scope, overrides, where, phases);
+        return new Run(kind, name, limits, List.copyOf(nodes), phase, shard, scope, overrides, where, phases);
+    }
+
+    /** Selects only the nodes of one phase, or all with null. It is an error if the run has no node in that phase. */
+    public Run phase(@Nullable String phase) {
+        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases);
     }
 
     /** Selects only one part of the nodes of each phase, or all with null. All parts together select each node once. */
     public Run shard(@Nullable Shard part) {
-        return new Run(kind, name, limits, only, part, scope, overrides, where, phases);
+        return new Run(kind, name, limits, only, phase, part, scope, overrides, where, phases);
     }
 
     /** Sets which nodes lookups search, instead of the value in common.yaml. */
     public Run scope(Scope scope) {
-        return new Run(kind, name, limits, only, shard, scope, overrides, where, phases);
+        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases);
     }
 
     /**
@@ -119,7 +126,7 @@ public record Run(
      * @param assignment a dotted path and a value in YAML, such as {@code nginx.port=8080}
      */
     public Run set(String assignment) {
-        return new Run(kind, name, limits, only, shard, scope, plus(overrides, assignment), where, phases);
+        return new Run(kind, name, limits, only, phase, shard, scope, plus(overrides, assignment), where, phases);
     }
 
     /**
@@ -133,7 +140,7 @@ public record Run(
     public Run where(Predicate<? super Node> condition) {
         Predicate<? super Node> before = where;
         Predicate<Node> both = node -> (before == null || before.test(node)) && condition.test(node);
-        return new Run(kind, name, limits, only, shard, scope, overrides, both, phases);
+        return new Run(kind, name, limits, only, phase, shard, scope, overrides, both, phases);
     }
 
     /**
@@ -146,7 +153,7 @@ public record Run(
         if (phases.stream().map(PhaseRule::name).distinct().count() < phases.size()) {
             throw new IllegalArgumentException("two phases have one name");
         }
-        return new Run(kind, name, limits, only, shard, scope, overrides, where, phases);
+        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases);
     }
 
     /** The role of a run of one role; null for other runs. */
@@ -155,7 +162,7 @@ public record Run(
     }
 
     private static Run of(Kind kind, String name) {
-        return new Run(kind, name, List.of(), List.of(), null, null, List.of(), null, List.of());
+        return new Run(kind, name, List.of(), List.of(), null, null, null, List.of(), null, List.of());
     }
 
     private static List<String> plus(List<String> list, String item) {

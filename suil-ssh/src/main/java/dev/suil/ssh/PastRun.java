@@ -55,7 +55,12 @@ public record PastRun(String name, List<Path> folders, RunRecord record) {
 
     /** The record of {@code node} in this run; empty if there is none. */
     public Optional<NodeRecord> node(String node) {
-        return folders.stream().flatMap(folder -> read(folder, node).stream()).findFirst();
+        List<NodeRecord> attempts =
+                folders.stream().flatMap(folder -> read(folder, node).stream()).toList();
+        return attempts.stream()
+                .filter(attempt -> attempt.result().equals(record.nodes().get(node)))
+                .findFirst()
+                .or(() -> attempts.stream().findFirst());
     }
 
     private static Optional<NodeRecord> read(Path folder, String node) {

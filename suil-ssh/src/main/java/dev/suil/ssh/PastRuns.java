@@ -3,7 +3,10 @@ package dev.suil.ssh;
 import dev.suil.Shard;
 import dev.suil.ssh.internal.record.RunFolders;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,52 +49,73 @@ public final class PastRuns {
 
     /** Joins the shards of each run. */
     private static List<PastRun> joined(List<PastRun> newestFirst) {
-        List<PastRun> joined = new ArrayList<>();
-        Map<Map<String, Object>, Parts> open = new LinkedHashMap<>();
-        for (PastRun run : newestFirst) {
-            @Nullable Shard shard = shard(run.record());
-            if (shard == null) {
-                joined.add(run);
-                continue;
+        List<List<PastRun>> runs = new ArrayList<>();
+        Map<Map<String, Object>, List<PastRun>> open = new HashMap<>();
+        for (int i = 0; i < newestFirst.size(); i++) {
+            PastRun part = newestFirst.get(i);
+            @Nullable List<PastRun> parts = open.get(selection(part));
+            if (parts == null || !belongsTo(parts, part, newestFirst.subList(i + 1, newestFirst.size()))) {
+                parts = new ArrayList<>();
+                open.put(selection(part), parts);
+                runs.add(parts);
             }
-            Map<String, Object> key = new LinkedHashMap<>(run.record().run());
-            key.put("shard", shard.count());
-            @Nullable Parts parts = open.get(key);
-            if (parts == null || parts.byIndex.size() == shard.count()) {
-                parts = new Parts(joined.size());
-                open.put(key, parts);
-                joined.add(run);
-            }
-            // If a shard ran more than once, only the newest counts.
-            parts.byIndex.putIfAbsent(shard.index(), run);
-            joined.set(parts.position, parts.join());
+            parts.add(part);
         }
-        return joined;
+        return runs.stream().map(PastRuns::join).toList();
     }
 
-    private static @Nullable Shard shard(RunRecord record) {
-        return record.run().get("shard") instanceof String text
-                ? Shard.parse(text).orElse(null)
-                : null;
+    /**
+     * Whether a shard belongs to the same run as newer ones. Shards share no ID, so one that failed and was repeated
+     * counts for the run that is closer in time.
+     */
+    private static boolean belongsTo(List<PastRun> newer, PastRun part, List<PastRun> older) {
+        Optional<Shard> shard = shard(part);
+        if (shard.isEmpty()) {
+            return false;
+        }
+        List<Optional<Shard>> found = newer.stream().map(PastRuns::shard).distinct().toList();
+        if (!found.contains(shard)) {
+            return true;
+        }
+        if (part.record().ended() != null && part.failed().isEmpty()) {
+            return false;
+        }
+        long gap = started(newer.get(newer.size() - 1)) - started(part);
+        return found.size() < shard.get().count()
+                || older.stream()
+                        .takeWhile(other -> started(part) - started(other) < gap)
+                        .noneMatch(other -> selection(other).equals(selection(part))
+                                && !shard(other).equals(shard));
     }
 
-    /** The shards of one run that were found so far. */
-    private static final class Parts {
-        private final int position;
-        private final Map<Integer, PastRun> byIndex = new LinkedHashMap<>();
-
-        Parts(int position) {
-            this.position = position;
+    private static long started(PastRun run) {
+        try {
+            return Instant.parse(run.record().started()).getEpochSecond();
+        } catch (DateTimeParseException e) {
+            return 0; // one damaged record must not hide the others
         }
+    }
 
-        PastRun join() {
-            List<PastRun> parts = List.copyOf(byIndex.values());
-            List<Path> folders =
-                    parts.stream().flatMap(part -> part.folders().stream()).toList();
-            return new PastRun(
-                    parts.get(0).name(),
-                    folders,
-                    RunRecord.joined(parts.stream().map(PastRun::record).toList()));
+    /** The options that all shards of a run have in common. */
+    private static Map<String, Object> selection(PastRun run) {
+        Map<String, Object> selection = new HashMap<>(run.record().run());
+        shard(run).ifPresent(shard -> selection.put("shard", shard.count()));
+        return selection;
+    }
+
+    private static Optional<Shard> shard(PastRun run) {
+        return run.record().run().get("shard") instanceof String text ? Shard.parse(text) : Optional.empty();
+    }
+
+    private static PastRun join(List<PastRun> parts) {
+        if (parts.size() == 1) {
+            return parts.get(0);
         }
+        Map<Optional<Shard>, RunRecord> records = new LinkedHashMap<>();
+        parts.forEach(part -> records.merge(shard(part), part.record(), RunRecord::withChangesOf));
+        return new PastRun(
+                parts.get(0).name(),
+                parts.stream().flatMap(part -> part.folders().stream()).toList(),
+                RunRecord.joined(List.copyOf(records.values())));
     }
 }

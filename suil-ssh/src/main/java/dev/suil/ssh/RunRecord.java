@@ -44,6 +44,14 @@ public record RunRecord(
         return new RunRecord(run, by, commit, dirty, started, ended, interrupted, phases, results);
     }
 
+    /** Adds the changes of an earlier attempt, because this one found nothing left to do on those nodes. */
+    RunRecord withChangesOf(RunRecord earlier) {
+        Map<String, String> results = new LinkedHashMap<>(nodes);
+        results.replaceAll((node, result) ->
+                result.equals("unchanged") && "changed".equals(earlier.nodes.get(node)) ? "changed" : result);
+        return withNodes(results);
+    }
+
     /**
      * Joins the shards of a run.
      *

@@ -24,6 +24,7 @@ final class RunOptions {
             Option.flag("--all", Messages.text("RunOptions.allNodesWorkspace")),
             Option.values("--limit", "PATTERN", Messages.text("RunOptions.onlyNodesNameMatches")),
             Option.value(FAILED_OF, "last", Messages.text("RunOptions.onlyNodesFailedWere")),
+            Option.value("--phase", "PHASE", Messages.text("RunOptions.onlyNodesOfPhase")),
             Option.value(SHARD, "I/N", Messages.text("RunOptions.onlyPartIN")),
             Option.value("--scope", "workspace|run", Messages.text("RunOptions.whichNodesLookupsSearch")),
             Option.values("--set", "PATH=VALUE", Messages.text("RunOptions.setValueWrittenYaml")));
@@ -62,6 +63,7 @@ final class RunOptions {
             run = run.only(failed(failedOf.get()));
         }
         run = limited(run, invocation);
+        run = invocation.option("--phase").map(run::phase).orElse(run);
         Optional<String> shard = invocation.option(SHARD);
         if (shard.isPresent()) {
             run = run.shard(Shard.parse(shard.get())

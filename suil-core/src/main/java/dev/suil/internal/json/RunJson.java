@@ -27,6 +27,9 @@ public final class RunJson {
         if (!run.only().isEmpty()) {
             map.put("only", run.only());
         }
+        if (run.phase() != null) {
+            map.put("phase", run.phase());
+        }
         if (run.shard() != null) {
             map.put("shard", run.shard().toString());
         }
@@ -55,6 +58,9 @@ public final class RunJson {
             run = run.limit(limit);
         }
         run = run.only(texts(map.get("only")));
+        if (map.get("phase") instanceof String phase) {
+            run = run.phase(phase);
+        }
         if (map.get("shard") instanceof String text) {
             Optional<Shard> shard = Shard.parse(text);
             if (shard.isPresent()) {

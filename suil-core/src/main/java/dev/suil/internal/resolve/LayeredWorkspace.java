@@ -144,7 +144,8 @@ public final class LayeredWorkspace implements OpenWorkspace {
             ProblemCollector reported = new ProblemCollector();
             reported.addAll(data.modules().problems());
             NodeLoader loader = new NodeLoader(data, probed, overrides, cancellation);
-            Selection.Nodes nodes = new Selection(data, loader, reported).of(run);
+            Selection selection = new Selection(data, loader, reported);
+            Selection.Nodes nodes = selection.of(run);
             List<PhaseRule> rules = run.phases().isEmpty() ? data.common().phases() : run.phases();
             Map<PhaseRule, List<ResolvedNode>> byPhase = new Resolution(
                             rules, nodes.lookups(), reported, tolerance, cancellation)
@@ -152,7 +153,7 @@ public final class LayeredWorkspace implements OpenWorkspace {
             reported.addAll(unknownNames(rules, byPhase.values()));
             List<Phase> phases = new ArrayList<>();
             List<Node> ordered = new ArrayList<>();
-            byPhase.forEach((rule, all) -> {
+            selection.inPhase(run.phase(), byPhase).forEach((rule, all) -> {
                 List<ResolvedNode> members =
                         run.shard() == null ? all : run.shard().of(all);
                 ordered.addAll(members);

@@ -1,5 +1,6 @@
 package dev.suil.internal.resolve;
 
+import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.data.Origin;
 import dev.suil.internal.lookup.Lookups;
@@ -12,7 +13,9 @@ import dev.suil.internal.workspace.OsCache;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -61,6 +64,23 @@ final class Selection {
                 touched.stream().filter(Selection::isKnown).toList(),
                 wide ? namesLeniently() : ofRun.stream().map(LoadedNode::name).toList(),
                 wide ? ofWorkspace : ofWorkspace.ofRun(ofRun));
+    }
+
+    /** Removes the nodes of all other phases; none if {@code phase} is null. */
+    Map<PhaseRule, List<ResolvedNode>> inPhase(@Nullable String phase, Map<PhaseRule, List<ResolvedNode>> byPhase) {
+        if (phase == null) {
+            return byPhase;
+        }
+        List<String> used = byPhase.entrySet().stream()
+                .filter(entry -> !entry.getValue().isEmpty())
+                .map(entry -> entry.getKey().name())
+                .toList();
+        if (!used.contains(phase) && reported.list().isEmpty()) {
+            reportNothing(Messages.text("Selection.noNodePhase", phase), Suggest.hint(phase, used));
+        }
+        Map<PhaseRule, List<ResolvedNode>> selected = new LinkedHashMap<>(byPhase);
+        selected.replaceAll((rule, nodes) -> rule.name().equals(phase) ? nodes : List.of());
+        return selected;
     }
 
     private static boolean isKnown(LoadedNode node) {

@@ -83,11 +83,11 @@ final class CheckedData {
         return inParallel(known);
     }
 
-    /** Fixes the nodes of a shard. If a node's OS moves it to another phase, no other shard would run this node. */
+    /** Fixes the nodes of a shard or phase. If a node's OS moves it to another phase, no other process may run it. */
     Run touching(Directory first) {
-        return run.shard() == null || first.nodes().isEmpty()
+        return (run.shard() == null && run.phase() == null) || first.nodes().isEmpty()
                 ? run
-                : run.shard(null).only(first.nodes().stream().map(Node::name).toList());
+                : run.shard(null).phase(null).only(first.nodes().stream().map(Node::name).toList());
     }
 
     private Directory forApply() {
