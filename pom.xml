@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>dev.suil</groupId>
@@ -22,7 +23,7 @@
       <email>suil@suil.dev</email>
     </developer>
   </developers>
-  <scm>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
     <url>https://suil.dev</url>
     <connection>scm:git:https://suil.dev/suil.git</connection>
   </scm>
@@ -341,6 +342,7 @@
             <version>3.11.2</version>
             <configuration>
               <quiet>true</quiet>
+              <detectOfflineLinks>false</detectOfflineLinks>
               <doclint>all,-missing</doclint>
               <sourceFileExcludes>
                 <exclude>**/internal/**</exclude>
