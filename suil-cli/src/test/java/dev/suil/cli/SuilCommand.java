@@ -5,7 +5,9 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
 public record SuilCommand(Path folder, Map<String, String> env) {
 
     private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
+    private static final Pattern PLAIN_LINE = Pattern.compile("suil(?: +(?:'[^']*'|[\\w.,:=/@%-]+))*");
 
     public SuilCommand {
         env = Map.copyOf(env);
@@ -103,6 +106,25 @@ public record SuilCommand(Path folder, Map<String, String> env) {
             throw new IllegalArgumentException(line);
         }
         return run(words.subList(1, words.size()).toArray(String[]::new));
+    }
+
+    /** Runs a script in bash, with {@code suil} on the path. A plain call of suil runs in this process, to save time. */
+    public Result shell(String script) throws IOException {
+        if (PLAIN_LINE.matcher(script).matches()) {
+            return line(script);
+        }
+        ProcessBuilder builder = process();
+        Path bin = Files.createDirectories(Path.of(Objects.requireNonNull(env.get("HOME")), "bin"));
+        Path launcher = Files.writeString(
+                bin.resolve("suil"), "#!/bin/sh\nexec '" + String.join("' '", builder.command()) + "' \"$@\"\n");
+        Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
+        builder.environment().put("PATH", bin + File.pathSeparator + env.get("PATH"));
+        Path errors = bin.resolve("errors");
+        Process bash = builder.command("bash", "-eo", "pipefail", "-c", script)
+                .redirectError(errors.toFile())
+                .start();
+        String out = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Result(bash.onExit().join().exitValue(), out, Files.readString(errors));
     }
 
     public Result run(String... arguments) {

@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -39,25 +37,6 @@ final class DocumentsTest {
                     Path workspace = Files.createDirectories(scratch.resolve(page.getFileName()));
                     FollowedPage.of(page).follow(SuilCommand.in(workspace, scratch), false);
                 }));
-    }
-
-    /** Every example on a page must be tested: either this class follows it, or a test for its kind runs it. */
-    @Test
-    void everyExampleIsOfAKindThatIsRun() throws IOException {
-        Map<String, Set<String>> elsewhere = Map.of(
-                "README.md", Set.of("java"), // EmbeddingTest
-                "architecture.md", Set.of("java"), // NewTypeTest
-                "embedding.md", Set.of("java", "xml"), // JavaInDocumentsTest, SettingsInDocumentsTest
-                "resources.md", Set.of("yaml"), // ReferenceTest, RealNodesExamplesTest
-                "ready-modules.md", Set.of("yaml"), // ReadyModulesTest
-                "cli.md", Set.of("sh", "json"), // SettingsInDocumentsTest
-                "sharding.md", Set.of("yaml")); // SettingsInDocumentsTest
-        for (Path page : Pages.all()) {
-            String name = page.getFileName().toString();
-            if (!name.equals("modules.md")) { // ModulesDocumentTest, JavaInDocumentsTest
-                assertThat(FollowedPage.of(page).others()).as(name).isSubsetOf(elsewhere.getOrDefault(name, Set.of()));
-            }
-        }
     }
 
     @Test

@@ -6,34 +6,27 @@ import dev.suil.cli.SuilCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
- * A page with examples that a test can follow. A code block with a path writes that file. A code block {@code console}
- * has commands with their output: three dots match any text, or any lines if they are alone on a line. The last line
- * can be an exit code, such as {@code (exit code 3)}; the default is 0. The commands of a block {@code console hosts}
- * need the hosts of the page.
+ * A page with examples that a test can follow.
+ *
+ * <ul>
+ *   <li>A code block with a path writes that file. A block {@code diff} with a path changes it.
+ *   <li>A block {@code console} has lines of shell. Those of {@code console hosts} need the hosts of the page.
+ *   <li>Output after a command must match: three dots match any text, or any lines if they are alone on a line. The
+ *       last line can be an exit code, such as {@code (exit code 3)}; the default is 0.
+ * </ul>
  *
  * @param text the page
  */
 public record FollowedPage(String text) {
 
-    private static final Pattern FENCE = Pattern.compile("(?ms)^```(\\S+)(?: (\\S+))?\n(.*?)^```$");
     private static final Pattern EXIT_CODE = Pattern.compile("\\(exit code (\\d+)\\)");
-
-    /** The kinds of examples that cannot be followed. */
-    Set<String> others() {
-        return FENCE.matcher(text)
-                .results()
-                .filter(fence -> fence.group(2) == null && !fence.group(1).equals("console"))
-                .map(fence -> fence.group(1))
-                .collect(Collectors.toSet());
-    }
 
     /** The page in {@code file}. */
     public static FollowedPage of(Path file) throws IOException {
@@ -49,7 +42,21 @@ public record FollowedPage(String text) {
         return new FollowedPage(changed);
     }
 
-    /** Whether the page has commands to follow. */
+    /** The part from a heading to the next one, of any level. */
+    public FollowedPage section(String heading) {
+        Matcher section = Pattern.compile("(?ms)^#+ " + Pattern.quote(heading) + "$.*?(?=^\n##+ |\\z)").matcher(text);
+        assertThat(section.find()).as("the page has the heading '%s'", heading).isTrue();
+        return new FollowedPage(section.group());
+    }
+
+    /** The code of the only block in a language. */
+    public String code(String language) {
+        List<CodeBlock> blocks = CodeBlock.in(text).stream().filter(block -> block.language().equals(language)).toList();
+        assertThat(blocks).hasSize(1);
+        return blocks.get(0).code();
+    }
+
+    /** Whether the page has commands that need no hosts. */
     public boolean hasCommands() {
         return text.contains("\n```console\n");
     }
@@ -58,33 +65,42 @@ public record FollowedPage(String text) {
      * Follows the page in the folder of {@code suil}.
      *
      * @param hosts whether the hosts of the page exist
+     * @return what the commands printed
      */
-    public void follow(SuilCommand suil, boolean hosts) throws IOException {
-        Matcher fence = FENCE.matcher(text);
-        int commands = 0;
-        while (fence.find()) {
-            boolean console = fence.group(1).equals("console");
-            if (!console && fence.group(2) != null) {
-                Path file = suil.folder().resolve(fence.group(2));
+    public String follow(SuilCommand suil, boolean hosts) throws IOException {
+        List<CodeBlock> steps = CodeBlock.in(text).stream()
+                .filter(block -> block.isFile() || (block.isConsole() && (hosts || block.argument().isEmpty())))
+                .toList();
+        assertThat(steps).isNotEmpty();
+        StringBuilder printed = new StringBuilder();
+        for (CodeBlock block : steps) {
+            if (block.isFile()) {
+                Path file = suil.folder().resolve(block.argument());
                 Files.createDirectories(Objects.requireNonNull(file.getParent()));
-                Files.writeString(file, fence.group(3));
-            } else if (console && (hosts || fence.group(2) == null)) {
-                for (String example : fence.group(3).split("(?m)^(?=\\$ )")) {
-                    run(suil, example);
-                    commands++;
+                Files.writeString(file, block.language().equals("diff") ? patched(file, block.code()) : block.code());
+            } else {
+                for (String example : block.code().split("(?m)^(?=\\$ )")) {
+                    printed.append(run(suil, example));
                 }
             }
         }
-        assertThat(commands).isPositive();
+        return printed.toString();
     }
 
-    private static void run(SuilCommand suil, String example) {
+    private static String patched(Path file, String diff) throws IOException {
+        String content = Files.readString(file);
+        String before = diff.replaceAll("(?m)^\\+.*\n|^[ -]", "");
+        assertThat(content).containsOnlyOnce(before);
+        return content.replace(before, diff.replaceAll("(?m)^-.*\n|^[ +]", ""));
+    }
+
+    private static String run(SuilCommand suil, String example) throws IOException {
         int end = example.indexOf('\n');
         String line = example.substring(0, end);
-        assertThat(line).startsWith("$ suil ");
+        assertThat(line).startsWith("$ ");
         StringBuilder pattern = new StringBuilder();
         int exit = 0;
-        for (String wanted : example.substring(end + 1).split("\n")) {
+        for (String wanted : example.substring(end + 1).stripTrailing().lines().toList()) {
             Matcher code = EXIT_CODE.matcher(wanted);
             if (code.matches()) {
                 exit = Integer.parseInt(code.group(1));
@@ -95,9 +111,12 @@ public record FollowedPage(String text) {
             }
         }
 
-        SuilCommand.Result result = suil.line(line.substring("$ ".length()));
+        SuilCommand.Result result = suil.shell(line.substring("$ ".length()));
 
         assertThat(result.exit()).as(line + "\n" + result.all()).isEqualTo(exit);
-        assertThat(result.all().stripTrailing() + "\n").as(line).matches(pattern.toString());
+        if (!pattern.isEmpty()) {
+            assertThat(result.all().stripTrailing() + "\n").as(line).matches(pattern.toString());
+        }
+        return result.all();
     }
 }

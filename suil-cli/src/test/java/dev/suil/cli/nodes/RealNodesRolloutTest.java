@@ -1,10 +1,11 @@
 package dev.suil.cli.nodes;
 
+import static dev.suil.cli.nodes.CookbookFleet.LB;
+import static dev.suil.cli.nodes.CookbookFleet.ONE;
+import static dev.suil.cli.nodes.CookbookFleet.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
-import dev.suil.cli.documents.FollowedPage;
-import dev.suil.cli.nodes.RealNodes.Host;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,7 +14,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
@@ -27,95 +27,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two web servers behind a load balancer, as in the page on operations. They change while a client uses them. */
+/** Two web servers behind a load balancer, as in the cookbook. They change while a client uses them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class RealNodesRolloutTest {
 
-    private static final String LB = "lb-01.example.com";
-    private static final String ONE = "web-01.example.com";
-    private static final String TWO = "web-02.example.com";
-
     private final RealNodes nodes = RealNodes.orSkip(LB, ONE, TWO);
 
-    private Path scratch;
-    private Path workspace;
+    private CookbookFleet fleet;
 
     @BeforeAll
-    void followThePage(@TempDir Path temporary) throws IOException {
-        scratch = temporary;
+    void followThePage(@TempDir Path home) throws IOException {
         nodes.reset(LB, ONE, TWO);
-        workspace = Files.createDirectory(scratch.resolve("workspace"));
-        write("data/roles/web.yaml", "modules: [web, health]");
-        write(
-                "data/roles/lb.yaml",
-                "modules: [proxy]",
-                "proxy: {servers: !LOOKUP {field: web.address, format: 'server {node} {value}:80 check inter 200ms'}}");
-        for (String name : List.of(LB, ONE, TWO)) {
-            Host host = nodes.host(name);
-            write(
-                    "data/nodes/" + name + ".yaml",
-                    "role: " + name.replaceAll("-.*", ""),
-                    "deployment:",
-                    "  ssh_host: " + host.address(),
-                    "  ssh_user: deploy",
-                    "  ssh_key: " + host.identityFile(),
-                    "  ssh_known_hosts_file: " + host.knownHosts(),
-                    "  ssh_connect_timeout: 5",
-                    name.equals(LB) ? "" : "web: {address: " + host.address() + "}");
-        }
-        write(
-                "modules/web/module.yaml",
-                "resources:",
-                "  - package: [nginx-light, curl]",
-                "  - file: /etc/nginx/sites-available/default",
-                "    template: site.conf",
-                "    notify: restart nginx",
-                "  - service: nginx",
-                "    running: yes");
-        write(
-                "modules/web/templates/site.conf",
-                "server {",
-                "  listen 80;",
-                "  location / { return 200 '{{ greeting }}'; }",
-                "  location /health { return {{ health }}; }",
-                "}");
-        write(
-                "modules/proxy/module.yaml",
-                "resources:",
-                "  - package: [haproxy, socat]",
-                "  - file: /etc/haproxy/haproxy.cfg",
-                "    template: haproxy.cfg",
-                "    notify: restart haproxy",
-                "  - service: haproxy",
-                "    running: yes");
-        write(
-                "modules/proxy/templates/haproxy.cfg",
-                "global",
-                "  stats socket /run/haproxy/admin.sock mode 660 level admin",
-                "defaults",
-                "  mode http",
-                "  timeout connect 5s",
-                "  timeout client 10s",
-                "  timeout server 10s",
-                "frontend all",
-                "  bind :80",
-                "  default_backend shop",
-                "backend shop",
-                "{% for server in servers %}",
-                "  {{ server }}",
-                "{% endfor %}");
-        site("hello", 200);
-        write("data/common.yaml", "lookups: workspace");
-        write("modules/health/module.yaml", "resources: []");
-        assertThat(suil("apply", "--role", "lb", "--confirm")).isZero();
-
-        FollowedPage.of(Path.of("../docs/reference/operations.md")).follow(SuilCommand.in(workspace, scratch), true);
+        fleet = CookbookFleet.in(home, nodes);
+        fleet.page().section("Roll out with a health check").follow(fleet.suil(), false);
+        fleet.follow("Drain from a load balancer");
     }
 
     @BeforeEach
     void works() throws IOException {
-        site("hello", 200);
+        site("hello", 80);
         assertThat(suil("apply", "--all", "--confirm")).isZero();
+        fleet.awaitServers(ONE + " UP", TWO + " UP");
     }
 
     @AfterEach
@@ -126,7 +58,7 @@ final class RealNodesRolloutTest {
     @Test
     void aClientSeesNoFailedRequestDuringAGoodChange() throws Exception {
         try (Client client = new Client(nodes.host(LB).address())) {
-            site("welcome", 200);
+            site("welcome", 80);
 
             assertThat(suil("apply", "--role", "web", "--confirm")).isZero();
 
@@ -139,19 +71,19 @@ final class RealNodesRolloutTest {
     @Test
     void oneHostOfTwoStaysUpOnABadChangeAndTheOtherComesBackWithTheFix() throws Exception {
         try (Client client = new Client(nodes.host(LB).address())) {
-            site("broken", 503);
+            site("broken", 8080);
 
-            SuilCommand.Result bad = SuilCommand.in(workspace, scratch).run("apply", "--role", "web", "--confirm");
+            SuilCommand.Result bad = fleet.suil().run("apply", "--role", "web", "--confirm");
 
             assertThat(bad.exit()).as(bad.all()).isEqualTo(1);
             assertThat(bad.out()).contains("1 failed, 1 not reached");
             assertThat(client.last()).isEqualTo("hello");
             assertThat(client.failures).isEmpty();
-            assertThat(servers()).contains(ONE + " 1").contains(TWO + " 0");
+            fleet.awaitServers(ONE + " MAINT", TWO + " UP");
 
-            site("fixed", 200);
+            site("fixed", 80);
             assertThat(suil("apply", "--role", "web", "--confirm")).isZero();
-            assertThat(servers()).contains(ONE + " 0").contains(TWO + " 0");
+            fleet.awaitServers(ONE + " UP", TWO + " UP");
             assertThat(client.failures).isEmpty();
         }
     }
@@ -159,42 +91,31 @@ final class RealNodesRolloutTest {
     @Test
     void aDeadHostHidesNoOther() throws IOException {
         nodes.script("cut", ONE, "unreachable");
-        site("welcome", 200);
+        site("welcome", 80);
 
         for (String[] reading : new String[][] {{"facts", "--all"}, {"apply", "--all", "--dry-run"}}) {
-            SuilCommand.Result result = SuilCommand.in(workspace, scratch).run(reading);
+            SuilCommand.Result result = fleet.suil().run(reading);
             assertThat(result.exit()).as(result.all()).isEqualTo(1);
             assertThat(result.out()).contains("1 failed").doesNotContain("not reached");
         }
-        SuilCommand.Result stopped = SuilCommand.in(workspace, scratch).run("apply", "--role", "web", "--confirm");
+        SuilCommand.Result stopped = fleet.suil().run("apply", "--role", "web", "--confirm");
         assertThat(stopped.out()).contains("1 failed, 1 not reached");
         SuilCommand.Result on =
-                SuilCommand.in(workspace, scratch).run("apply", "--role", "web", "--confirm", "--keep-going");
+                fleet.suil().run("apply", "--role", "web", "--confirm", "--keep-going");
         assertThat(on.exit()).isEqualTo(1);
         assertThat(on.out()).contains("1 changed, 1 failed");
     }
 
-    /** The servers in haproxy, each with 1 if an operator took it out of service, else 0. */
-    private String servers() {
-        return nodes.shell(
-                LB,
-                "echo 'show servers state shop' | socat - /run/haproxy/admin.sock | awk '$4 ~ /^web/ {print $4, $7 % 2}'");
-    }
-
-    private void site(String greeting, int health) throws IOException {
-        write("data/modules/web.yaml", "web: {greeting: " + greeting + ", health: " + health + "}");
+    private void site(String greeting, int port) throws IOException {
+        Files.writeString(
+                fleet.suil().folder().resolve("data/roles/web.yaml"),
+                "modules: [web, health]\nweb: {greeting: " + greeting + ", port: " + port + "}\n");
     }
 
     private int suil(String... arguments) {
-        SuilCommand.Result result = SuilCommand.in(workspace, scratch).run(arguments);
+        SuilCommand.Result result = fleet.suil().run(arguments);
         assertThat(result.exit()).as(result.all()).isZero();
         return result.exit();
-    }
-
-    private void write(String file, String... lines) throws IOException {
-        Path path = workspace.resolve(file);
-        Files.createDirectories(path.getParent());
-        Files.writeString(path, String.join("\n", lines) + "\n");
     }
 
     /** Requests the page every 50 ms. */

@@ -1,0 +1,54 @@
+package dev.suil.cli.nodes;
+
+import dev.suil.cli.SuilCommand;
+import dev.suil.cli.documents.FollowedPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** The fleet of {@code docs/cookbook.md} on real hosts, in a new workspace. */
+record CookbookFleet(RealNodes nodes, FollowedPage page, SuilCommand suil) {
+
+    static final String LB = "lb-01.example.com";
+    static final String ONE = "web-01.example.com";
+    static final String TWO = "web-02.example.com";
+
+    /** Writes the workspace and the ssh settings into {@code home}, and applies the workspace. */
+    static CookbookFleet in(Path home, RealNodes nodes) throws IOException {
+        Path knownHosts = Files.copy(Path.of(nodes.host(LB).knownHosts()), home.resolve("known_hosts"));
+        Path config = Files.writeString(
+                home.resolve("ssh_config"),
+                "UserKnownHostsFile %s\nUser deploy\nIdentityFile %s\n".formatted(knownHosts, nodes.host(LB).identityFile()));
+        Files.writeString(home.resolve(".gitconfig"), "[user]\nname = Bob\nemail = bob@example.com\n");
+        String common = "```yaml data/common.yaml\n";
+        FollowedPage page = FollowedPage.of(Path.of("../docs/cookbook.md"))
+                .with(Map.of(
+                        "192.0.2.10", nodes.host(LB).address(),
+                        "192.0.2.11", nodes.host(ONE).address(),
+                        "192.0.2.12", nodes.host(TWO).address()))
+                // ssh ignores HOME when it looks for ~/.ssh/config
+                .with(Map.of(common, common + "deployment: {ssh_config_file: " + config + "}\n"));
+        CookbookFleet fleet =
+                new CookbookFleet(nodes, page, SuilCommand.in(Files.createDirectory(home.resolve("workspace")), home));
+        fleet.follow("The fleet of these recipes");
+        fleet.awaitServers(ONE + " UP", TWO + " UP");
+        return fleet;
+    }
+
+    /** The fleet with more words of the page replaced. */
+    CookbookFleet with(Map<String, String> words) {
+        return new CookbookFleet(nodes, page.with(words), suil);
+    }
+
+    /** Follows a recipe, and returns what its commands printed. */
+    String follow(String heading) throws IOException {
+        return page.section(heading).follow(suil, true);
+    }
+
+    /** Waits until the running load balancer has exactly these servers, each as its name and its state. */
+    void awaitServers(String... servers) {
+        String list = "echo 'show stat' | socat - /run/haproxy/admin.sock | awk -F, '$2 ~ /example/ {print $2, $18}'";
+        RealNodes.await(String.join(", ", servers), () -> nodes.shell(LB, list).equals(String.join("\n", servers)));
+    }
+}
