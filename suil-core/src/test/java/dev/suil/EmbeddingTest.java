@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's program does what the README says, with what suil-core brings along and nothing else. */
+/** The first program of {@code docs/embedding.md} works with only suil-core and its dependencies. */
 @Tag("slow")
 class EmbeddingTest {
 
@@ -30,24 +30,24 @@ class EmbeddingTest {
     Path folder;
 
     @Test
-    void theProgramOfTheReadmeCompilesAndPrintsAValueWithItsPlace() throws Exception {
-        String readme = Files.readString(ROOT.resolve("README.md"));
-        String promised = first(readme, "prints:\n\n((?:    [^\n]*\n)+)");
+    void theFirstProgramCompilesAndPrintsAValueWithItsPlace() throws Exception {
+        String page = Files.readString(ROOT.resolve("docs/embedding.md"));
+        String promised = first(page, "prints:\n\n((?:    [^\n]*\n)+)");
 
-        List<String> printed = run(compiled(readme), classPath(".*"));
+        List<String> printed = run(compiled(page), classPath(".*"));
 
         assertThat(printed).containsExactly(promised.lines().map(String::strip).toArray(String[]::new));
     }
 
     @Test
     void resolvingAndBindingNeedTwoJars() throws Exception {
-        Path program = compiled(Files.readString(ROOT.resolve("README.md")));
+        Path program = compiled(Files.readString(ROOT.resolve("docs/embedding.md")));
         assertThat(run(program, classPath("snakeyaml-engine|jackson-annotations")))
                 .isNotEmpty();
     }
 
-    private Path compiled(String readme) throws IOException {
-        String program = first(readme, "```java\n(import .*?)```");
+    private Path compiled(String page) throws IOException {
+        String program = first(page, "```java\n(import .*?)```");
         assertThat(program.lines()).as("lines of the program").hasSizeLessThanOrEqualTo(20);
         Path source = Files.writeString(folder.resolve("Versions.java"), program);
         int compiled = ToolProvider.getSystemJavaCompiler()

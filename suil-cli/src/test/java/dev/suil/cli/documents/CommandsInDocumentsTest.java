@@ -11,6 +11,7 @@ import dev.suil.cli.command.Options;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,18 +24,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 final class CommandsInDocumentsTest {
 
-    private static final Pattern INDENTED = Pattern.compile("(?m)^    (suil [^\n]*?)(?:  [^\n]*)?$");
+    private static final Pattern INDENTED = Pattern.compile("(?m)^    (suil [^\\[\n][^\n]*?)(?:  [^\n]*)?$");
     private static final Pattern INLINE = Pattern.compile("`(?:[^` ,.)\n][^`\n]*[( ])?(suil [a-z][^`\n]*)`");
+    private static final Predicate<String> CONNECTS = Pattern.compile("--dry-run|--confirm").asPredicate();
 
     @TempDir
     Path scratch;
 
-    static Stream<String> operations() throws IOException {
-        return indented(Pages.DOCS.resolve("reference/operations.md"));
+    static Stream<String> onHosts() throws IOException {
+        return Stream.of(
+                        indented(Pages.DOCS.resolve("reference/operations.md")),
+                        indented(Pages.DOCS.resolve("reference/cli.md")),
+                        indented(Pages.DOCS.resolve("example/README.md")).filter(CONNECTS))
+                .flatMap(lines -> lines)
+                .distinct();
     }
 
     static Stream<String> example() throws IOException {
-        return indented(Pages.DOCS.resolve("example/README.md"));
+        return indented(Pages.DOCS.resolve("example/README.md")).filter(CONNECTS.negate());
     }
 
     static Stream<String> named() throws IOException {
@@ -54,28 +61,28 @@ final class CommandsInDocumentsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("operations")
-    void commandOfTheOperationsGuideWorks(String line) throws Exception {
+    @MethodSource("onHosts")
+    void commandWorksOnHosts(String line) throws Exception {
         try (ExampleWorld world = ExampleWorld.in(scratch)) {
             SuilCommand.Result result = world.suil().line(line);
             assertThat(result.exit()).as(result.all()).isEqualTo(line.contains("--detailed-exit-code") ? 4 : 0);
         }
     }
 
-    /** Skips commands that need the example's hosts: the tests on real hosts run those. */
     @ParameterizedTest
     @MethodSource("example")
     void commandOfTheExampleWorks(String line) throws IOException {
-        if (!line.contains("--dry-run") && !line.contains("--confirm")) {
-            SuilCommand.Result result =
-                    SuilCommand.in(Pages.DOCS.resolve("example"), scratch).line(line);
-            assertThat(result.exit()).as(result.all()).isZero();
-        }
+        SuilCommand.Result result = SuilCommand.in(Pages.DOCS.resolve("example"), scratch).line(line);
+        assertThat(result.exit()).as(result.all()).isZero();
     }
 
     @ParameterizedTest
     @MethodSource("named")
     void commandThatIsNamedIsOneWithItsOptions(String line) {
+        assertValid(line);
+    }
+
+    static void assertValid(String line) {
         Matcher words = Pattern.compile("'[^']*'|\\S+").matcher(line);
         List<String> all = words.results().map(word -> word.group()).toList();
         assertThat(Commands.NAMES).contains(all.get(1));

@@ -31,7 +31,7 @@ final class DocumentsTest {
         }
         assertThat(pages)
                 .extracting(page -> page.getFileName().toString())
-                .contains("README.md", "data.md", "migration.md", "tutorial.md");
+                .contains("tour.md", "data.md", "migration.md", "tutorial.md");
         return pages.stream()
                 .map(page -> DynamicTest.dynamicTest(page.getFileName().toString(), () -> {
                     Path workspace = Files.createDirectories(scratch.resolve(page.getFileName()));

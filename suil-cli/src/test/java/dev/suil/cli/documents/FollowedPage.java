@@ -58,7 +58,7 @@ public record FollowedPage(String text) {
 
     /** Whether the page has commands that need no hosts. */
     public boolean hasCommands() {
-        return text.contains("\n```console\n");
+        return CodeBlock.in(text).stream().anyMatch(block -> block.isConsole() && block.argument().isEmpty());
     }
 
     /**

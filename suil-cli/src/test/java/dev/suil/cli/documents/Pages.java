@@ -1,9 +1,12 @@
 package dev.suil.cli.documents;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,6 +24,27 @@ final class Pages {
                     .sorted()
                     .toList();
         }
+    }
+
+    /** The code of the only block of a page that contains {@code part}. */
+    static String block(String page, String part) {
+        List<String> found = CodeBlock.in(text(DOCS.resolve(page))).stream()
+                .map(CodeBlock::code)
+                .filter(code -> code.contains(part))
+                .toList();
+        assertThat(found).as("blocks of %s with '%s'", page, part).hasSize(1);
+        return found.get(0);
+    }
+
+    /** The source files of the tests of all modules. */
+    static List<Path> testSources() throws IOException {
+        List<Path> sources = new ArrayList<>();
+        for (String module : List.of("suil-core", "suil-ssh", "suil-testkit", "suil-cli")) {
+            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/test/java"))) {
+                files.filter(Files::isRegularFile).forEach(sources::add);
+            }
+        }
+        return sources;
     }
 
     static String text(Path page) {

@@ -267,7 +267,7 @@ final class RealNodesCookbookTest {
 
     @Test
     void lockOutEndsByItselfOrWithAnotherAccountOrAtTheConsole() throws IOException {
-        fleet.follow("Recover from a lock-out");
+        assertThat(fleet.follow("Recover from a lock-out")).containsAnyOf("undid", "undone");
         assertThat(nodes.shell(ONE, "ls /etc/ssh/sshd_config.d")).doesNotContain("users.conf");
 
         allowOnly("root");
@@ -277,6 +277,28 @@ final class RealNodesCookbookTest {
         allowOnly("games");
         assertThat(nodes.shell(ONE, "set -e\n" + fleet.page().section("Use the console").code("sh"))).contains("not listed in AllowUsers");
         sh("suil exec --role web true");
+    }
+
+    @Test
+    void ansibleWorksOnTheSameHosts() throws IOException {
+        FollowedPage page = FollowedPage.of(Path.of("../docs/reference/cli.md"))
+                .section("An inventory for Ansible")
+                .with(Map.of("/path/to/workspace", fleet.suil().folder().toString()));
+        SuilCommand suil = fleet.suil().with(Map.of("LC_ALL", "C.UTF-8", "ANSIBLE_SSH_ARGS", "-o ControlMaster=no"));
+
+        assertThat(page.follow(suil, true)).contains("@web:", ONE + " | CHANGED", TWO + " | CHANGED", "uid=0");
+    }
+
+    @Test
+    void journalOfTheHostHasTheDocumentedLine() throws IOException {
+        nodes.shell(ONE, "systemctl stop nginx");
+        commitWelcome();
+        sh("suil apply --role web --confirm");
+
+        String line = FollowedPage.of(Path.of("../docs/reference/operations.md"))
+                .with(Map.of("by ann", "by " + sh("id -un"), "3f1c9a7", sh("git rev-parse --short=7 HEAD")))
+                .code("text");
+        assertThat(nodes.shell(ONE, "journalctl --sync; journalctl -t suil").replaceAll("\\[\\d+]", "")).contains(line.strip());
     }
 
     private void allowOnly(String user) throws IOException {

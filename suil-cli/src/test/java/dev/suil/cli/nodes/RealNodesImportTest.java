@@ -3,6 +3,7 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.cli.documents.FollowedPage;
 import dev.suil.internal.secret.Age;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -77,13 +78,13 @@ final class RealNodesImportTest {
 
     @Test
     void withoutRecipientsSecretsAreLeftOut() throws Exception {
-        String imported = run("import", "host", OLD);
+        String imported = FollowedPage.of(Path.of("../docs/migration.md"))
+                .section("From a host configured by hand")
+                .follow(suil, true);
 
         assertThat(imported).contains("/root/.pgpass", "/etc/shop/shop.conf", "password of ann");
         assertThat(imported + workspace()).doesNotContain("plain-", "plain Shop", "PRIVATE KEY-----");
-        write("data/roles/old.yaml", "modules: [web-01]\n");
-        assertThat(run("apply", "--node", OLD, "--dry-run", "--detailed-exit-code"))
-                .contains("nothing to do");
+        assertThat(imported).contains("nothing to do");
     }
 
     private String run(String... arguments) {

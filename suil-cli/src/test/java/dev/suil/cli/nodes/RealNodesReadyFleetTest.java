@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** The modules that come with suil, together: the example workspace on five hosts, and the web server of the README. */
+/** The modules that come with suil, together: the example workspace on five hosts, and the web server of the tour. */
 final class RealNodesReadyFleetTest {
 
     private static final Path EXAMPLE = Path.of("../docs/example");
@@ -81,9 +81,9 @@ final class RealNodesReadyFleetTest {
         hasNothingToDo(site);
     }
 
-    /** The authority of the README's web server is a real one. Here, the host has one for tests. */
+    /** The authority of the tour's web server is a real one. Here, the host has one for tests. */
     @Test
-    void theWebServerOfTheReadmeServes() throws IOException {
+    void theWebServerOfTheTourServes() throws IOException {
         nodes.reset(CANARY);
         Map<String, Node> prepared = TypeSteps.read(Files.readString(READY.resolve("nginx.yaml")));
         nodes.shell(

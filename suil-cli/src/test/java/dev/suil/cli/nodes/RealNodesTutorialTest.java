@@ -10,11 +10,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Follows the tutorial and the README on real hosts. */
+/** Follows the tutorial and the tour on real hosts. */
 final class RealNodesTutorialTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"../README.md", "../docs/tutorial.md"})
+    @ValueSource(strings = {"../docs/tour.md", "../docs/tutorial.md"})
     void everyStepDoesWhatThePageSays(String file, @TempDir Path scratch) throws Exception {
         String[] names = {"web-01.example.com", "web-02.example.com", "web-03.example.com"};
         RealNodes nodes = RealNodes.orSkip(names);

@@ -1,0 +1,139 @@
+package dev.suil.cli.documents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.cli.SuilCommand;
+import dev.suil.testkit.TestWorkspace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tries the snippets of the reference that are only a part of a workspace, or that show files which suil writes. */
+@Tag("slow")
+final class SnippetsTest {
+
+    @TempDir
+    Path scratch;
+
+    @Test
+    void requirementsDependOnTheOs() throws IOException {
+        TestWorkspace workspace = shop().module("shop", "requires.yaml", Pages.block("reference/modules.md", "all: [base]"));
+        for (String module : List.of("shop", "base", "apt", "backports")) {
+            workspace = workspace.module(module, "module.yaml", "resources: []");
+        }
+
+        assertThat(printed(in(workspace), "suil config --all")).containsSubsequence("modules: base", "apt", "backports");
+    }
+
+    @Test
+    void groupGivesItsModeToItemsWithoutOne() throws IOException {
+        String module = Pages.block("reference/modules.md", "when: tls.enabled");
+
+        assertThat(planned(module, "tls.conf", "{tls: {enabled: yes, certificates: [{name: a, certificate: b, key: c}]}}"))
+                .containsSubsequence("/etc/ssl/a.crt", "0640", "/etc/ssl/a.key", "0600", "reload nginx");
+    }
+
+    @Test
+    void variablesAreRenderedAndMissingFactsAreFalse() throws IOException {
+        assertThat(planned(Pages.block("reference/modules.md", "when: facts.auditd"), "site.rules", "{version: 15}"))
+                .contains("/var/lib/postgresql/15/main")
+                .doesNotContain("site.rules");
+    }
+
+    @Test
+    void canaryNeedsItsOwnVersionOfAModule() throws IOException {
+        SuilCommand suil = in(shop().role("web", "modules: [nginx]", "labels: {ring: canary}")
+                .file("modules.yaml", Pages.block("reference/modules.md", "label.ring=canary")));
+
+        assertThat(suil.run("validate").all()).contains("v1.5.0 of module 'nginx' is not installed");
+    }
+
+    @Test
+    void readyModuleNeedsOnlyItsEntry() throws IOException {
+        SuilCommand suil = in(shop().role("web", "modules: [nginx]")
+                .file("modules.yaml", Pages.block("reference/ready-modules.md", "builtin: true")));
+
+        assertThat(printed(suil, "suil config --all nginx.ports")).contains("443");
+    }
+
+    @Test
+    void editedSecretsAreSavedAsThePageShows() throws IOException {
+        Path edited = Files.writeString(scratch.resolve("edited"), Pages.block("reference/secrets.md", "!SECRET"));
+        SuilCommand suil = in(shop().data("shop", "shop: {}")).with("EDITOR", "cp " + edited);
+        FollowedPage.of(Pages.DOCS.resolve("reference/secrets.md")).follow(suil, false);
+
+        printed(suil, "suil edit data/modules/shop.yaml");
+
+        // the header of age, which is the same for every secret
+        String start = Pages.block("reference/secrets.md", "!ENC").replaceFirst("(?s).*(password: .{45}).*", "$1");
+        assertThat(suil.folder().resolve("data/modules/shop.yaml")).content().startsWith(start);
+        assertThat(printed(suil, "suil decrypt data/modules/shop.yaml:key")).startsWith("-----BEGIN PRIVATE KEY-----\n");
+    }
+
+    @Test
+    void loopWritesTheSchemasThatTheEditorReads() throws IOException {
+        SuilCommand suil = in(shop());
+
+        printed(suil, Pages.block("reference/cli.md", "suil schema $name"));
+
+        JsonNode settings = new ObjectMapper().readTree(Pages.block("reference/cli.md", "yaml.schemas"));
+        settings.path("yaml.schemas").fieldNames()
+                .forEachRemaining(file -> assertThat(suil.folder().resolve(file)).content().contains("$schema"));
+    }
+
+    @Test
+    void shellFindsAndCompletesSuil() throws IOException {
+        // The launcher of the clone would start a build, so a function calls the one of the tests.
+        String script = "suil() { ~/bin/suil \"$@\"; }\n" + Pages.block("install.md", "PATH=") + "type -P suil; complete -p suil";
+
+        assertThat(printed(SuilCommand.in(Path.of(".."), scratch), script)).contains("/suil-cli/bin/suil\ncomplete ");
+    }
+
+    @Test
+    void usageIsThatOfTheHelp() throws IOException {
+        assertThat(printed(in(shop()), "suil --help")).contains(Pages.block("reference/cli.md", "[-C DIR]").strip());
+    }
+
+    @Test
+    void runWritesTheListedFiles() throws Exception {
+        try (ExampleWorld world = ExampleWorld.in(scratch)) {
+            String files = printed(world.suil(), "find .runs -type d | sed 's,$,/,'; find .runs -type f");
+
+            assertThat(Pages.block("reference/records.md", ".runs/").lines())
+                    .map(line -> line.strip().replaceFirst(" .*", "").replaceAll("\\d", "."))
+                    .allSatisfy(name -> assertThat(files).containsPattern(name + "\n"));
+        }
+    }
+
+    /** What a module would do on a new host. */
+    private String planned(String module, String template, String config) throws IOException {
+        SuilCommand suil = in(shop().module("shop", "module.yaml", module)
+                .module("shop", "templates/" + template, "text")
+                .module("shop", "tests/main.yaml", "a new host: {config: " + config + "}"));
+        printed(suil, "suil test --update");
+        return Files.readString(suil.folder().resolve("modules/shop/tests/main.golden"));
+    }
+
+    private static TestWorkspace shop() {
+        return TestWorkspace.empty()
+                .role("web", "modules: [shop]")
+                .node("web-01", "role: web")
+                .file("facts/web-01/suil.yaml", Pages.text(Pages.DOCS.resolve("example/facts/web-02.example.com/suil.yaml")));
+    }
+
+    private SuilCommand in(TestWorkspace workspace) throws IOException {
+        return SuilCommand.in(workspace.writeTo(scratch.resolve("workspace")), scratch);
+    }
+
+    private static String printed(SuilCommand suil, String script) throws IOException {
+        SuilCommand.Result result = suil.shell(script);
+        assertThat(result.exit()).as(result.all()).isZero();
+        return result.out();
+    }
+}
