@@ -5,6 +5,7 @@ import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.internal.module.tests.ModuleTests;
 import dev.suil.internal.module.tests.TestResult;
+import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.module.Module;
 import dev.suil.ssh.RunEvent;
@@ -148,7 +149,7 @@ public final class ModuleTest {
             try {
                 return step.run(workspace.writeTo(folder));
             } finally {
-                TestWorkspace.delete(folder);
+                FileTrees.delete(folder);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

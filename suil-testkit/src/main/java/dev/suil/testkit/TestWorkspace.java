@@ -3,12 +3,12 @@ package dev.suil.testkit;
 import dev.suil.Directory;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.internal.workspace.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +120,7 @@ public final class TestWorkspace {
             try {
                 return Suil.resolve(writeTo(folder), run);
             } finally {
-                delete(folder);
+                FileTrees.delete(folder);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -130,13 +130,5 @@ public final class TestWorkspace {
     /** The paths of all files, in the order in which they were added. */
     public List<String> paths() {
         return List.copyOf(files.keySet());
-    }
-
-    static void delete(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
     }
 }

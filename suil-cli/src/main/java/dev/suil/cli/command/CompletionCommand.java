@@ -10,13 +10,10 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.process.Settings;
 import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /** {@code suil completion}: prints the completion script for a shell, and answers the queries of that script. */
@@ -31,7 +28,7 @@ final class CompletionCommand implements Subcommand {
                         Messages.text("CompletionCommand.printScriptTabCompletion"),
                         Messages.text("CompletionCommand.completesCommandsOptionsRoles"))
                 .taking("bash|zsh|fish", Messages.text("CompletionCommand.shell"))
-                .maybeTakingAll("WORD", "The words of a command line so far, after 'words --'.")
+                .maybeTakingAll("WORD", Messages.text("CompletionCommand.words"))
                 .example("suil completion bash", Messages.text("CompletionCommand.scriptBash"));
     }
 
@@ -80,10 +77,6 @@ final class CompletionCommand implements Subcommand {
     }
 
     private static String script(String shell) {
-        try (InputStream in = Completion.class.getResourceAsStream("suil." + shell)) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new AssertionError("the scripts are part of the program", e);
-        }
+        return Bundled.text(Completion.class, "suil." + shell);
     }
 }

@@ -68,7 +68,7 @@ final class DemoCommand implements Subcommand {
             Map<String, String> deployment = new LinkedHashMap<>(node.deployment());
             deployment.put("ssh_config_file", "/dev/null"); // the user's own file is not for the demo
             demo.reach(deployment, root);
-            invocation.text().print("# A copy of the example workspace is in " + workspace + "\n");
+            invocation.text().print(Messages.text("DemoCommand.workspace", workspace) + "\n");
             return demo.run();
         }
     }
@@ -82,9 +82,9 @@ final class DemoCommand implements Subcommand {
     }
 
     private static String ending(int exitCode, Path scratch, boolean keep) {
-        String kept = keep ? "Everything is in " + scratch + "." : "";
+        String kept = keep ? Messages.text("DemoCommand.kept", scratch) : "";
         return exitCode == ExitCode.OK
-                ? "# That was suil. " + (keep ? kept : "The scratch folder is deleted; --keep would keep it.")
-                : "# The last command failed. " + kept;
+                ? Messages.text("DemoCommand.finished", keep ? kept : Messages.text("DemoCommand.deleted"))
+                : Messages.text("DemoCommand.failed", kept);
     }
 }

@@ -118,20 +118,18 @@ final class EditCommand implements Subcommand {
         String lineEnd = text.contains("\r\n") ? "\r\n" : "\n";
         StringBuilder head = new StringBuilder();
         head.append(HEAD)
-                .append("a secret is written as !SECRET \"text\"; change it, or write !SECRET before a value")
+                .append(Messages.text("EditCommand.secretHint"))
                 .append(lineEnd);
         head.append(HEAD)
-                .append("in a block, '|' keeps the newline at the end and '|-' removes it; suil deletes these lines")
+                .append(Messages.text("EditCommand.blockHint"))
                 .append(lineEnd);
         if (problem != null) {
             @Nullable Origin place = problem.place();
             int line = place == null ? 0 : place.line() + 3;
             head.append(HEAD)
-                    .append("NOT SAVED")
-                    .append(line == 0 ? "" : ", line " + line)
-                    .append(": ")
-                    .append(problem.message().lines().findFirst().orElse(""))
-                    .append(" (save unchanged to give up)")
+                    .append(Messages.text("EditCommand.notSaved", 
+                        line == 0 ? "" : Messages.text("EditCommand.notSavedLine", line),
+                        problem.message().lines().findFirst().orElse("")))
                     .append(lineEnd);
         }
         return (head + text).getBytes(StandardCharsets.UTF_8);

@@ -35,10 +35,7 @@ import java.util.stream.Stream;
 final class ImportAnsible {
 
     static final String DETAILS =
-            "Reads the inventory with its group_vars and host_vars, and writes a node for each host."
-                    + " Groups become roles and labels, variables the data of the module 'vars', and connection variables"
-                    + " 'deployment'. Lists what it left out or changed. Never replaces a file: if one exists, it writes"
-                    + " nothing. Creates a workspace if there is none. Connects to nothing.";
+            Messages.text("ImportAnsible.details");
 
     private static final String LABEL = "--label";
     private static final String PLAYBOOKS = "--playbook-dir";
@@ -203,11 +200,11 @@ final class ImportAnsible {
         List<List<String>> rows = new ArrayList<>();
         result.roles().forEach((role, count) -> rows.add(List.of("  role " + role, RunText.count(count, "node"))));
         result.labels().forEach((label, values) -> {
-            String more = values.size() <= SHOWN ? "" : " and " + (values.size() - SHOWN) + " more";
+            String more = values.size() <= SHOWN ? "" : " " + Messages.text("ResolvedRun.andMore", values.size() - SHOWN);
             rows.add(List.of(
                     "  label " + label, String.join(", ", values.subList(0, Math.min(SHOWN, values.size()))) + more));
         });
-        StringBuilder text = new StringBuilder("Imported " + RunText.count(nodes, "node") + ":\n" + Columns.of(rows));
+        StringBuilder text = new StringBuilder(Messages.text("ImportAnsible.imported", RunText.count(nodes, "node"), Columns.of(rows)));
         for (Note.Kind kind : Note.Kind.values()) {
             List<List<String>> places = result.notes().stream()
                     .filter(note -> note.kind() == kind)
@@ -223,9 +220,9 @@ final class ImportAnsible {
                 text.append(Columns.of(places.subList(0, shown)));
             }
             if (shown < places.size()) {
-                text.append("    and ").append(places.size() - shown).append(" more; -v shows all\n");
+                text.append("    ").append(Messages.text("ImportAnsible.more", places.size() - shown)).append("\n");
             }
         }
-        return text + "\nNext: 'suil config --all' shows the data, 'suil facts --all' connects to the hosts\n";
+        return Messages.text("ImportAnsible.next", text) + "\n";
     }
 }

@@ -11,6 +11,7 @@ import dev.suil.internal.draft.ModuleDraft;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Names;
+import dev.suil.internal.workspace.NewFiles;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.FactException;
 import dev.suil.ssh.RunResult;
@@ -27,10 +28,7 @@ final class ImportHost {
 
     private static final String MODULE = "--module";
 
-    static final String DETAILS = "Connects to a node and reads what was changed by hand since its installation:"
-            + " packages, configuration files, users, keys, services, cron jobs, mounts and so on. Writes a module with"
-            + " all this: its dry run has nothing to do on the host, and it makes a fresh host the same. Changes nothing on"
-            + " the host. Secrets are encrypted to the recipients of the workspace, or left out if there are none.";
+    static final String DETAILS = Messages.text("ImportHost.details");
 
     static final List<Option> OPTIONS =
             List.of(Option.value(MODULE, "NAME", Messages.text("ImportHost.hostNameNewModule")));
@@ -97,7 +95,7 @@ final class ImportHost {
     private ModuleDraft write(Bytes output) {
         try {
             ModuleDraft draft = HostDraft.of(node, module, output, recipients);
-            draft.write(folder);
+            NewFiles.writeFolder(folder, draft.files());
             return draft;
         } catch (FactException e) {
             throw new CommandException(
@@ -112,9 +110,6 @@ final class ImportHost {
         draft.groups().forEach((group, count) -> groups.add(List.of("  " + group, RunText.count(count, "resource"))));
         List<List<String>> leftOut = new ArrayList<>();
         draft.leftOut().forEach((kind, names) -> leftOut.add(List.of("  " + kind, names)));
-        return "Created modules/" + module + " from what was changed on " + node + ":\n" + Columns.of(groups)
-                + (leftOut.isEmpty() ? "" : "Left out:\n" + Columns.of(leftOut))
-                + "To use it, add '" + module + "' to 'modules' in the file of the node or its role. Its dry run must"
-                + " have nothing to do:\n  suil apply --node " + node + " --module " + module + " --dry-run\n";
+        return Messages.text("ImportHost.created", module, node, Columns.of(groups), leftOut.isEmpty() ? "" : Messages.text("ImportHost.leftOut", Columns.of(leftOut)), module, node, module) + "\n";
     }
 }

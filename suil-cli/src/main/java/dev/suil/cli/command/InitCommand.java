@@ -3,17 +3,15 @@ package dev.suil.cli.command;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Hierarchy;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -55,17 +53,7 @@ final class InitCommand implements Subcommand {
             NewModuleCommand.printWritten(invocation, List.of(COMMON, IGNORE));
             return ExitCode.OK;
         }
-        invocation.text().print("""
-                        Created a workspace:
-                          data/common.yaml   how to connect, and the hierarchy of layers
-                          data/os/           FAMILY/RELEASE.yaml for an operating system
-                          data/modules/      MODULE.yaml for a module, on every node
-                          data/roles/        ROLE.yaml, with the modules of a role
-                          data/nodes/        NODE.yaml, with the role of a node
-                          modules/           the modules of this workspace
-                          .gitignore         keeps keys, .env, .runs/ and facts/ out of Git, except facts/*/suil.yaml
-                        Next: add a file for each host and for its role, then run 'suil new-module NAME'
-                        """);
+        invocation.text().print(Messages.text("InitCommand.created") + "\n");
         return ExitCode.OK;
     }
 
@@ -113,15 +101,11 @@ final class InitCommand implements Subcommand {
         String before = Files.exists(file) ? Files.readString(file) : "";
         if (!before.lines().toList().containsAll(IGNORED)) {
             String start = before.isEmpty() || before.endsWith("\n") ? before : before + "\n";
-            Files.writeString(file, start + "# suil: keys, settings and records\n" + String.join("\n", IGNORED) + "\n");
+            Files.writeString(file, start + Messages.text("InitCommand.ignoreHeader") + "\n" + String.join("\n", IGNORED) + "\n");
         }
     }
 
     private static String template() {
-        try (InputStream in = InitCommand.class.getResourceAsStream("/dev/suil/cli/common.yaml")) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new AssertionError("common.yaml is part of the program", e);
-        }
+        return Bundled.text(InitCommand.class, "/dev/suil/cli/common.yaml");
     }
 }

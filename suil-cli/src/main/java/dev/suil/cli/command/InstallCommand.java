@@ -53,7 +53,7 @@ final class InstallCommand implements Subcommand {
                                 module.name(),
                                 module.version(),
                                 module.commit().substring(0, 12),
-                                module.fresh() ? "installed" : "already installed"))
+                                module.fresh() ? "installed" : Messages.text("InstallCommand.alreadyInstalled")))
                         .toList()));
         GitProblems.report(installation.problems(), invocation);
         invocation.warn(installation.warnings());

@@ -6,19 +6,19 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.internal.workspace.Names;
+import dev.suil.internal.workspace.NewFiles;
 import dev.suil.internal.workspace.ReadyModules;
+import dev.suil.resource.Bytes;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,18 +60,10 @@ final class NewModuleCommand implements Subcommand {
                     Messages.text("ImportHost.nothingWritten"));
         }
         Optional<String> copied = invocation.option(COPY);
-        List<String> files;
+        Map<String, Bytes> files;
         try {
-            Files.createDirectories(folder.getParent());
-            Path made = Files.createTempDirectory(folder.getParent(), ".new-");
-            try {
-                files = copied.isPresent()
-                        ? copy(copied.get(), name, made, invocation.settings().cache())
-                        : template(name, made);
-                Files.move(made, folder);
-            } finally {
-                CacheFolder.delete(made);
-            }
+            files = copied.isPresent() ? copy(copied.get(), name, invocation.settings().cache()) : template(name);
+            NewFiles.writeFolder(folder, files);
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.FAILED,
@@ -81,60 +73,46 @@ final class NewModuleCommand implements Subcommand {
         if (invocation.json()) {
             printWritten(
                     invocation,
-                    files.stream().map(file -> "modules/" + name + "/" + file).toList());
+                    files.keySet().stream().map(file -> "modules/" + name + "/" + file).toList());
             return ExitCode.OK;
         }
         if (copied.isPresent()) {
-            invocation.text().print("""
-                        Copied suil's module %2$s to modules/%1$s. To use the copy, write '%1$s: {}' in modules.yaml.
-                        """.formatted(name, copied.get()));
+            invocation.text().println(Messages.text("NewModuleCommand.copied", name, copied.get()));
             return ExitCode.OK;
         }
-        invocation.text().print("""
-                        Created modules/%1$s:
-                          module.yaml       the resources that a node should have
-                          data/main.yaml    default values of its configuration
-                          schema.yaml       the schema of its configuration
-                          templates/        the templates of its files
-                          tests/main.yaml   its tests; run them with suil test --module %1$s
-                          README.md         what it does
-                        To use it, add 'modules: [%1$s]' to the file of a role or a node.
-                        """.formatted(name));
+        invocation.text().println(Messages.text("NewModuleCommand.created", name));
         return ExitCode.OK;
     }
 
-    private static List<String> template(String name, Path made) throws IOException {
+    private static Map<String, Bytes> template(String name) {
+        Map<String, Bytes> files = new LinkedHashMap<>();
         for (String file : FILES) {
-            Path target = made.resolve(file);
-            Files.createDirectories(target.getParent());
-            Files.writeString(target, template(file).replace("NAME", name));
+            String text = Bundled.text(NewModuleCommand.class, "/dev/suil/cli/new-module/" + file);
+            files.put(file, Bytes.of(text.replace("NAME", name)));
         }
-        return FILES;
+        return files;
     }
 
     /** Copies the module {@code from}, whose data then belongs to the module {@code name}. */
-    private static List<String> copy(String from, String name, Path made, Path cache) throws IOException {
+    private static Map<String, Bytes> copy(String from, String name, Path cache) throws IOException {
         Path source = ReadyModules.folder(cache).resolve(from);
         if (!Names.isModule(from) || !Files.isDirectory(source)) {
             throw CommandException.usage(
                     Messages.text("ModuleHomes.suilNoModuleOwn", from),
                     Suggest.hint(from, ReadyModules.names(cache)));
         }
-        List<String> written = new ArrayList<>();
+        Map<String, Bytes> copy = new LinkedHashMap<>();
         try (Stream<Path> files = Files.walk(source)) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                 String path = source.relativize(file).toString();
-                Path target = made.resolve(path);
-                Files.createDirectories(target.getParent());
-                if (path.startsWith("data/") || path.startsWith("tests/")) {
-                    Files.writeString(target, renamed(Files.readString(file), from, name));
-                } else {
-                    Files.copy(file, target);
-                }
-                written.add(path);
+                copy.put(
+                        path,
+                        path.startsWith("data/") || path.startsWith("tests/")
+                                ? Bytes.of(renamed(Files.readString(file), from, name))
+                                : Bytes.of(Files.readAllBytes(file)));
             }
         }
-        return written;
+        return copy;
     }
 
     /** Renames the configuration of a module: its key, paths in lookups and problems, and its handlers. */
@@ -155,12 +133,5 @@ final class NewModuleCommand implements Subcommand {
             json.writeEndArray();
             json.writeEndObject();
         }));
-    }
-
-    private static String template(String file) throws IOException {
-        try (InputStream in = NewModuleCommand.class.getResourceAsStream("/dev/suil/cli/new-module/" + file)) {
-            return new String(
-                    Objects.requireNonNull(in, "a part of the program").readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 }

@@ -86,7 +86,7 @@ final class RunsCommand implements Subcommand {
         PastRun to = two ? find(runs, invocation, 2, 0) : found(runs, PastRuns.LAST, 0);
         RunsDiff all = RunsDiff.of(from, to);
         List<String> nodes = nodes(
-                invocation, all.nodes().stream().map(RunsDiff.Node::name).toList(), from.name() + " or " + to.name());
+                invocation, all.nodes().stream().map(RunsDiff.Node::name).toList(), Messages.text("RunsCommand.eitherRun", from.name(), to.name()));
         RunsDiff diff = all.of(nodes);
         if (invocation.json()) {
             invocation.print(out -> RunsJson.diff(diff, out));
@@ -132,6 +132,6 @@ final class RunsCommand implements Subcommand {
                                         name,
                                         runs.list().stream().map(PastRun::name).toList())
                                 .map(near -> Messages.text("Suggest.didYouMean", near))
-                                .orElse("suil runs lists them")));
+                                .orElse(Messages.text("RunOptions.suilRunsListsThem"))));
     }
 }

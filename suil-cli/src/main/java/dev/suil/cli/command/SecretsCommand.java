@@ -159,11 +159,11 @@ final class SecretsCommand implements Subcommand {
         } else {
             invocation.warn(warnings);
             String open =
-                    secrets == 0 ? "there are no secrets" : RunText.count(secrets, "secret") + ", all can be decrypted";
+                    secrets == 0 ? Messages.text("RekeyCommand.thereNoSecrets") : Messages.text("SecretsCommand.allDecrypt", RunText.count(secrets, "secret"));
             invocation
                     .text()
                     .println(open
-                            + (plain.isEmpty() ? "" : "; " + RunText.count(plain.size(), "value") + " not encrypted"));
+                            + (plain.isEmpty() ? "" : Messages.text("SecretsCommand.notEncrypted", RunText.count(plain.size(), "value"))));
         }
         return ExitCode.OK;
     }

@@ -90,10 +90,10 @@ final class TestCommand implements Subcommand {
         int failed = 0;
         for (TestResult result : results) {
             if (result.passed() && all) {
-                out.println("passed  " + result.module() + ": " + result.name());
+                out.println(Messages.text("TestCommand.casePassed", result.module(), result.name()));
             } else if (!result.passed()) {
                 failed++;
-                out.println("FAILED  " + result.module() + ": " + result.name() + " (" + result.place() + ")");
+                out.println(Messages.text("TestCommand.caseFailed", result.module(), result.name(), result.place()));
                 result.failures()
                         .forEach(failure ->
                                 out.println("    " + failure.stripTrailing().replace("\n", "\n    ")));
@@ -101,7 +101,7 @@ final class TestCommand implements Subcommand {
         }
         out.println(
                 failed == 0
-                        ? RunText.count(results.size(), "test") + " passed"
+                        ? Messages.text("TestCommand.allPassed", RunText.count(results.size(), "test"))
                         : Messages.text("TestCommand.failed", failed, RunText.count(results.size(), "test")));
     }
 

@@ -62,12 +62,11 @@ final class ValidateCommand implements Subcommand {
         if (!well) {
             throw new SuilException(checked.problems());
         }
-        String found = RunText.count(checked.nodes(), "node") + " and " + RunText.count(checked.modules(), "module")
-                + " with code: ";
+        String found = Messages.text("ValidateCommand.checked", RunText.count(checked.nodes(), "node"), RunText.count(checked.modules(), "module")) + " ";
         if (!checked.warnings().isEmpty()) {
-            found += "no errors, " + RunText.count(checked.warnings().size(), "warning");
+            found += Messages.text("ValidateCommand.onlyWarnings", RunText.count(checked.warnings().size(), "warning"));
         } else {
-            found += checked.unchecked().isEmpty() ? "OK" : "no errors found";
+            found += checked.unchecked().isEmpty() ? "OK" : Messages.text("ValidateCommand.noErrors");
         }
         invocation.text().println(found);
         checked.unchecked().forEach(invocation.text()::println);

@@ -2,6 +2,7 @@ package dev.suil.cli.completion;
 
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
+import dev.suil.internal.text.Messages;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -113,7 +114,7 @@ public final class Completion {
                         .map(name -> new Candidate(
                                 name,
                                 definitions.apply(name).map(Definition::summary).orElse(""))),
-                Stream.of(new Candidate("help", "Explain a command.")));
+                Stream.of(new Candidate("help", Messages.text("Completion.help"))));
     }
 
     private Stream<Candidate> dashed(Definition definition, String current) {

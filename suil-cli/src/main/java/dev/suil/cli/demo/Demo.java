@@ -54,25 +54,25 @@ public final class Demo {
     public int run() throws IOException {
         int exitCode = steps(
                 new Step(
-                        "What a ready module writes on another host of the example",
+                        Messages.text("Demo.renderStep"),
                         "render",
                         "haproxy",
                         "haproxy.cfg",
                         "--node",
                         "lb-01.example.com"),
-                new Step("What the host should be", "config", "--node", NODE),
-                new Step("Where a value comes from", "explain", "--node", NODE, "site.upload_limit"),
-                new Step("What an apply would change", "apply", "--node", NODE, "--dry-run"),
-                new Step("The apply", "apply", "--node", NODE, "--confirm", "--diff", "none"),
-                new Step("Once more: there is nothing to do", "apply", "--node", NODE, "--confirm"));
+                new Step(Messages.text("Demo.configStep"), "config", "--node", NODE),
+                new Step(Messages.text("Demo.explainStep"), "explain", "--node", NODE, "site.upload_limit"),
+                new Step(Messages.text("Demo.dryRunStep"), "apply", "--node", NODE, "--dry-run"),
+                new Step(Messages.text("Demo.applyStep"), "apply", "--node", NODE, "--confirm", "--diff", "none"),
+                new Step(Messages.text("Demo.repeatStep"), "apply", "--node", NODE, "--confirm"));
         if (exitCode != ExitCode.OK) {
             return exitCode;
         }
         replaceInNodeFile(NOTICE, OTHER_NOTICE);
-        out.print("\n# In " + NODE_FILE + " the notice is changed to: " + OTHER_NOTICE + "\n");
+        out.print("\n" + Messages.text("Demo.noticeChanged", NODE_FILE, OTHER_NOTICE) + "\n");
         return steps(
-                new Step("What that changes", "apply", "--node", NODE, "--dry-run"),
-                new Step("Only the difference is applied", "apply", "--node", NODE, "--confirm", "--diff", "none"));
+                new Step(Messages.text("Demo.secondDryRunStep"), "apply", "--node", NODE, "--dry-run"),
+                new Step(Messages.text("Demo.secondApplyStep"), "apply", "--node", NODE, "--confirm", "--diff", "none"));
     }
 
     private record Step(String title, List<String> arguments) {

@@ -74,7 +74,7 @@ public final class FilteringPicker implements Picker {
         for (int i = first; i < Math.min(left.size(), first + room); i++) {
             lines.add((i == chosen ? "> " : "  ") + texts.get(i));
         }
-        lines.add("  " + left.size() + " of " + all);
+        lines.add("  " + Messages.text("FilteringPicker.matches", left.size(), all));
         for (String line : lines) {
             String text = line.substring(0, Math.min(line.length(), size.columns() - 1));
             out.print(text.stripTrailing() + "\n");

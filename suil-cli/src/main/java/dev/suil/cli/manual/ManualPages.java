@@ -14,24 +14,24 @@ import java.util.Map;
 public final class ManualPages {
 
     private static final Map<String, String> EXIT_CODES = ordered(
-            "0", "Success.",
-            "1", "A run failed, or suil did.",
-            "2", "Wrong usage: an option, a selector that matches nothing, a missing setting.",
-            "3", "The workspace's data is wrong.",
-            "4", "With --detailed-exit-code: something would change.",
-            "130", "Interrupted.");
+            "0", Messages.text("ManualPages.exitSuccess"),
+            "1", Messages.text("ManualPages.exitFailed"),
+            "2", Messages.text("ManualPages.exitUsage"),
+            "3", Messages.text("ManualPages.exitData"),
+            "4", Messages.text("ManualPages.exitChanges"),
+            "130", Messages.text("ManualPages.exitInterrupted"));
 
     private static final Map<String, String> SETTINGS = ordered(
-            "SUIL_AGE_KEY", "age private keys that decrypt secrets.",
-            "SUIL_AGE_KEY_FILE", "A file with such keys.",
+            "SUIL_AGE_KEY", Messages.text("ManualPages.ageKey"),
+            "SUIL_AGE_KEY_FILE", Messages.text("ManualPages.ageKeyFile"),
             "SUIL_AGE_RECIPIENT",
-                    "age public keys that secrets are encrypted to, besides those in data/recipients.txt.",
-            "SUIL_SUDO_PASSWORD", "The password for sudo on the nodes, unless the data has one.",
-            "VISUAL, EDITOR", "The editor of suil edit.",
-            "SUIL_PAGER, PAGER", "The program that shows long text page by page; cat for none.",
-            "SUIL_CACHE_DIR", "The folder for caches.",
-            "SUIL_LOG_COLOR, NO_COLOR", "SUIL_LOG_COLOR=false, or NO_COLOR with any value: no colours.",
-            "SUIL_DEBUG", "1 shows the stack trace of an error in suil itself.");
+                    Messages.text("ManualPages.ageRecipient"),
+            "SUIL_SUDO_PASSWORD", Messages.text("ManualPages.sudoPassword"),
+            "VISUAL, EDITOR", Messages.text("ManualPages.editor"),
+            "SUIL_PAGER, PAGER", Messages.text("ManualPages.pager"),
+            "SUIL_CACHE_DIR", Messages.text("ManualPages.cache"),
+            "SUIL_LOG_COLOR, NO_COLOR", Messages.text("ManualPages.colour"),
+            "SUIL_DEBUG", Messages.text("ManualPages.debug"));
 
     private ManualPages() {}
 
@@ -43,15 +43,13 @@ public final class ManualPages {
     public static void main(String[] args) throws IOException {
         Path folder = Files.createDirectories(Path.of(args[0]));
         String version = args[1];
-        ManualPage overview = new ManualPage("suil", version, "provision Linux hosts over SSH from layered YAML");
+        ManualPage overview = new ManualPage("suil", version, Messages.text("ManualPages.summary"));
         overview.section("SYNOPSIS")
                 .paragraph("suil [-C DIR] COMMAND [OPTION ...]")
                 .paragraph("suil")
                 .section("DESCRIPTION")
                 .paragraph(
-                        "suil works on the workspace in the working directory, or in the folder that -C names. Without a"
-                                + " command, on a terminal, it asks for a role, shows its run and what that would change, and asks"
-                                + " before it applies. No command asks anything.")
+                        Messages.text("ManualPages.description"))
                 .section("COMMANDS");
         for (String name : Commands.NAMES) {
             Definition definition = Commands.named(name).orElseThrow().definition();

@@ -56,11 +56,6 @@ public record ProcessContext(
         return limited ? Terminal.size(env).columns() : Integer.MAX_VALUE;
     }
 
-    /** The same context with another standard output and error. */
-    public ProcessContext withOutput(OutputStream otherOut, OutputStream otherErr) {
-        return new ProcessContext(in, otherOut, otherErr, env, directory, terminal, errTerminal, inTerminal);
-    }
-
     /** The same context with another working directory. */
     public ProcessContext in(Path otherDirectory) {
         return new ProcessContext(in, out, err, env, otherDirectory, terminal, errTerminal, inTerminal);

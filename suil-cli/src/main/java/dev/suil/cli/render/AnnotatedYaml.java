@@ -9,6 +9,7 @@ import dev.suil.explain.Contribution;
 import dev.suil.explain.Contribution.Effect;
 import dev.suil.explain.Part;
 import dev.suil.internal.problem.Harmless;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.YamlScalars;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +109,7 @@ final class AnnotatedYaml {
             if (gone.value() == null && !contributions.isEmpty()) {
                 Contribution last = contributions.get(contributions.size() - 1);
                 lines.add(new Line(
-                        " ".repeat(indent) + "# " + YamlScalars.text(last(gone)) + " was deleted", place(last)));
+                        Messages.text("AnnotatedYaml.deleted", " ".repeat(indent), YamlScalars.text(last(gone))), place(last)));
             }
         }
     }
@@ -151,7 +152,7 @@ final class AnnotatedYaml {
             return holds ? "" : Harmless.inLine(value.origin().toString());
         }
         if (part == null) {
-            return Harmless.inLine(value.origin() + ", looked up"); // the whole list comes from one lookup
+            return Harmless.inLine(Messages.text("AnnotatedYaml.lookedUp", value.origin())); // the whole list comes from one lookup
         }
         List<Contribution> parts = part.contributions().stream()
                 .filter(one -> one.effect() != Effect.NOTHING)
@@ -166,14 +167,14 @@ final class AnnotatedYaml {
                             .map(AnnotatedYaml::place)
                             .toList());
         } else if (!part.lookups().isEmpty()) {
-            return Harmless.inLine(value.origin() + ", looked up");
+            return Harmless.inLine(Messages.text("AnnotatedYaml.lookedUp", value.origin()));
         }
         int last = parts.size() - 1;
         String place = place(parts.get(last));
         return switch (last) {
             case 0 -> place;
-            case 1 -> place + " over " + place(parts.get(0));
-            default -> place + " over " + place(parts.get(last - 1)) + " and " + (last - 1) + " more";
+            case 1 -> Messages.text("AnnotatedYaml.overrides", place, place(parts.get(0)));
+            default -> Messages.text("AnnotatedYaml.overridesSeveral", place, place(parts.get(last - 1)), last - 1);
         };
     }
 

@@ -3,6 +3,7 @@ package dev.suil.cli.render;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.data.Origin;
 import dev.suil.internal.json.JsonOutput;
+import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.RunEvent;
@@ -68,7 +69,7 @@ public final class Annotations {
                 err.flush();
             } else if (event instanceof RunEvent.OperationEnded e && e.status() != 0) {
                 @Nullable Origin place = places.get(e.node() + " " + e.resource());
-                err.print(one("error", place, e.node() + ": '" + e.summary() + "' failed\n" + e.output()));
+                err.print(one("error", place, Messages.text("Annotations.operationFailed", e.node(), e.summary(), e.output())));
                 err.flush();
             }
         };

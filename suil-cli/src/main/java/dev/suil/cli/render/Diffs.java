@@ -1,5 +1,6 @@
 package dev.suil.cli.render;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ public enum Diffs {
         }
         if (shown < lines.size()) {
             text.append(margin)
-                    .append(colours.faint("... " + (lines.size() - shown) + " more lines, which --diff full shows"))
+                    .append(colours.faint(Messages.text("Diffs.moreLines", lines.size() - shown)))
                     .append('\n');
         }
         return text.toString();

@@ -60,7 +60,7 @@ public final class ExecText implements RunListener {
         long left = event.result().nodes().values().stream()
                 .filter(result -> result == NodeResult.NOT_REACHED)
                 .count();
-        String notStarted = left == 0 ? "" : ", " + left + " not reached";
+        String notStarted = left == 0 ? "" : Messages.text("ExecText.notReached", left);
         if (!failed.isEmpty()) {
             report(Messages.text(
                     "ExecText.failed",

@@ -7,6 +7,7 @@ import dev.suil.explain.LayerLookup;
 import dev.suil.explain.Lookup;
 import dev.suil.explain.Part;
 import dev.suil.internal.problem.Harmless;
+import dev.suil.internal.text.Messages;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExplanationText {
 
-    private static final List<String> HEADER = List.of("lowest layer first", "effect", "what it says");
+    private static final List<String> HEADER = List.of(Messages.text("ExplanationText.layerHeading"), "effect", Messages.text("ExplanationText.valueHeading"));
 
     private final Colours colours;
     private final int width;
@@ -58,7 +59,7 @@ public final class ExplanationText {
         if (!explanation.isEmpty() || allLayers) {
             rows(text, explanation);
         } else {
-            text.append("  no layer of this node has anything here\n");
+            text.append("  " + Messages.text("ExplanationText.noLayer") + "\n");
         }
         for (Lookup lookup : lookupsOf(root)) {
             text.append('\n').append(lookups.of(lookup));
@@ -93,7 +94,7 @@ public final class ExplanationText {
         List<List<String>> wider = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             List<String> row = rows.get(i);
-            wider.add(List.of(row.get(0), i == 0 ? "found by" : finder(layers.get(i - 1)), row.get(1), row.get(2)));
+            wider.add(List.of(row.get(0), i == 0 ? Messages.text("ExplanationText.patternHeading") : finder(layers.get(i - 1)), row.get(1), row.get(2)));
         }
         return wider;
     }
@@ -102,7 +103,7 @@ public final class ExplanationText {
         String module = layer.module() == null
                 ? ""
                 : "module " + layer.module()
-                        + (layer.requiredBy() == null ? "" : ", required by " + layer.requiredBy());
+                        + (layer.requiredBy() == null ? "" : Messages.text("ExplanationText.requiredBy", layer.requiredBy()));
         if (layer.pattern() != null) {
             return layer.pattern() + (layer.requiredBy() == null ? "" : " (" + module + ")");
         }
@@ -111,10 +112,10 @@ public final class ExplanationText {
 
     private static String absence(LayerLookup layer) {
         return switch (layer.state()) {
-            case FOUND -> "says nothing";
-            case ABSENT -> "no such file";
-            case OS_UNKNOWN -> "left out: the OS is unknown";
-            case NO_LABEL -> "left out: no such label";
+            case FOUND -> Messages.text("ExplanationText.noValue");
+            case ABSENT -> Messages.text("FileArguments.noSuchFile");
+            case OS_UNKNOWN -> Messages.text("ExplanationText.unknownOs");
+            case NO_LABEL -> Messages.text("ExplanationText.noLabel");
         };
     }
 
@@ -129,10 +130,10 @@ public final class ExplanationText {
             case APPENDED -> "appended";
             case REPLACED -> "replaced";
             case DELETED -> "deleted";
-            case LOOKED_UP -> "looked up";
-            case NOTHING -> part.tag() == null ? "adds nothing" : "nothing to delete";
+            case LOOKED_UP -> Messages.text("ExplanationText.lookedUp");
+            case NOTHING -> part.tag() == null ? Messages.text("ExplanationText.addsNothing") : Messages.text("ExplanationText.nothingToDelete");
         };
-        return part.tag() == null ? word : word + " by " + part.tag();
+        return part.tag() == null ? word : Messages.text("ExplanationText.effectOfTag", word, part.tag());
     }
 
     /** The lookups of the value and all its parts, without duplicates. */
@@ -157,7 +158,7 @@ public final class ExplanationText {
     private void value(StringBuilder text, Part root) {
         @Nullable Value value = root.value();
         if (value == null) {
-            text.append("  value: none\n");
+            text.append("  " + Messages.text("ExplanationText.valueNone") + "\n");
             return;
         }
         AnnotatedYaml yaml = new AnnotatedYaml(colours);

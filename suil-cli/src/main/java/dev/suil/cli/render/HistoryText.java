@@ -1,6 +1,7 @@
 package dev.suil.cli.render;
 
 import dev.suil.internal.problem.Harmless;
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.LogEntry;
 import java.util.Comparator;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class HistoryText {
                 entry.changed().subList(0, Math.min(most, entry.changed().size()));
         listed.forEach(resource -> line(resource, text));
         if (entry.changes() > listed.size()) {
-            line("and " + (entry.changes() - listed.size()) + " more", text);
+            line(Messages.text("ResolvedRun.andMore", entry.changes() - listed.size()), text);
         }
         entry.handlers().forEach(handler -> line("handler " + handler, text));
         return text.toString();

@@ -2,6 +2,7 @@ package dev.suil.cli.render;
 
 import dev.suil.cli.process.Terminal;
 import dev.suil.internal.problem.Harmless;
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import java.io.PrintStream;
@@ -110,7 +111,7 @@ public final class LiveProgress implements RunListener, AutoCloseable {
             all.add(colours.faint(Wrapping.cut(line, now.columns() - 1)));
         }
         if (shown < working.size()) {
-            all.add(colours.faint("  and " + (working.size() - shown) + " more"));
+            all.add(colours.faint("  " + Messages.text("ResolvedRun.andMore", working.size() - shown)));
         }
         return all;
     }

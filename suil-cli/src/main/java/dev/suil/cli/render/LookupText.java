@@ -11,6 +11,7 @@ import dev.suil.explain.LookupAnswer;
 import dev.suil.explain.LookupAnswer.Reason;
 import dev.suil.explain.LookupAnswer.Skip;
 import dev.suil.internal.problem.Harmless;
+import dev.suil.internal.text.Messages;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -45,25 +46,25 @@ final class LookupText {
                 } else {
                     rows.add(List.of(
                             answer.node(),
-                            "skipped: " + why(skip.reason(), lookup.marker()),
+                            Messages.text("LookupText.skipped", why(skip.reason(), lookup.marker())),
                             Harmless.inLine(skip.place().toString())));
                 }
             }
         }
-        StringBuilder text = new StringBuilder("  lookup of ")
-                .append(Harmless.inLine(question(lookup.marker())))
-                .append(", at ")
-                .append(Harmless.inLine(lookup.marker().origin().toString()))
+        StringBuilder text = new StringBuilder("  ")
+                .append(Messages.text("LookupText.heading", 
+                        Harmless.inLine(question(lookup.marker())),
+                        Harmless.inLine(lookup.marker().origin().toString())))
                 .append('\n');
         if (lookup.count() == 0) {
-            text.append("    found nothing\n");
+            text.append("    " + Messages.text("LookupText.foundNothing") + "\n");
         }
         int shown = verbose ? rows.size() : Math.min(rows.size(), MOST);
         Columns.of(rows.subList(0, shown))
                 .lines()
                 .forEach(line -> text.append("    ").append(line).append('\n'));
         if (shown < rows.size()) {
-            text.append("    and ").append(rows.size() - shown).append(" more, which -v shows\n");
+            text.append("    ").append(Messages.text("LookupText.more", rows.size() - shown)).append("\n");
         }
         others.forEach((reason, nodes) -> text.append("    skipped: ")
                 .append(why(reason, lookup.marker()))
@@ -76,17 +77,17 @@ final class LookupText {
     private String names(List<String> nodes) {
         int shown = verbose ? nodes.size() : Math.min(nodes.size(), MOST / 4);
         String names = String.join(", ", nodes.subList(0, shown));
-        return shown == nodes.size() ? names : names + " and " + (nodes.size() - shown) + " more";
+        return shown == nodes.size() ? names : Messages.text("Suggest.andMore", names, nodes.size() - shown);
     }
 
     private static String why(Reason reason, LookupMarker marker) {
         return switch (reason) {
-            case NAME -> "the name does not match";
-            case ROLE -> "another role";
-            case SELF -> marker.self() == Self.ONLY ? "not the asking node" : "the asking node";
-            case NOT_SET -> "nothing at " + Harmless.inLine(marker.field().toString());
+            case NAME -> Messages.text("LookupText.otherName");
+            case ROLE -> Messages.text("LookupText.otherRole");
+            case SELF -> marker.self() == Self.ONLY ? Messages.text("LookupText.notSelf") : Messages.text("LookupText.self");
+            case NOT_SET -> Messages.text("LookupText.noValue", Harmless.inLine(marker.field().toString()));
             case EMPTY -> "empty";
-            case IP -> marker.ip() == Ip.V4 ? "no IPv4 address" : "no IPv6 address";
+            case IP -> marker.ip() == Ip.V4 ? Messages.text("LookupText.noIpv4") : Messages.text("LookupText.noIpv6");
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.suil.cli.render;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.SavedPlan;
@@ -47,12 +48,12 @@ public final class PlanMarkdown {
         long changes = plan.nodes().stream()
                 .filter(node -> node.message() == null && !node.isEmpty())
                 .count();
-        text.append("### Plan for ").append(RunText.run(plan.selected())).append(": ");
-        text.append(changes == 0 ? "nothing to change" : RunText.count((int) changes, "node") + " would change");
-        text.append(failed.isEmpty() ? "" : ", " + failed.size() + " failed").append("\n\n");
+        text.append(Messages.text("PlanMarkdown.heading", RunText.run(plan.selected()))).append(": ");
+        text.append(changes == 0 ? Messages.text("PlanMarkdown.noChanges") : Messages.text("PlanMarkdown.changes", RunText.count((int) changes, "node")));
+        text.append(failed.isEmpty() ? "" : Messages.text("PlanMarkdown.failed", failed.size())).append("\n\n");
         if (plan.commit() != null) {
             text.append("Commit ").append(code(plan.commit()));
-            text.append(plan.dirty() ? " with local changes\n\n" : "\n\n");
+            text.append(plan.dirty() ? " " + Messages.text("PlanMarkdown.localChanges") + "\n\n" : "\n\n");
         }
         failed.forEach(node -> {
             List<String> lines = String.valueOf(node.message()).lines().toList();
@@ -63,7 +64,7 @@ public final class PlanMarkdown {
         });
         changed.values().forEach(this::add);
         if (!unchanged.isEmpty() && changes + failed.size() > 0) {
-            text.append("Nothing to change: ").append(names(unchanged)).append("\n");
+            text.append(Messages.text("PlanMarkdown.unchanged", names(unchanged))).append("\n");
         }
     }
 
@@ -81,7 +82,7 @@ public final class PlanMarkdown {
             row(
                     handler.module(),
                     "handler " + handler.handler(),
-                    handler.undecided() ? PlanTable.UNDECIDED : "would run");
+                    handler.undecided() ? PlanTable.UNDECIDED : Messages.text("PlanTable.wouldRun"));
         }
         commands(first, "after");
         text.append('\n');

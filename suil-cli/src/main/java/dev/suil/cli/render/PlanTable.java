@@ -16,7 +16,7 @@ final class PlanTable {
 
     private static final int INDENT = 2;
     /** Shown for a resource if only the operations before it decide whether it is changed. */
-    static final String UNDECIDED = "decided during the apply";
+    static final String UNDECIDED = Messages.text("PlanTable.undecided");
 
     private final Layout layout;
     private final Colours colours;
@@ -40,7 +40,7 @@ final class PlanTable {
      *     {@link RunEvent.CommandPlanned}
      */
     String of(String node, List<RunEvent> planned) {
-        String heading = colours.heading(node) + ": " + (dryRun ? "would change" : "to change") + "\n";
+        String heading = colours.heading(node) + ": " + (dryRun ? Messages.text("PlanTable.wouldChange") : Messages.text("PlanTable.toChange")) + "\n";
         Table withPlaces = table(planned, true);
         return heading + (verbose || withPlaces.fits() ? withPlaces : table(planned, false));
     }
@@ -68,7 +68,7 @@ final class PlanTable {
                 cells.addAll(List.of(
                         e.module(),
                         "handler " + e.handler(),
-                        e.undecided() ? UNDECIDED : dryRun ? "would run" : "to run"));
+                        e.undecided() ? UNDECIDED : dryRun ? Messages.text("PlanTable.wouldRun") : Messages.text("PlanTable.toRun")));
             } else if (event instanceof RunEvent.CommandPlanned e) {
                 cells.addAll(List.of(e.when(), "on " + String.join(", ", e.on()), e.command()));
             }
@@ -111,7 +111,7 @@ final class PlanTable {
 
     private static String change(ShownChange change) {
         if (change.secret()) {
-            return change.what() + " differs (secret)";
+            return Messages.text("PlannedChange.secretDiffers", change.what());
         } else if (change.diff() != null) {
             return change.what() + ": " + Diffs.count(change.diff());
         }

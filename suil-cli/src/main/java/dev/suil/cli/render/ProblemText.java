@@ -2,6 +2,7 @@ package dev.suil.cli.render;
 
 import dev.suil.data.Origin;
 import dev.suil.internal.problem.Harmless;
+import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.nio.file.Path;
@@ -67,13 +68,13 @@ public final class ProblemText {
         }
         Origin other = problem.other();
         if (other != null) {
-            text.append("  see also ").append(Harmless.inLine(other.toString())).append('\n');
+            text.append("  " + Messages.text("Problem.seeAlso") + " ").append(Harmless.inLine(other.toString())).append('\n');
             if (shown) {
                 text.append(lines.excerpt(other, colours));
             }
         }
         if (problem.node() != null) {
-            text.append("  for node ").append(Harmless.inLine(problem.nodes())).append('\n');
+            text.append("  ").append(Messages.text("ProblemText.forNode", Harmless.inLine(problem.nodes()))).append('\n');
         }
         if (problem.hint() != null) {
             text.append("  ").append(Harmless.inLine(problem.hint())).append('\n');

@@ -67,7 +67,7 @@ public final class ProgressText implements RunListener {
                     err.colours().heading("phase " + e.phase()) + ": "
                             + RunText.count(e.nodes().size(), "node"));
         } else if (event instanceof RunEvent.NodeStarted e) {
-            progress(starts ? 0 : 2, e.node() + ": started");
+            progress(starts ? 0 : 2, Messages.text("ProgressText.started", e.node()));
         } else if (event instanceof RunEvent.StepStarted e) {
             reportPlan(e.node());
         } else if (event instanceof RunEvent.StepEnded e) {
@@ -104,8 +104,7 @@ public final class ProgressText implements RunListener {
         List<String> lines = text.lines().toList();
         return lines.size() <= MAX_NOTICE_LINES + 1
                 ? text
-                : String.join("\n", lines.subList(0, MAX_NOTICE_LINES)) + "\n  ... and "
-                        + (lines.size() - MAX_NOTICE_LINES) + " more; -v shows all";
+                : Messages.text("ProgressText.moreLines", String.join("\n", lines.subList(0, MAX_NOTICE_LINES)), lines.size() - MAX_NOTICE_LINES);
     }
 
     /** Prints the planned changes of a node. They are complete when its next step begins. */
@@ -133,9 +132,9 @@ public final class ProgressText implements RunListener {
             return;
         }
         String how = switch (event.status()) {
-            case -1 -> "lost the connection, its outcome is unknown";
-            case -2 -> "took too long and was stopped";
-            default -> "failed with status " + event.status();
+            case -1 -> Messages.text("ProgressText.connectionLost");
+            case -2 -> Messages.text("AroundChange.timedOut");
+            default -> Messages.text("AroundChange.failed", event.status());
         };
         List<String> lines = event.output().lines().toList();
         String reason = event.reason().map(line -> ": " + line).orElse("");

@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 public final class RunText {
 
     /** What to do if there are no nodes. */
-    public static final String NO_NODES = "add a file for each node to data/nodes/, with its role";
+    public static final String NO_NODES = Messages.text("RunText.noNodesHint");
 
-    private static final String AS_ABOVE = "as above";
+    private static final String AS_ABOVE = Messages.text("RunText.asAbove");
 
     private final Colours colours;
     private final int width;
@@ -45,8 +45,7 @@ public final class RunText {
         if (!provisional.isEmpty()) {
             String facts = provisional.size() == 1 ? "--node " + provisional.get(0) : flags(directory.run());
             String note =
-                    "provisional: the operating system is not known yet, and may bring more modules and data; 'suil facts "
-                            + facts + "' reads it";
+                    Messages.text("RunText.provisional", facts);
             text.append('\n')
                     .append(String.join("\n", Wrapping.wrap(note, width)))
                     .append('\n');
@@ -78,7 +77,7 @@ public final class RunText {
     }
 
     private String head(Directory.Phase phase) {
-        String parallel = phase.parallel() > 1 ? ", " + phase.parallel() + " at once" : "";
+        String parallel = phase.parallel() > 1 ? Messages.text("RunText.parallel", phase.parallel()) : "";
         return colours.heading("phase " + phase.name()) + parallel + "\n";
     }
 
@@ -98,7 +97,7 @@ public final class RunText {
         String above = "";
         for (Node node : nodes) {
             OsFacts os = node.os();
-            String system = os == null ? "not known" : os.family() + " " + os.release();
+            String system = os == null ? Messages.text("PackageUpgrades.unknown") : os.family() + " " + os.release();
             List<String> row = new ArrayList<>(List.of(node.name(), node.role(), system));
             if (labels) {
                 row.add(labels(node, "\n"));
@@ -125,9 +124,7 @@ public final class RunText {
         text.append(node.labels().isEmpty() ? "" : ", " + labels(node, ", "));
         text.append('\n').append("    modules: ").append(modules(node)).append('\n');
         if (node.provisional()) {
-            text.append("    provisional: its operating system is not known yet; 'suil facts --node ")
-                    .append(node.name())
-                    .append("' reads it\n");
+            text.append("    ").append(Messages.text("RunText.provisionalNode", node.name())).append('\n');
         }
         return text.toString();
     }
@@ -181,13 +178,13 @@ public final class RunText {
                 switch (run.kind()) {
                     case ROLE -> "role " + run.name();
                     case NODE -> "node " + run.name();
-                    case ALL -> "all nodes";
+                    case ALL -> Messages.text("RunText.allNodes");
                 });
         if (!run.limits().isEmpty()) {
-            text.append(", limited to ").append(String.join(" or ", run.limits()));
+            text.append(Messages.text("RunText.limits", String.join(" or ", run.limits())));
         }
         if (run.scope() != null) {
-            text.append(", lookups search the ").append(run.scope().word());
+            text.append(Messages.text("RunText.scope", run.scope().word()));
         }
         run.overrides().forEach(assignment -> text.append(", with ").append(assignment));
         return text.toString();

@@ -1,12 +1,10 @@
 package dev.suil.cli.render;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.RunRecord;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,7 +118,7 @@ public final class RunsHtml {
             page.append("<p class=\"dim\">").append(escaped(record.hint())).append("</p>\n");
         }
         if (!record.planned().isEmpty()) {
-            page.append("<h3>Changes</h3>\n").append(ChangesHtml.of(record.planned()));
+            page.append("<h3>" + Messages.text("RunsHtml.changes") + "</h3>\n").append(ChangesHtml.of(record.planned()));
         }
         operations(record);
         remaining(record);
@@ -139,7 +137,7 @@ public final class RunsHtml {
                         .mapToLong(NodeRecord.Operation::took)
                         .max()
                         .orElse(1));
-        page.append("<h3>Operations</h3>\n<table>\n");
+        page.append("<h3>" + Messages.text("RunsHtml.operations") + "</h3>\n<table>\n");
         for (NodeRecord.Operation operation : record.operations()) {
             boolean done = operation.outcome().equals("done");
             page.append("<tr><td>").append(escaped(operation.module())).append("</td><td class=\"wide\">");
@@ -157,7 +155,7 @@ public final class RunsHtml {
             if (!operation.output().isBlank()) {
                 page.append("<tr><td></td><td colspan=\"4\">")
                         .append(done ? "<details>" : "<details open>")
-                        .append("<summary class=\"dim\">output</summary><pre class=\"output\">")
+                        .append("<summary class=\"dim\">" + Messages.text("RunsHtml.output") + "</summary><pre class=\"output\">")
                         .append(escaped(operation.output()))
                         .append("</pre></details></td></tr>\n");
             }
@@ -167,11 +165,10 @@ public final class RunsHtml {
 
     private void remaining(NodeRecord record) {
         if (!record.remaining().isEmpty() || !record.problems().isEmpty()) {
-            page.append("<h3>Still different</h3>\n");
+            page.append("<h3>" + Messages.text("RunsHtml.remaining") + "</h3>\n");
             record.remaining()
                     .forEach(left -> page.append("<p class=\"message\">")
-                            .append(escaped(left.module() + ": " + left.resource() + " still differs: "
-                                    + String.join(", ", left.differs())))
+                            .append(escaped(Messages.text("RunsHtml.stillDiffers", left.module(), left.resource(), String.join(", ", left.differs()))))
                             .append("</p>\n"));
             record.problems()
                     .forEach(problem ->
@@ -183,7 +180,7 @@ public final class RunsHtml {
         if (record.steps().isEmpty()) {
             return;
         }
-        page.append("<h3>Steps</h3>\n<table>\n");
+        page.append("<h3>" + Messages.text("RunsHtml.steps") + "</h3>\n<table>\n");
         for (NodeRecord.Step step : record.steps()) {
             page.append("<tr><td class=\"wide\">")
                     .append(escaped(RunsText.words(step.step())))
@@ -196,7 +193,7 @@ public final class RunsHtml {
     private void config(String name) {
         @Nullable String config = run.config(name);
         if (config != null) {
-            page.append("<details><summary class=\"dim\">configuration</summary><pre>")
+            page.append("<details><summary class=\"dim\">" + Messages.text("RunsHtml.configuration") + "</summary><pre>")
                     .append(escaped(config))
                     .append("</pre></details>\n");
         }
@@ -242,11 +239,7 @@ public final class RunsHtml {
     }
 
     private static String style() {
-        try (InputStream in = RunsHtml.class.getResourceAsStream("run.css")) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new AssertionError("the style is part of the program", e);
-        }
+        return Bundled.text(RunsHtml.class, "run.css");
     }
 
     static String escaped(String text) {

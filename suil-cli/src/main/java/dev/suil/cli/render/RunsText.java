@@ -1,5 +1,6 @@
 package dev.suil.cli.render;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.RunRecord;
@@ -96,11 +97,9 @@ public final class RunsText {
             }
         }
         node.remaining()
-                .forEach(left -> text.append("  still differs: ")
-                        .append(left.resource())
-                        .append(" (")
-                        .append(String.join(", ", left.differs()))
-                        .append(")\n"));
+                .forEach(left -> text.append("  ")
+                        .append(Messages.text("RunsText.stillDiffers", left.resource(), String.join(", ", left.differs())))
+                        .append('\n'));
     }
 
     private static void planned(NodeRecord.Planned resource, Colours colours, StringBuilder text) {
@@ -127,7 +126,7 @@ public final class RunsText {
                 diff(node, colours, text);
             }
         }
-        return text.append(same == 0 ? "" : RunText.count(same, "node") + " the same in both\n")
+        return text.append(same == 0 ? "" : Messages.text("RunsText.same", RunText.count(same, "node")) + "\n")
                 .toString();
     }
 
@@ -140,7 +139,7 @@ public final class RunsText {
         }
         text.append('\n');
         node.code()
-                .forEach(module -> text.append("  the code of ").append(module).append(" changed\n"));
+                .forEach(module -> text.append("  " + Messages.text("RunsText.codeChanged", module) + "\n"));
         node.removed()
                 .forEach(id ->
                         text.append("  ").append(colours.removed("- " + id)).append('\n'));
@@ -157,7 +156,7 @@ public final class RunsText {
     static String what(RunRecord record) {
         return record.run().entrySet().stream()
                 .map(entry -> entry.getKey().equals("all")
-                        ? "all nodes"
+                        ? Messages.text("RunText.allNodes")
                         : entry.getValue().equals(true)
                                 ? entry.getKey()
                                 : entry.getKey() + " " + text(entry.getValue()))
@@ -174,14 +173,14 @@ public final class RunsText {
         Map<String, Integer> counts = new LinkedHashMap<>();
         record.nodes().values().forEach(result -> counts.merge(result, 1, Integer::sum));
         return counts.isEmpty()
-                ? "no nodes"
+                ? Messages.text("RunsText.noNodes")
                 : counts.entrySet().stream()
                         .map(entry -> entry.getValue() + " " + words(entry.getKey()))
                         .collect(Collectors.joining(", "));
     }
 
     static String end(RunRecord record) {
-        return record.interrupted() ? "interrupted" : record.ended() == null ? "still running, or stopped early" : "";
+        return record.interrupted() ? "interrupted" : record.ended() == null ? Messages.text("RunsText.notEnded") : "";
     }
 
     /** Who started the run and on which machine, without the process. */
@@ -192,6 +191,6 @@ public final class RunsText {
     }
 
     static String words(@Nullable String result) {
-        return result == null ? "not in it" : result.replace('_', ' ');
+        return result == null ? Messages.text("RunsText.notInRun") : result.replace('_', ' ');
     }
 }

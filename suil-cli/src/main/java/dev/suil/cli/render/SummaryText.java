@@ -1,5 +1,6 @@
 package dev.suil.cli.render;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import java.util.ArrayList;
@@ -55,15 +56,15 @@ final class SummaryText {
             }
         }
         StringBuilder text = new StringBuilder(withNodes && nodes.size() > 1 ? "\n" + table : "");
-        text.append(counts.isEmpty() ? "no nodes" : String.join(", ", counts));
+        text.append(counts.isEmpty() ? Messages.text("RunsText.noNodes") : String.join(", ", counts));
         if (!readingOnly && event.result().ok() && !event.result().changes()) {
-            text.append(": nothing to do");
+            text.append(": " + Messages.text("PlanText.nothingToDo"));
         } else if (dryRun && event.result().ok()) {
-            text.append("; nothing was changed");
+            text.append("; " + Messages.text("SummaryText.unchanged"));
         }
         text.append(" (").append(Durations.text(event.took())).append(")\n");
         if (event.record() != null) {
-            text.append("recorded in ").append(event.record()).append('\n');
+            text.append(Messages.text("SummaryText.recorded", event.record())).append('\n');
         }
         return text.toString();
     }
@@ -79,7 +80,7 @@ final class SummaryText {
             first = "";
         }
         if (named < nodes.size()) {
-            table.row(first, "and " + (nodes.size() - named) + " more", "", "");
+            table.row(first, Messages.text("ResolvedRun.andMore", nodes.size() - named), "", "");
         }
     }
 

@@ -3,14 +3,11 @@ package dev.suil.internal.draft;
 import dev.suil.OsFacts;
 import dev.suil.internal.facts.OtherUsers;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.OsRelease;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.FactException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -24,13 +21,8 @@ public final class HostDraft {
 
     /** The script that reads the differences as root, and changes nothing. {@link #of} understands its output. */
     public static String script() {
-        try (InputStream in = HostDraft.class.getResourceAsStream("changes.sh")) {
-            String script = new String(
-                    Objects.requireNonNull(in, "a part of the program").readAllBytes(), StandardCharsets.UTF_8);
-            return OtherUsers.ENTER + script.replace("SKIPPED)", ProgramFiles.shellPattern() + ")");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return OtherUsers.ENTER
+                + Bundled.text(HostDraft.class, "changes.sh").replace("SKIPPED)", ProgramFiles.shellPattern() + ")");
     }
 
     /**

@@ -8,16 +8,9 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.YamlScalars;
 import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.resource.Bytes;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A module that is being drafted: its resources in groups, its files, its secrets, and what was left out. */
@@ -170,39 +162,6 @@ public final class ModuleDraft {
             all.put("data/main.yaml", Bytes.of(data()));
         }
         return all;
-    }
-
-    /**
-     * Writes the module to {@code folder}, completely or not at all.
-     *
-     * @throws FileAlreadyExistsException if the folder exists
-     */
-    public void write(Path folder) throws IOException {
-        Path parent = Objects.requireNonNull(folder.getParent());
-        Files.createDirectories(parent);
-        Path made = Files.createTempDirectory(parent, ".new-");
-        try {
-            Path module = Files.createDirectory(made.resolve("module"));
-            for (Map.Entry<String, Bytes> file : files().entrySet()) {
-                Path target = module.resolve(file.getKey());
-                Files.createDirectories(Objects.requireNonNull(target.getParent()));
-                Files.write(target, file.getValue().toArray(), StandardOpenOption.CREATE_NEW);
-            }
-            if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
-                throw new FileAlreadyExistsException(folder.toString());
-            }
-            Files.move(module, folder);
-        } finally {
-            delete(made);
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
     }
 
     private String data() {

@@ -2,15 +2,12 @@ package dev.suil.internal.host;
 
 import dev.suil.Node;
 import dev.suil.OsFacts;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.OsRelease;
 import dev.suil.plan.HandlerRef;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -104,13 +101,6 @@ public record Machine(OsFacts os, Map<String, Object> host, Set<HandlerRef> pend
     }
 
     private static String script(String name) {
-        try (InputStream in = Machine.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new AssertionError("the script " + name + " is part of the program");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Bundled.text(Machine.class, name);
     }
 }

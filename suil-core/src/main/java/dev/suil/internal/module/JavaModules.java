@@ -8,6 +8,7 @@ import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.CacheFolder;
+import dev.suil.internal.workspace.FileTrees;
 import dev.suil.module.Module;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -284,7 +285,7 @@ record JavaModules(
                 CacheFolder.putInPlace(made, entry);
                 return Optional.of(entry);
             } finally {
-                CacheFolder.delete(made);
+                FileTrees.delete(made);
             }
         }
     }

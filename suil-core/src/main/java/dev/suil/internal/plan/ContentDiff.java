@@ -6,13 +6,11 @@ import com.github.difflib.patch.Chunk;
 import com.github.difflib.patch.InsertDelta;
 import com.github.difflib.patch.Patch;
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -119,11 +117,6 @@ public final class ContentDiff {
         if (content == null) {
             return "nothing";
         }
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(content);
-            return content.length + " bytes, sha256:" + HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java platform has SHA-256", e);
-        }
+        return Messages.text("ContentDiff.size", content.length, Bytes.of(content).sha256());
     }
 }

@@ -1,13 +1,10 @@
 package dev.suil.internal.workspace;
 
 import dev.suil.data.Origin;
+import dev.suil.resource.Bytes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -78,12 +75,7 @@ public sealed interface ModuleSource {
         }
 
         private static String digest(String text) {
-            try {
-                byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-                return HexFormat.of().formatHex(digest);
-            } catch (NoSuchAlgorithmException e) {
-                throw new AssertionError("every Java platform has SHA-256", e);
-            }
+            return Bytes.of(text).sha256();
         }
 
         /** The module's folder in {@link #checkout}. */

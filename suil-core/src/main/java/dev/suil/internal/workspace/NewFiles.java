@@ -1,5 +1,6 @@
 package dev.suil.internal.workspace;
 
+import dev.suil.resource.Bytes;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -9,8 +10,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Writes several new files into a workspace: all of them or none. Never replaces a file. */
@@ -32,22 +35,47 @@ public final class NewFiles {
      * @throws IOException if a file cannot be written or exists; then everything that was written is deleted again
      */
     public static void write(Path workspace, Map<String, String> texts) throws IOException {
+        Map<String, Bytes> files = new LinkedHashMap<>();
+        texts.forEach((path, text) -> files.put(path, Bytes.of(text)));
+        writeBytes(workspace, files);
+    }
+
+    private static void writeBytes(Path folder, Map<String, Bytes> files) throws IOException {
         Deque<Path> made = new ArrayDeque<>();
         try {
-            for (Map.Entry<String, String> text : texts.entrySet()) {
-                Path file = workspace.resolve(text.getKey());
+            for (Map.Entry<String, Bytes> entry : files.entrySet()) {
+                Path file = folder.resolve(entry.getKey());
                 makeFolder(file.getParent(), made);
                 if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-                    throw new FileAlreadyExistsException(text.getKey());
+                    throw new FileAlreadyExistsException(entry.getKey());
                 }
                 made.push(file);
-                Files.writeString(file, text.getValue(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+                Files.write(file, entry.getValue().toArray(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             }
         } catch (IOException | RuntimeException e) {
             for (Path path : made) {
                 Files.deleteIfExists(path);
             }
             throw e;
+        }
+    }
+
+    /**
+     * Creates {@code folder} with the files in one step, so that even a killed process leaves no part of it.
+     *
+     * @throws FileAlreadyExistsException if the folder exists
+     */
+    public static void writeFolder(Path folder, Map<String, Bytes> files) throws IOException {
+        Path parent = Objects.requireNonNull(folder.getParent());
+        makeFolder(parent, new ArrayDeque<>());
+        Path temporary = Files.createTempDirectory(parent, ".new-");
+        try {
+            // A temporary folder is private. This one has the usual permissions.
+            Path made = Files.createDirectory(temporary.resolve("folder"));
+            writeBytes(made, files);
+            Files.move(made, folder);
+        } finally {
+            FileTrees.delete(temporary);
         }
     }
 

@@ -76,7 +76,7 @@ public final class ReadyModules {
             }
             CacheFolder.putInPlace(fresh, folder);
         } finally {
-            CacheFolder.delete(fresh);
+            FileTrees.delete(fresh);
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.workspace.NewFiles;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.FactException;
 import java.io.IOException;
@@ -160,10 +161,10 @@ final class HostDraftTest {
         ModuleDraft draft = draft(DEBIAN + entry("/etc/x", "644", "root", "x") + "end\n", null);
         Path folder = scratch.resolve("modules/web-01");
 
-        draft.write(folder);
+        NewFiles.writeFolder(folder, draft.files());
 
         assertThat(folder.resolve("files/etc/x")).hasContent("x");
-        assertThatExceptionOfType(FileAlreadyExistsException.class).isThrownBy(() -> draft.write(folder));
+        assertThatExceptionOfType(FileAlreadyExistsException.class).isThrownBy(() -> NewFiles.writeFolder(folder, draft.files()));
         try (Stream<Path> all = Files.list(scratch.resolve("modules"))) {
             assertThat(all).containsExactly(folder);
         }

@@ -3,6 +3,7 @@ package dev.suil.internal.workspace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.suil.resource.Bytes;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -36,6 +37,14 @@ final class NewFilesTest {
         assertThat(folder.resolve("data")).isDirectoryContaining("glob:**/old.yaml");
         assertThat(folder.resolve("data/a")).doesNotExist();
         assertThat(folder.resolve("data/old.yaml")).content().isEqualTo("old");
+    }
+
+    @Test
+    void aNewFolderHasTheUsualPermissions() throws IOException {
+        NewFiles.writeFolder(folder.resolve("modules/a"), Map.of("module.yaml", Bytes.of("")));
+
+        assertThat(Files.getPosixFilePermissions(folder.resolve("modules/a")))
+                .isEqualTo(Files.getPosixFilePermissions(folder.resolve("modules")));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.suil.testkit.ssh;
 
+import dev.suil.internal.workspace.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -173,9 +174,9 @@ public final class EmbeddedNode implements AutoCloseable {
     public void close() throws IOException {
         drop();
         server.stop(true);
-        TestFolders.delete(keys);
+        FileTrees.delete(keys);
         if (ownRoot) {
-            TestFolders.delete(root);
+            FileTrees.delete(root);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.suil.testkit.ssh;
 
+import dev.suil.internal.workspace.FileTrees;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -176,7 +177,7 @@ public final class OpenSshServer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         stop();
-        TestFolders.delete(folder);
+        FileTrees.delete(folder);
     }
 
     private Process run() throws IOException {

@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.git;
 
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.CacheFolder;
+import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.workspace.ModuleSource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -59,7 +60,7 @@ record Checkout(GitProgram git, Path cache, ModuleSource.Git source) {
             CacheFolder.putInPlace(made, source.checkout(cache));
             return commit;
         } finally {
-            CacheFolder.delete(made);
+            FileTrees.delete(made);
         }
     }
 
@@ -154,7 +155,7 @@ record Checkout(GitProgram git, Path cache, ModuleSource.Git source) {
             found = files.filter(file -> file.endsWith(MARK)).toList();
         }
         for (Path repository : found) {
-            CacheFolder.delete(repository);
+            FileTrees.delete(repository);
         }
     }
 }

@@ -2,11 +2,11 @@ package dev.suil.ssh.internal.record;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.internal.workspace.FileTrees;
 import dev.suil.ssh.NodeRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -45,15 +45,7 @@ public final class Pruning {
             for (Path folder : aside.filter(
                             path -> path.getFileName().toString().matches("\\..*\\.old"))
                     .toList()) {
-                delete(folder);
-            }
-        }
-    }
-
-    static void delete(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
+                FileTrees.delete(folder);
             }
         }
     }
@@ -93,7 +85,7 @@ public final class Pruning {
         Path aside = run.resolveSibling("." + name + ".old");
         try {
             PrivateFiles.move(run, aside);
-            delete(aside);
+            FileTrees.delete(aside);
             return true;
         } finally {
             lock.get().closeAndDelete();

@@ -4,6 +4,7 @@ import dev.suil.Shard;
 import dev.suil.data.Mapping;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunRecord;
@@ -82,7 +83,7 @@ public final class RunFolder implements AutoCloseable {
             PrivateFiles.write(temporary.resolve("record.json"), text(record));
             Files.move(temporary, folder.resolve(record.node()));
         } catch (IOException e) {
-            Pruning.delete(temporary);
+            FileTrees.delete(temporary);
             throw e;
         }
     }
