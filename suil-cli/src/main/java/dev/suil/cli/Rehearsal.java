@@ -5,8 +5,8 @@ import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.cli.demo.ExampleWorkspace;
-import dev.suil.cli.demo.Folders;
 import dev.suil.cli.process.ProcessContext;
+import dev.suil.internal.workspace.FileTrees;
 import dev.suil.ssh.internal.record.FactsFolder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,7 +60,7 @@ final class Rehearsal {
                 int ignored = Main.run(List.of(line.split(" ")), quiet);
             }
         } finally {
-            Folders.delete(scratch);
+            FileTrees.delete(scratch);
         }
     }
 

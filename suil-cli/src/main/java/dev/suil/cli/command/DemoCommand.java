@@ -9,6 +9,7 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.process.ProcessContext;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.workspace.FileTrees;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ final class DemoCommand implements Subcommand {
                 return exitCode;
             } finally {
                 if (!invocation.has(KEEP)) {
-                    Folders.delete(scratch);
+                    FileTrees.delete(scratch);
                 }
             }
         } catch (IOException e) {

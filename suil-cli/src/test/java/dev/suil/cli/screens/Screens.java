@@ -3,7 +3,7 @@ package dev.suil.cli.screens;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.cli.demo.Folders;
+import dev.suil.internal.workspace.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ public abstract class Screens {
     @AfterEach
     void delete() throws IOException {
         if (Screen.canBe()) {
-            Folders.delete(folder);
+            FileTrees.delete(folder);
         }
     }
 

@@ -72,8 +72,7 @@ class MessagesTest {
             "of the node",
             "no user",
             "pattern of",
-            "This host is",
-            "the data is wrong");
+            "This host is");
 
     @Test
     void valuesReplaceTheirNumbersAndOtherBracesStay() {
