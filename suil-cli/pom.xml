@@ -55,6 +55,14 @@
     </resources>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <NIX_USER_CONF_FILES>${project.basedir}/src/test/resources/nixos/nix.conf</NIX_USER_CONF_FILES>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>

@@ -1,5 +1,6 @@
 package dev.suil;
 
+import dev.suil.data.Value;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
 import dev.suil.explain.Explanation;
@@ -203,8 +204,8 @@ public interface OpenWorkspace {
     /** The names of all modules, sorted: those with a folder, those in modules.yaml, and those that any list names. */
     SortedSet<String> moduleNames();
 
-    /** The jq expressions of common.yaml, by name. */
-    Map<String, Scalar> exports();
+    /** The exports of common.yaml, by name: each a jq expression, or a mapping with the key {@code nix}. */
+    Map<String, Value> exports();
 
     /**
      * Explains, for each node of {@code run}, where the value at {@code path} comes from. A lookup that finds nothing

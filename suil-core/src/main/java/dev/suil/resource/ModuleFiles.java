@@ -1,5 +1,6 @@
 package dev.suil.resource;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,4 +24,7 @@ public interface ModuleFiles {
 
     /** The rendered text of {@code templates/<name>}. */
     String template(String name);
+
+    /** The absolute path of the module's file {@code name}, for a program on this machine; of its folder for "". */
+    Path location(String name);
 }

@@ -134,7 +134,7 @@ final class ApplyCommand implements Subcommand {
         if (!only.isEmpty()) {
             modules.retainAll(only);
         }
-        TestCommand.before(invocation, modules);
+        TestCommand.before(invocation, run, modules);
     }
 
     private static Diffs diffs(Invocation invocation) {

@@ -1,5 +1,7 @@
 package dev.suil.cli.command;
 
+import dev.suil.ssh.internal.nix.NixEvaluation;
+import dev.suil.data.Value;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
@@ -34,16 +36,17 @@ final class ExportCommand implements Subcommand {
     public int run(Invocation invocation) {
         OpenWorkspace workspace = invocation.open();
         Optional<String> name = invocation.argument(0);
-        Map<String, Scalar> exports =
+        Map<String, Value> exports =
                 name.map(only -> Map.of(only, named(workspace, only))).orElseGet(workspace::exports);
         Directory directory =
                 ModuleSchemas.typed(workspace, workspace.resolve(Run.all().scope(Run.Scope.WORKSPACE)));
         ObjectNode results = Exports.evaluate(directory, exports);
+results.setAll(NixEvaluation.exports(workspace.root(), directory, exports));
         invocation.print(out -> JsonOutput.document(out, name.isPresent() ? results.get(name.get()) : results));
         return ExitCode.OK;
     }
 
-    private static Scalar named(OpenWorkspace workspace, String name) {
+    private static Value named(OpenWorkspace workspace, String name) {
         return Optional.ofNullable(workspace.exports().get(name))
                 .orElseThrow(() -> CommandException.usage(
                         Messages.text("ExportCommand.dataCommonYamlNo", name),

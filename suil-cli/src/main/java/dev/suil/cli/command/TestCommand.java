@@ -1,5 +1,7 @@
 package dev.suil.cli.command;
 
+import dev.suil.ssh.internal.run.NixosSystems;
+import dev.suil.Run;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
@@ -49,7 +51,7 @@ final class TestCommand implements Subcommand {
                         Messages.text("TestCommand.noModule", name), Messages.text("TestCommand.suilModulesListsThem"));
             }
         }
-        List<TestResult> results = results(invocation, names.isEmpty() ? known : names, invocation.has(UPDATE));
+        List<TestResult> results = results(invocation, Run.all(), names.isEmpty() ? known : names, invocation.has(UPDATE));
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, json -> write(results, json)));
         } else {
@@ -63,8 +65,8 @@ final class TestCommand implements Subcommand {
      *
      * @throws CommandException if a test fails
      */
-    static void before(Invocation invocation, Collection<String> modules) {
-        List<TestResult> results = results(invocation, modules, false);
+    static void before(Invocation invocation, Run run, Set<String> modules) {
+        List<TestResult> results = results(invocation, run, modules, false);
         if (results.stream().anyMatch(result -> !result.passed())) {
             show(results, invocation.err(), false);
             throw new CommandException(
@@ -77,14 +79,17 @@ final class TestCommand implements Subcommand {
         }
     }
 
-    private static List<TestResult> results(Invocation invocation, Collection<String> modules, boolean update) {
+    private static List<TestResult> results(Invocation invocation, Run run, Set<String> modules, boolean update) {
         Path cache = invocation.settings().cache();
         List<TestResult> results = new ArrayList<>();
         for (String module : modules) {
             results.addAll(ModuleTests.run(invocation.workspace(), cache, module, update));
         }
-        return results;
-    }
+results.addAll(NixosSystems.test(invocation.open(), run, modules, line -> {
+invocation.err().println(line);
+invocation.err().flush();
+}));
+return results; }
 
     private static void show(List<TestResult> results, PrintStream out, boolean all) {
         int failed = 0;

@@ -1,5 +1,6 @@
 package dev.suil.internal.check;
 
+import dev.suil.internal.types.NixosType;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Node.NodeModule;
@@ -79,7 +80,10 @@ public final class ModuleChecks {
         return node.modules().stream().map(NodeModule::code).toList();
     }
 
-    /** The modules that have code, including those with problems. */
+    /** Whether a module declares a NixOS system. */
+boolean hasNix() { return modules.values().stream().anyMatch(module -> module.usedTypes().contains(NixosType.NAME)); }
+
+/** The modules that have code, including those with problems. */
     Set<String> withCode() {
         Set<String> names = new TreeSet<>(modules.keySet());
         names.addAll(broken);

@@ -1,5 +1,7 @@
 package dev.suil.internal.check;
 
+import dev.suil.internal.workspace.CommonFile;
+import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
@@ -42,25 +44,26 @@ public final class WholeWorkspace {
         ModuleChecks modules = ModuleChecks.of(workspace, names, true);
         problems.addAll(modules.check(directory).problems());
         attempt(() -> Exports.evaluate(ModuleSchemas.typed(workspace, directory), workspace.exports()));
-        ProblemCollector warnings = new ProblemCollector();
+        boolean nix = modules.hasNix() || workspace.exports().values().stream().anyMatch(export -> CommonFile.nixFile(export).isPresent());
+ProblemCollector warnings = new ProblemCollector();
         if (directory.problems().isEmpty()) {
             Set<String> withCode = new TreeSet<>(modules.withCode());
             withCode.addAll(new ModuleLoader(workspace).withJars(names));
-            attempt(() -> new WorkspaceWarnings(LayeredWorkspace.of(workspace)).find(withCode))
+            attempt(() -> new WorkspaceWarnings(LayeredWorkspace.of(workspace)).find(withCode, nix))
                     .ifPresent(warnings::addAll);
         }
         warnings.addAll(directory.warnings());
         return new Checked(
                 directory.nodes().size(),
                 modules.withCode().size(),
-                unchecked(directory, modules),
+                unchecked(directory, modules, nix),
                 problems.list(),
                 warnings.list());
     }
 
-    private static List<String> unchecked(Directory directory, ModuleChecks modules) {
+    private static List<String> unchecked(Directory directory, ModuleChecks modules, boolean nix) {
         List<String> unchecked = new ArrayList<>();
-        long unknown = directory.nodes().stream().filter(Node::provisional).count();
+        long unknown = directory.nodes().stream().filter(Node::provisional).filter(DeploymentReader::hasHost).count();
         if (unknown > 0) {
             unchecked.add(Messages.text(
                     "WholeWorkspace.resourcesNotCheckedUnknown", unknown, unknown == 1 ? " node" : " nodes"));
@@ -70,7 +73,8 @@ public final class WholeWorkspace {
         if (!probing.isEmpty()) {
             unchecked.add(Messages.text("WholeWorkspace.resourcesNotCheckedThey", String.join(", ", probing)));
         }
-        return unchecked;
+        if (nix) { unchecked.add(Messages.text("WholeWorkspace.nixNotChecked")); }
+return unchecked;
     }
 
     private <T> Optional<T> attempt(Supplier<T> step) {

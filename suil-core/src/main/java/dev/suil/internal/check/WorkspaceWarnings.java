@@ -51,10 +51,11 @@ final class WorkspaceWarnings {
      * All warnings.
      *
      * @param withCode the modules that have code, not only data
+     * @param nix whether Nix gets the data; it may use any key
      */
-    List<Problem> find(Set<String> withCode) {
+List<Problem> find(Set<String> withCode, boolean nix) {
         dataOnly(withCode);
-        unusedKeys();
+        if (!nix) { unusedKeys(); }
         DataFiles files = DataFiles.of(data.layers().files());
         unusedPatterns(files);
         unusedFiles(files);

@@ -1,5 +1,6 @@
 package dev.suil.internal.export;
 
+import dev.suil.data.Value;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -40,18 +41,19 @@ public final class Exports {
     /**
      * Evaluates each of {@code expressions}, and returns the results by name, in the same order.
      *
-     * @param expressions jq expressions by name, as written
+     * @param expressions jq expressions by name, as written; the exports that Nix evaluates are left out
      * @throws SuilException with a problem of {@link ProblemCode#EXPORT_BAD} for every expression that is not valid,
      *     fails, takes too long, or does not return exactly one value
      */
-    public static ObjectNode evaluate(Directory directory, Map<String, Scalar> expressions) {
+    public static ObjectNode evaluate(Directory directory, Map<String, ? extends Value> expressions) {
         return evaluate(directory, expressions, LIMIT);
     }
 
-    static ObjectNode evaluate(Directory directory, Map<String, Scalar> expressions, Duration limit) {
+    static ObjectNode evaluate(Directory directory, Map<String, ? extends Value> expressions, Duration limit) {
         Problems problems = new Problems();
         List<Compiled> compiled = new ArrayList<>();
-        expressions.forEach((name, written) -> {
+        expressions.forEach((name, export) -> {
+if (!(export instanceof Scalar written)) { return; }
             try {
                 compiled.add(new Compiled(name, written, JqExpression.compile(written.text())));
             } catch (JqException e) {

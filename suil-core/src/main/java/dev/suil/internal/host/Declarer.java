@@ -1,5 +1,7 @@
 package dev.suil.internal.host;
 
+import dev.suil.internal.types.NixosResource;
+import java.util.function.UnaryOperator;
 import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
@@ -36,32 +38,37 @@ public final class Declarer {
     private final Map<String, LoadedModule> modules;
     private final Set<String> only;
     private final Consumer<List<Problem>> refuse;
+private final UnaryOperator<NixosResource> building;
 
     /**
      * @param modules the code of the modules, by its name; some modules have none
      * @param only the modules to touch; empty for all
      */
     public Declarer(Map<String, LoadedModule> modules, Set<String> only) {
-        this(modules, only, SuilException::throwIfAny);
+        this(modules, only, SuilException::throwIfAny, system -> system);
     }
 
-    private Declarer(Map<String, LoadedModule> modules, Set<String> only, Consumer<List<Problem>> refuse) {
+    private Declarer(Map<String, LoadedModule> modules, Set<String> only, Consumer<List<Problem>> refuse, UnaryOperator<NixosResource> building) {
         this.modules = modules;
         this.only = only;
-        this.refuse = refuse;
+        this.refuse = refuse; this.building = building;
     }
 
     /** A copy that leaves out modules with problems and passes the problems to {@code report}. */
     public Declarer reporting(Consumer<List<Problem>> report) {
-        return new Declarer(modules, only, report);
-    }
+        return new Declarer(modules, only, report, building); }
+
+/** A copy that declares {@code built} in place of the same NixOS system that is not built yet. */
+public Declarer with(NixosResource built) {
+return new Declarer(modules, only, refuse, system -> system.fields().equals(built.fields()) && system.source().equals(built.source()) ? built : system);
+}
 
     /** A copy in which each module assumes its {@code facts}, to declare before the node is read. */
     public Declarer assuming(Map<String, Map<String, @Nullable Object>> facts) {
         Map<String, LoadedModule> assuming = new HashMap<>();
         modules.forEach(
                 (code, module) -> assuming.put(code, module.assuming(facts.getOrDefault(module.name(), Map.of()))));
-        return new Declarer(assuming, only, refuse);
+        return new Declarer(assuming, only, refuse, building);
     }
 
     /** The facts that the modules of {@code node} use by name, for each module. */
@@ -92,7 +99,7 @@ public final class Declarer {
     public List<Secrets.Use> secrets(Node node) {
         List<Secrets.Use> uses = new ArrayList<>();
         for (LoadedModule module : touched(node)) {
-            uses.addAll(Secrets.find(node.name(), config(node, module.name()), KeyPath.of(module.name())));
+            if (!module.isOnlyNix()) { uses.addAll(Secrets.find(node.name(), config(node, module.name()), KeyPath.of(module.name()))); }
         }
         return uses;
     }
@@ -158,12 +165,13 @@ public final class Declarer {
             @Nullable Function<Secret, String> reveal,
             boolean force) {
         Mapping config = config(node, module.name());
-        Declarations shown = module.declare(config, Secret::digest, context, force);
+        
+Declarations shown = module.declare(config, Secret::digest, context, force).withSystem(building);
         boolean touched = isTouched(module.name());
         boolean secrets =
-                touched && !Secrets.find(node.name(), config, KeyPath.ROOT).isEmpty();
+                touched && !module.isOnlyNix() && !Secrets.find(node.name(), config, KeyPath.ROOT).isEmpty();
         Declarations applied =
-                secrets ? module.declare(config, reveal == null ? Declarer::standIn : reveal, context, force) : shown;
+                secrets ? module.declare(config, reveal == null ? Declarer::standIn : reveal, context, force).withSystem(building) : shown;
         return Desired.of(module.name(), shown, applied).with(touched, force);
     }
 

@@ -31,12 +31,13 @@ public final class AnsibleInventory {
 
     /** Writes {@code directory} and flushes {@code out}, which stays open. */
     public static void write(Directory directory, OutputStream out) throws IOException {
-        Map<String, Set<String>> groups = groups(directory);
+        List<Node> hosts = directory.nodes().stream().filter(DeploymentReader::hasHost).toList();
+Map<String, Set<String>> groups = groups(hosts);
         JsonOutput.document(out, json -> {
             json.writeStartObject();
             json.writeObjectFieldStart("_meta");
             json.writeObjectFieldStart("hostvars");
-            for (Node node : directory.nodes()) {
+            for (Node node : hosts) {
                 json.writeObjectFieldStart(node.name());
                 connection(DeploymentReader.read(node.name(), node.deployment()), json);
                 described(node, json);
@@ -56,9 +57,9 @@ public final class AnsibleInventory {
         });
     }
 
-    private static Map<String, Set<String>> groups(Directory directory) {
+    private static Map<String, Set<String>> groups(List<Node> hosts) {
         Map<String, Set<String>> groups = new TreeMap<>();
-        for (Node node : directory.nodes()) {
+        for (Node node : hosts) {
             String role = safe(node.role());
             join(groups, RESERVED.contains(role) ? "role_" + role : role, node);
             join(groups, safe("phase_" + node.phase()), node);

@@ -1,5 +1,6 @@
 package dev.suil.internal.module;
 
+import java.nio.file.Path;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -90,6 +91,9 @@ final class JavaResources implements Resources {
     }
 
     @Override
+public Path location(String name) { return content.location(name); }
+
+@Override
     public String template(String name) {
         return content.template(name);
     }

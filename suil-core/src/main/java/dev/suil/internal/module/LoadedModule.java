@@ -1,5 +1,6 @@
 package dev.suil.internal.module;
 
+import dev.suil.internal.types.NixosType;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.plan.Declarations;
@@ -19,6 +20,12 @@ public interface LoadedModule {
 
     /** {@code sha256:...} of the module's code: everything in its folder except data, tests, Markdown and VCS files. */
     String digest();
+
+/** The names of the resource types that the module uses; empty if they are unknown, as for a module in Java. */
+default Set<String> usedTypes() { return Set.of(); }
+
+/** Whether only Nix reads the configuration. Nix gets no secrets, and its lookups search the whole workspace. */
+default boolean isOnlyNix() { return usedTypes().equals(Set.of(NixosType.NAME)); }
 
     /**
      * The problems of the module with {@code configuration} on every host: values that its schema does not allow,

@@ -1,5 +1,6 @@
 package dev.suil.internal.module;
 
+import java.nio.file.Path;
 import dev.suil.data.Origin;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.template.TemplateException;
@@ -87,7 +88,21 @@ record ModuleContent(ModuleFolder folder, Templates templates, Variables variabl
         }
     }
 
-    private byte[] read(String kind, String name) {
+    @Override
+public Path location(String name) {
+try {
+if (!name.isEmpty() && folder.read(".", name).isEmpty()) {
+Problem missing = Problem.of(ProblemCode.MODULE_RESOURCE, null, Messages.text("ModuleContent.noSuchFile", shown(name)))
+.withHint(Suggest.hint(name, folder.code()));
+throw new BadResource(missing.message(), List.of(missing));
+}
+return folder.root().resolve(name).toAbsolutePath();
+} catch (IOException e) {
+throw new BadResource(Messages.text("ModuleContent.cannotRead", folder.shown(), name));
+}
+}
+
+private byte[] read(String kind, String name) {
         if (!Names.isFilePath(name)) {
             throw new BadResource(Messages.text("ModuleContent.cannotNameFileModule", shown(name), kind));
         }

@@ -1,5 +1,6 @@
 package dev.suil.internal.module;
 
+import java.util.HashSet;
 import dev.suil.SuilException;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
@@ -44,6 +45,20 @@ record YamlModule(
     public String name() {
         return folder.name();
     }
+
+@Override
+public Set<String> usedTypes() {
+Set<String> types = new HashSet<>(yaml.handlers().isEmpty() ? Set.of() : Set.of("command"));
+addTypes(yaml.items(), types);
+return types;
+}
+
+private static void addTypes(List<YamlItem> items, Set<String> types) {
+for (YamlItem item : items) {
+if (item instanceof YamlItem.Typed typed) { types.add(typed.type().name()); }
+else if (item instanceof YamlItem.Group group) { addTypes(group.items(), types); }
+}
+}
 
     @Override
     public List<Problem> check(Mapping configuration) {
@@ -138,7 +153,7 @@ record YamlModule(
         if (!all.isEmpty()) {
             throw new SuilException(ofNode(all, node));
         }
-        return new Declarations(resources, handlers);
+        return new Declarations(resources, handlers).withSystem(system -> system.configured(configuration));
     }
 
     /** Adds the node to problems. A repeated item can have the same problem several times; it is reported once. */

@@ -262,7 +262,7 @@ public final class LayeredWorkspace implements OpenWorkspace {
     }
 
     @Override
-    public Map<String, Scalar> exports() {
+    public Map<String, Value> exports() {
         return data.common().exports();
     }
 

@@ -31,8 +31,8 @@ final class CommonSchema {
                             described(
                                     Messages.text("CommonSchema.exports"),
                                     Json.of(
-                                            "{'type': ['object', 'null'], 'additionalProperties': '?'}",
-                                            SchemaParts.scalar()));
+                                            "{'type': ['object', 'null'], 'additionalProperties': {'anyOf': ['?', '?']}}", SchemaParts.scalar(),
+Json.of("{'type': 'object', 'required': ['nix'], 'maxProperties': 1}")));
                         case "lookups" ->
                             described(
                                     Messages.text("CommonSchema.lookups"),

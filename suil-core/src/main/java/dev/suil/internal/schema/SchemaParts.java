@@ -175,7 +175,7 @@ final class SchemaParts {
             case COUNT -> number("integer", 0, 9999, "[0-9]{1,4}");
             case SECONDS -> seconds();
             case WAIT -> Json.object("anyOf", Json.array(yesOrNo(), seconds()));
-            case CONNECTOR -> oneOf(List.of("ssh", "local"));
+            case CONNECTOR -> oneOf(List.of("ssh", "local", "none"));
             case SUDO -> Json.object("anyOf", Json.array(yesOrNo(), oneOf(List.of("auto"))));
         };
     }

@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.facts.NixosHosts;
 import dev.suil.internal.facts.Alternatives;
 import dev.suil.internal.facts.AptKey;
 import dev.suil.internal.facts.FileKey;
@@ -67,10 +68,12 @@ public final class Undo {
         } else if (resource instanceof DirectoryResource directory) {
             boolean removes = directory.purge() || directory.absent() && directory.recurse();
             return Set.of(call(removes ? "tree" : directory.recurse() ? "owners" : "file", directory.path()));
-        } else if (resource instanceof UpgradeResource) {
+        } else if (resource instanceof NixosResource) { return Set.of("nixos");
+} else if (resource instanceof UpgradeResource) {
             return Set.of("packages");
         } else if (resource instanceof RunHandlers
-                || resource instanceof WaitForResource
+                || resource instanceof NixosResource.Kernel
+|| resource instanceof WaitForResource
                 || resource instanceof CertificateCheck
                 || resource instanceof RestartResource) {
             return Set.of();
@@ -115,7 +118,8 @@ public final class Undo {
     }
 
     /** The same for a handler; {@code service} is the one that it reloads or restarts, or empty. */
-    public static String savingHandler(String service) {
+    public static String savingHandler(String name, String service) {
+if (name.equals(NixosHosts.ACTIVATE)) { return "nixos"; }
         return service.isEmpty() ? "handler" : service(service);
     }
 

@@ -1,5 +1,6 @@
 package dev.suil.internal.workspace;
 
+import java.util.Optional;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.data.Entries;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param layer its {@code deployment}, the lowest layer
  * @param modules the modules of every node
  * @param phases the phases in order
- * @param exports the jq expressions by name
+ * @param exports the exports by name
  * @param lookups which nodes lookups search, unless a run sets this itself
  */
 public record CommonFile(
@@ -39,7 +40,7 @@ public record CommonFile(
         Hierarchy hierarchy,
         ModuleNames modules,
         List<PhaseRule> phases,
-        Map<String, Scalar> exports,
+        Map<String, Value> exports,
         Run.Scope lookups) {
 
     /** Its path in the workspace. */
@@ -82,7 +83,7 @@ public record CommonFile(
         Hierarchy hierarchy = hierarchy(entries.get("hierarchy"), problems);
         ModuleNames modules = ModuleNames.read(entries.get("modules"), KeyPath.of("modules"), problems);
         List<PhaseRule> phases = PhaseReader.read(entries.get("phases"), problems);
-        Map<String, Scalar> exports = exports(entries.get("exports"), problems);
+        Map<String, Value> exports = exports(entries.get("exports"), problems);
         Run.Scope lookups = lookups(entries.get("lookups"), problems);
         // If there are no problems, deployment is checked for each node, after it was merged with other layers.
         if (!problems.isEmpty() && entries.get("deployment") instanceof Mapping deployment) {
@@ -140,11 +141,17 @@ public record CommonFile(
         return refused ? null : hierarchy;
     }
 
-    private static Map<String, Scalar> exports(@Nullable Written value, Problems problems) {
+    /** The file of an export that Nix evaluates, relative to the workspace; empty for any other export. */
+public static Optional<Scalar> nixFile(Value export) {
+return export instanceof Mapping mapping && mapping.entries().size() == 1 && mapping.entries().get("nix") instanceof Scalar file && !file.isNull() && Names.isFilePath(file.text())
+? Optional.of(file) : Optional.empty();
+}
+
+private static Map<String, Value> exports(@Nullable Written value, Problems problems) {
         if (value == null || value instanceof Scalar scalar && scalar.isNull()) {
             return Map.of();
         }
-        Map<String, Scalar> exports = new LinkedHashMap<>();
+        Map<String, Value> exports = new LinkedHashMap<>();
         if (!(value instanceof Mapping mapping)) {
             problems.add(Problem.of(
                             ProblemCode.EXPORT_BAD,
@@ -155,8 +162,8 @@ public record CommonFile(
         }
         for (int i = 0; i < mapping.entries().size(); i++) {
             Value expression = mapping.entries().value(i);
-            if (expression instanceof Scalar scalar && !scalar.isNull()) {
-                exports.put(mapping.entries().key(i), scalar);
+            if (expression instanceof Scalar scalar && !scalar.isNull() || nixFile(expression).isPresent()) {
+                exports.put(mapping.entries().key(i), expression);
             } else {
                 problems.add(Problem.of(
                                 ProblemCode.EXPORT_BAD,

@@ -47,8 +47,9 @@ public record Deployment(
 
     /** How commands reach a node. */
     public enum Connector {
-        SSH,
-        LOCAL
+        SSH, LOCAL,
+/** The node is only data, such as a microVM that its host deploys. */
+NONE
     }
 
     /** Whether commands run through sudo. */

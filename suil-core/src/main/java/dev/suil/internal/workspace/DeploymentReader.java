@@ -1,5 +1,6 @@
 package dev.suil.internal.workspace;
 
+import dev.suil.Node;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
@@ -87,7 +88,7 @@ public final class DeploymentReader {
             case COUNT -> text.matches("[0-9]{1,4}");
             case SECONDS -> isSeconds(text);
             case WAIT -> Truth.ofWord(text) != null || isSeconds(text);
-            case CONNECTOR -> word.equals("ssh") || word.equals("local");
+            case CONNECTOR -> word.equals("ssh") || word.equals("local") || word.equals("none");
             case SUDO -> word.equals("auto") || Truth.ofWord(text) != null;
         };
     }
@@ -136,7 +137,7 @@ public final class DeploymentReader {
         String host = reader.text(DeploymentKey.SSH_HOST);
         return new Deployment(
                 node,
-                "local".equals(reader.word(DeploymentKey.CONNECTOR)) ? Connector.LOCAL : Connector.SSH,
+                connector(deployment),
                 host == null ? node : host,
                 host != null,
                 reader.port(),
@@ -234,4 +235,12 @@ public final class DeploymentReader {
         }
         return Boolean.TRUE.equals(Truth.ofWord(word)) ? Sudo.ALWAYS : Sudo.NEVER;
     }
+
+/** Whether a node has a host. Runs leave out the other nodes, but lookups and exports see them. */
+public static boolean hasHost(Node node) { return connector(node.deployment()) != Connector.NONE; }
+
+private static Connector connector(Mapping deployment) {
+String word = deployment.entries().get("connector") instanceof Scalar scalar ? scalar.text() : "";
+return word.equalsIgnoreCase("none") ? Connector.NONE : word.equalsIgnoreCase("local") ? Connector.LOCAL : Connector.SSH;
+}
 }

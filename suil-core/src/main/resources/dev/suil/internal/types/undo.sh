@@ -183,6 +183,15 @@ firewall() {
   file /run/suil-firewall
 }
 hostname_of_kernel() { [ -e "$undo/hostname" ] || uname -n >"$undo/hostname"; }
+profile=/nix/var/nix/profiles/system
+
+# Saves the generation of a NixOS host and its active system. put_nixos activates that system, so the handler of the
+# apply must not run again.
+nixos() {
+  rm -f "$undo/$n.handler"
+  [ -e "$undo/nixos" ] || printf '%s\n' "$(readlink "$profile")" "$(readlink /run/current-system)" >"$undo/nixos"
+}
+
 # Records a change that cannot be undone.
 other() { printf '%s\n' "$1" >>"$undo/others"; }
 # The apply itself saves its handlers: undoing the change notifies them again.
@@ -356,6 +365,21 @@ put_services() {
   done <"$undo/services"
 }
 
+# Returns to the old system. The new generation is deleted, so that no rollback and no boot menu offers it.
+put_nixos() {
+  [ -e "$undo/nixos" ] || return 0
+  { read -r old; read -r running; } <"$undo/nixos"
+  old=$(echo "$old" | tr -cd 0-9) new=$(readlink "$profile" | tr -cd 0-9) goal=switch
+  [ -z "$later" ] || goal=boot
+  if [ "$old" != "$new" ]; then
+    nix-env -p "$profile" --switch-generation "$old" && nix-env -p "$profile" --delete-generations "$new" ||
+      left 'the NixOS generation'
+  fi
+  timeout 300 "$running/bin/switch-to-configuration" "$goal" || left "the NixOS system: its activation ended with status $?"
+  # The old generation may have been waiting for the next boot.
+  [ "$old" = "$new" ] || [ -z "$old" ] || [ "$profile" -ef "$running" ] || "$profile/bin/switch-to-configuration" boot
+} </dev/null
+
 put_firewall() {
   [ -e "$undo/firewall" ] && has nft || return 0
   { printf '%s table inet suil\n' add delete; cat "$undo/firewall"; } | nft -f - || left 'the firewall'
@@ -394,6 +418,7 @@ put_back() {
   {
     stop_services
     put_files
+    put_nixos
     ! has_systemd || systemctl daemon-reload
     put_handlers
     put_services

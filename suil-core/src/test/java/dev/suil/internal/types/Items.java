@@ -2,6 +2,7 @@ package dev.suil.internal.types;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.file.Path;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
@@ -83,5 +84,7 @@ final class Items {
         public String template(String name) {
             return "template " + name;
         }
+
+@Override public Path location(String name) { return Path.of("/module", name); }
     }
 }

@@ -133,12 +133,15 @@ public final class RootShell implements AutoCloseable {
     }
 
     /** The output of the shell after its mark. */
-    InputStream out() {
+    public InputStream out() {
         return out;
     }
 
+/** The input of the shell, for a program that the script has started. */
+public OutputStream in() { return exec.stdin(); }
+
     /** Sends a part of the script. Thread-safe. */
-    synchronized void send(String script) throws TransportException {
+    public synchronized void send(String script) throws TransportException {
         try {
             OutputStream stdin = exec.stdin();
             stdin.write(script.getBytes(StandardCharsets.UTF_8));
@@ -158,7 +161,7 @@ public final class RootShell implements AutoCloseable {
     }
 
     /** The reason why the shell's answer ended too early: the connection was lost, or the shell itself ended. */
-    TransportException ended() {
+    public TransportException ended() {
         String said = errors.text();
         int status = status(exec);
         if (errors.isEndless()) {
@@ -174,7 +177,7 @@ public final class RootShell implements AutoCloseable {
     }
 
     /** The reason why reading from the shell or writing to it failed. */
-    TransportException broken(IOException cause) {
+    public TransportException broken(IOException cause) {
         return lost(errors.isEndless() ? BadAnswerException.endless() : cause);
     }
 

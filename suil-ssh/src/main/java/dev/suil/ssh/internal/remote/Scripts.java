@@ -5,13 +5,15 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** Loads the shell scripts that are stored beside the classes of this package. */
-final class Scripts {
+/** Loads the scripts that are stored beside classes. */
+public final class Scripts {
 
     private Scripts() {}
 
-    static String load(String name) {
-        try (InputStream in = Scripts.class.getResourceAsStream(name)) {
+    static String load(String name) { return load(Scripts.class, name); }
+
+public static String load(Class<?> beside, String name) {
+        try (InputStream in = beside.getResourceAsStream(name)) {
             if (in == null) {
                 throw new AssertionError("the script " + name + " is part of the program");
             }

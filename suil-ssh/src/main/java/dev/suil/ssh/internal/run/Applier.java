@@ -268,7 +268,7 @@ final class Applier implements AutoCloseable {
                     handler.operation(),
                     List.of(),
                     completed,
-                    Set.of(Undo.savingHandler(service == null ? "" : service)));
+                    Set.of(Undo.savingHandler(handler.handler().name(), service == null ? "" : service)));
             tasks.add(new Task(
                     request.number(),
                     module.module(),

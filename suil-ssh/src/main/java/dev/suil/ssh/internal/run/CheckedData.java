@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.run;
 
+import java.util.Collection;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
@@ -74,7 +75,7 @@ final class CheckedData {
      *
      * @throws SuilException if anything is wrong
      */
-    Directory with(ProbeResults probed, Directory before) {
+    Directory with(Preparation probed, Directory before) {
         Directory known = resolve(touching(before), probed.os());
         Set<String> missing = modules(known);
         missing.removeAll(modules.keySet());
@@ -155,12 +156,13 @@ final class CheckedData {
                 throw e;
             }
             Directory provisional = inputs.provisional(run, probed);
-            if (provisional.nodes().stream().noneMatch(Node::provisional)) {
-                throw e;
-            }
-            return provisional;
-        }
-    }
+            if (provisional.nodes().stream().noneMatch(Node::provisional) && !onlyNixLookups(e, inputs.loadCorrect(modules(provisional)).values())) { throw e; } return provisional; } }
+
+/** Whether all problems are empty lookups that only Nix reads. For Nix, they search the whole workspace. */
+static boolean onlyNixLookups(SuilException found, Collection<LoadedModule> modules) {
+return found.problems().stream().allMatch(problem -> problem.code() == ProblemCode.LOOKUP_EMPTY
+&& modules.stream().anyMatch(module -> module.isOnlyNix() && module.name().equals(Narrowed.module(String.valueOf(problem.path())))));
+}
 
     /** Checks everything that needs no connection, for all nodes together. */
     private void check(Directory directory, Map<String, Map<String, Object>> hosts) {

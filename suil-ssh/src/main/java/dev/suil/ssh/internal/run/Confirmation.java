@@ -1,5 +1,9 @@
 package dev.suil.ssh.internal.run;
 
+import java.time.format.DateTimeFormatter;
+import java.time.Instant;
+import java.util.Locale;
+import java.time.ZoneOffset;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.TransportException;
@@ -23,12 +27,18 @@ final class Confirmation {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration READING = Duration.ofSeconds(30);
 
-    private final RunContext context;
+    /** As the host writes its own times. */
+private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+private final RunContext context;
     private final NodeLink link;
     private final SafeText safe;
     private final Duration limit;
     private boolean failed;
     private boolean undone;
+
+/** When the confirmation began. The host lost a broken connection no later than that. */
+private Instant noticed = Instant.now();
 
     /** @param limit the host undoes the apply by itself after this time without suil; zero for no confirmation */
     Confirmation(RunContext context, NodeLink link, SafeText safe, Duration limit) {
@@ -63,7 +73,7 @@ final class Confirmation {
         if (failed || !channel.isUnconfirmed()) {
             return;
         }
-        failed = true;
+        failed = true; noticed = Instant.now();
         if (channel.isLost() && context.interruption().asked()) {
             throw alone("");
         }
@@ -93,13 +103,13 @@ final class Confirmation {
         context.stop();
         throw new NodeFailure(
                 Messages.text(
-                        "Confirmation.hostUndidApplyItself", limit.toSeconds(), except(rest.replaceFirst(".*\n?", ""))),
+                        "Confirmation.hostUndidApplyItself", limit.toSeconds(), except(rest.replaceFirst(".*\n?", "")), safe.of(rest.lines().findFirst().orElse(""))),
                 Messages.text("Confirmation.fixWhatBreaksConnection"));
     }
 
     private NodeFailure alone(String why) {
         return new NodeFailure(
-                Messages.text("Confirmation.hostUndoesApplyItself", why, limit.toSeconds()),
+                Messages.text("Confirmation.hostUndoesApplyItself", why, limit.toSeconds(), TIME.format(noticed.plus(limit))),
                 Messages.text("Confirmation.runAgainSoonHost"));
     }
 

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Connector;
@@ -26,12 +27,13 @@ record Connectors(@Nullable Connector own, Transport ssh, Transport local) imple
     @Override
     public Connection connect(Deployment deployment, Function<Deployment.Credential, String> reveal)
             throws TransportException {
-        if (own != null) {
+        if (own != null && deployment.connector() != Deployment.Connector.NONE) {
             return own.connect(deployment.node(), deployment.host());
         }
         return switch (deployment.connector()) {
             case SSH -> ssh.connect(deployment, reveal);
             case LOCAL -> local.connect(deployment, reveal);
+case NONE -> throw new TransportException(TransportException.Kind.UNREACHABLE, Messages.text("Connectors.noHost", deployment.node()), Messages.text("Connectors.selectHost"), null);
         };
     }
 

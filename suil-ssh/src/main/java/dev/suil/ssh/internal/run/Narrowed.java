@@ -57,7 +57,7 @@ final class Narrowed {
      */
     List<Problem> problems(Node node, Map<String, Set<String>> before) {
         Set<String> modules =
-                declarer.touched(node).stream().map(LoadedModule::name).collect(Collectors.toSet());
+                declarer.touched(node).stream().filter(module -> !module.isOnlyNix()).map(LoadedModule::name).collect(Collectors.toSet());
         Map<String, Set<String>> touched = new HashMap<>(before);
         touched.keySet().removeIf(path -> !modules.contains(module(path)));
         return touched.isEmpty() ? List.of() : ResolvedRun.of(directory).narrowed(node, touched);

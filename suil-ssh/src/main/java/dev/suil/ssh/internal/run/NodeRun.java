@@ -36,26 +36,28 @@ import org.jspecify.annotations.Nullable;
 final class NodeRun {
 
     private final RunContext context;
-    private final ProbeResults probed;
+    private final Preparation prepared;
     private final CommandHosts commandHosts;
     private final String name;
     private final NodeState state;
     private final Timeline timeline;
     private final Revealer revealer;
     private final SafeText safe;
+private final NodeModules modules;
 
-    NodeRun(RunContext context, ProbeResults probed, CommandHosts commandHosts, Node node) {
+    NodeRun(RunContext context, Preparation prepared, CommandHosts commandHosts, Node node) {
         this.commandHosts = commandHosts;
-        this.probed = probed;
+        this.prepared = prepared;
         this.name = node.name();
         this.state = new NodeState(node);
         this.timeline = new Timeline(name, context.listener());
         this.revealer = new Revealer(context.identities());
-        @Nullable NodeLink open = probed.links().get(name);
+        @Nullable NodeLink open = prepared.links().get(name);
         this.safe = new SafeText(
                 open == null ? List.of(revealer) : List.of(revealer, open.revealer()),
                 context.settings().sudoPassword());
         this.context = context.with(safe.before(context.listener()));
+this.modules = new NodeModules(this.context, prepared, state, revealer);
     }
 
     /** Runs the node. Its result is reported and recorded in any case. */
@@ -122,30 +124,25 @@ final class NodeRun {
     }
 
     private NodeResult connected() throws NodeFailure, TransportException {
-        @Nullable NodeFailure before = probed.failures().get(name);
+        @Nullable NodeFailure before = prepared.failures().get(name);
         if (before != null) {
             throw before;
         }
-        @Nullable NodeLink open = probed.links().remove(name);
-        try (NodeLink link = open != null
-                ? open
-                : new NodeLink(
-                        context.transport(),
-                        context.interruption(),
-                        revealer,
-                        context.settings().sudoPassword())) {
+        try (NodeLink link = prepared.link(context, name, revealer)) {
             Deployment deployment = context.inputs().deployment(state.node);
             timeline.step(Step.CONNECT, () -> {
                 link.open(deployment);
                 return link;
             });
-            return steps(link, deployment);
+            NodeResult result = steps(link, deployment);
+modules.systemNotice(result).ifPresent(text -> context.listener().on(new RunEvent.Notice(name, text)));
+return result;
         }
     }
 
     private NodeResult steps(NodeLink link, Deployment deployment) throws NodeFailure, TransportException {
         FactReader factReader = new FactReader(link, context.settings().timeout());
-        Set<Fact<?, ?>> expected = expected();
+        Set<Fact<?, ?>> expected = modules.expected();
         state.probe = timeline.step(Step.PROBE, () -> factReader.probe(expected));
         Probe probe = state.probe;
         state.lookups = probe.memory().lookups();
@@ -160,13 +157,13 @@ final class NodeRun {
             context.listener().on(new RunEvent.Notice(name, Messages.text("NodeRun.warningHostUndidLast", undone)));
         }
         context.cache(name, probe);
-        state.desired = timeline.step(Step.CONFIGS, () -> configs(probe, factReader));
-        Facts facts = timeline.step(Step.FACTS, () -> factReader.facts(asked(state.desired)));
+        state.desired = timeline.step(Step.CONFIGS, () -> modules.configs(probe, factReader));
+        Facts facts = timeline.step(Step.FACTS, () -> factReader.facts(modules.asked(state.desired)));
         state.facts = facts;
         if (context.factsOnly()) {
             return NodeResult.UNCHANGED;
         }
-        NodePlan whole = timeline.step(Step.QUEUE, () -> Planner.plan(state.desired, facts, probe.pending()));
+        NodePlan whole = timeline.step(Step.QUEUE, () -> modules.plan(facts, probe.pending()));
         NodePlan plan = context.settings().handlersLater() ? whole.withoutHandlers() : whole;
         PlanReview review = new PlanReview(context, state.node, safe);
         AroundChange around = new AroundChange(
@@ -175,7 +172,7 @@ final class NodeRun {
             around.reportBefore();
         }
         state.planned = new PlanReporter(review.context(), safe, probe.memory())
-                .report(state.node, state.desired, whole, changedCode());
+                .report(state.node, state.desired, whole, modules.changedCode());
         if (!plan.isEmpty() || state.afterPending) {
             around.reportAfter();
             review.check(() -> PlanDigests.of(state.desired, facts, probe.pending()));
@@ -229,7 +226,7 @@ final class NodeRun {
             Deployment deployment)
             throws NodeFailure, TransportException {
         Rebooter rebooter = new Rebooter(name, context, link, factReader, deployment);
-        Confirmation confirmation = new Confirmation(context, link, safe, deployment.confirm());
+        Confirmation confirmation = new Confirmation(context, link, safe, modules.confirm(deployment));
         try (Applier applier = new Applier(name, context, safe, open(link), rebooter, confirmation)) {
             if (plan.isEmpty()) {
                 after(around, recorder, applier);
@@ -240,7 +237,7 @@ final class NodeRun {
             try {
                 NodeApply apply = new NodeApply(context, state, timeline, factReader, applier);
                 NodeResult result = confirmed(
-                        confirmation, applier, () -> apply.apply(plan, changedCode(), () -> declaredAgain(factReader)));
+                        confirmation, applier, () -> apply.apply(plan, modules.changedCode(), () -> modules.declaredAgain(factReader)));
                 recordOnHost(recorder, result, applier.channel());
                 if (result != NodeResult.INTERRUPTED && state.afterPending) {
                     after(around, recorder, applier);
@@ -302,31 +299,6 @@ final class NodeRun {
         recorder.after(applier.channel());
     }
 
-    /**
-     * The facts that the modules read if the node has not changed since the last run. They are read together with the
-     * probe. Errors are ignored here, because they are found again later.
-     */
-    private Set<Fact<?, ?>> expected() {
-        @Nullable OsFacts os = state.node.os();
-        if (os == null) {
-            return Set.of();
-        }
-        try {
-            NodeContext node = node(os, host(os));
-            Set<Fact<?, ?>> expected = asked(context.declarer()
-                    .assuming(context.facts().named(name))
-                    .declare(state.node, node, null, context.settings().force()));
-            expected.addAll(context.declarer().probes(state.node, node));
-            return expected;
-        } catch (SuilException e) {
-            return Set.of();
-        }
-    }
-
-    private Set<Fact<?, ?>> asked(List<Desired> desired) {
-        return context.factsOnly() ? NodeApply.reads(desired) : Planner.reads(desired);
-    }
-
     /** Fails if a resource would fail, so that nothing is changed on the node. */
     private void refuse(List<Problem> problems) throws NodeFailure {
         if (problems.isEmpty()) {
@@ -343,80 +315,5 @@ final class NodeRun {
                         problems.stream().map(problem -> "  " + problem).collect(Collectors.joining("\n"))),
                 null,
                 problems);
-    }
-
-    private NodeContext node(OsFacts os, Map<String, Object> host) {
-        return new NodeContext(name, state.node.role(), os, host).labelled(state.node.labels());
-    }
-
-    private Map<String, Object> host(OsFacts os) {
-        @Nullable Map<String, Object> read = probed.hosts().get(name);
-        return HostFacts.orStandIn(
-                name, os, read != null ? read : context.facts().host(name));
-    }
-
-    private List<Desired> configs(Probe probe, FactReader factReader) throws NodeFailure, TransportException {
-        // If other nodes could not be probed, lookups without a result were accepted. They are an error now.
-        if (!probe.os().equals(state.node.os()) || !probed.failures().isEmpty()) {
-            try {
-                state.node = resolvedAgain(probe.os());
-            } catch (SuilException e) {
-                if (!context.factsOnly()) {
-                    throw e;
-                }
-                state.node = ResolvedNode.of(state.node).on(probe.os()); // the run reports the errors in its data
-            }
-        }
-        return declared(probe, factReader::facts);
-    }
-
-    /** Reads the facts that modules use by name. */
-    private interface Questions {
-        Facts ask(Set<Fact<?, ?>> facts) throws NodeFailure, TransportException;
-    }
-
-    private List<Desired> declared(Probe probe, Questions questions) throws NodeFailure, TransportException {
-        NodeContext node = node(probe.os(), probe.host());
-        NodeContext answered = node.with(questions.ask(context.declarer().probes(state.node, node)));
-        context.cache(name, context.declarer().facts(state.node, answered));
-        boolean reveal = !context.factsOnly();
-        return context.declarer()
-                .declare(
-                        state.node,
-                        answered,
-                        reveal ? revealer : null,
-                        context.settings().force());
-    }
-
-    /** What the modules declare after a change of the node. Only facts that they use by name can make a difference. */
-    private List<Desired> declaredAgain(FactReader factReader) throws NodeFailure, TransportException {
-        @Nullable Probe probe = state.probe;
-        return probe == null
-                        || context.declarer()
-                                .probes(state.node, node(probe.os(), probe.host()))
-                                .isEmpty()
-                ? state.desired
-                : declared(probe, factReader::again);
-    }
-
-    private Node resolvedAgain(OsFacts os) throws NodeFailure {
-        Node node = context.directory().probed(name, os);
-        if (!node.phase().equals(state.node.phase())) {
-            throw new NodeFailure(
-                    Messages.text(
-                            "NodeRun.nodeOsNowWhich", os.family(), os.release(), state.node.phase(), node.phase()),
-                    Messages.text("NodeRun.runAgainOsKnown"));
-        }
-        return node;
-    }
-
-    /** The modules whose code has changed since it was last applied to the host. */
-    private Set<String> changedCode() {
-        @Nullable Probe probe = state.probe;
-        Map<String, String> before = probe == null ? Map.of() : probe.memory().digests();
-        return context.declarer().touched(state.node).stream()
-                .filter(module -> !module.digest().equals(before.getOrDefault(module.name(), module.digest())))
-                .map(LoadedModule::name)
-                .collect(Collectors.toSet());
     }
 }

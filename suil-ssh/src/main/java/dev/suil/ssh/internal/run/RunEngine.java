@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.ssh.internal.nix.NixProgram;
 import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Node;
@@ -103,49 +104,65 @@ public final class RunEngine {
         Run touching = data.touching(first);
         RunContext context = context(touching, first, data.declarer(), identities, transport);
         List<Node> unknown = first.nodes().stream().filter(Node::provisional).toList();
-        if (unknown.isEmpty() || factsOnly) {
-            phases(context, log, ProbeResults.nothing());
-            return;
-        }
-        try (ProbeResults probed = probe(context, unknown)) {
-            Directory directory;
-            try {
-                directory = interruption.compute(() -> data.with(probed, first));
-            } catch (CancelledException e) {
-                phases(context, log, probed); // starts no node, but records the run
-                return;
-            }
-            log.resolved(directory);
-            listener.on(new RunEvent.RunResolved(directory));
-            phases(context(touching, directory, data.declarer(), identities, transport), log, probed);
-        }
-    }
+        try (Preparation prepared = Preparation.nothing()) {
+try {
+if (!unknown.isEmpty() && !factsOnly) {
+probe(context, unknown, prepared);
+Directory directory = interruption.compute(() -> data.with(prepared, first));
+log.resolved(directory);
+listener.on(new RunEvent.RunResolved(directory));
+context = context(touching, directory, data.declarer(), identities, transport);
+}
+if (!factsOnly) { systems(context, prepared); }
+} catch (CancelledException e) {
+// No node starts, but the run is recorded.
+}
+phases(context, log, prepared);
+}
+}
 
-    private ProbeResults probe(RunContext context, List<Node> unknown) {
+/** Builds the NixOS systems of the run. An apply also copies them to their hosts. */
+private void systems(RunContext context, Preparation prepared) {
+NixosSystems systems = new NixosSystems(context.directory(), context.declarer(), context.facts(), line -> listener.on(new RunEvent.Notice(null, line)));
+if (systems.isEmpty()) { return; }
+try (NixProgram nix = new NixProgram(interruption::asked)) {
+prepared.systems().putAll(interruption.compute(() -> systems.build(nix, inputs.whole(run, prepared.os()), settings.handlersLater())));
+if (context.applies()) { prepared.copy(context, nix); }
+}
+}
+
+private void probe(RunContext context, List<Node> unknown, Preparation prepared) {
         listener.on(new RunEvent.Notice(
                 null,
                 Messages.text(
                         "RunEngine.readingOsWhichNot", unknown.size(), unknown.size() == 1 ? " node" : " nodes")));
-        return new OsProbe(context).probe(unknown);
+        prepared.probe(context, unknown);
     }
 
-    private void phases(RunContext whole, RunLog log, ProbeResults probed) {
+    private void phases(RunContext whole, RunLog log, Preparation prepared) {
         Directory directory = whole.directory();
         directory.warnings().forEach(warning -> listener.on(new RunEvent.Notice(null, warning.toString())));
         try (@Nullable RunFolder folder = whole.applies() ? folder() : null) {
             RunContext context = whole.in(folder);
             begin(log, folder);
             try (CommandHosts commandHosts = new CommandHosts(context)) {
-                directory.phases().forEach(phase -> phase(phase, context, log, probed, commandHosts));
+                toRun(context, prepared).forEach(phase -> phase(phase, context, log, prepared, commandHosts));
             } finally {
                 end(log);
             }
         }
     }
 
-    /** Runs the nodes of a phase. After too many failures, an apply starts no more nodes. Reading continues. */
+    /** The phases to run. If too many copies failed, they only report these nodes: the run would stop half-way. */
+private List<Directory.Phase> toRun(RunContext context, Preparation prepared) {
+List<Directory.Phase> all = context.directory().phases();
+boolean stops = context.applies() && !settings.keepGoing() && all.stream().anyMatch(phase -> prepared.notCopied(phase).size() > phase.maxFailures());
+return stops ? all.stream().map(phase -> new Directory.Phase(phase.name(), 1, Integer.MAX_VALUE, prepared.notCopied(phase))).toList() : all;
+}
+
+/** Runs the nodes of a phase. After too many failures, an apply starts no more nodes. Reading continues. */
     private void phase(
-            Directory.Phase phase, RunContext context, RunLog log, ProbeResults probed, CommandHosts commandHosts) {
+            Directory.Phase phase, RunContext context, RunLog log, Preparation prepared, CommandHosts commandHosts) {
         if (phase.nodes().isEmpty() || context.isStopped()) {
             return;
         }
@@ -158,7 +175,7 @@ public final class RunEngine {
             }
             NodeResult result = context.directory()
                     .node(name)
-                    .map(node -> new NodeRun(context, probed, commandHosts, node).run())
+                    .map(node -> new NodeRun(context, prepared, commandHosts, node).run())
                     .orElse(NodeResult.FAILED);
             log.ended(name, result);
             if (result == NodeResult.FAILED && failures.incrementAndGet() > phase.maxFailures() && limited) {

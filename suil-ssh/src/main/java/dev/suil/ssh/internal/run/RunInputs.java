@@ -1,5 +1,10 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.module.ModuleSchemas;
+import dev.suil.problem.ProblemCode;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.SuilException;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
@@ -39,6 +44,9 @@ public interface RunInputs {
     /** The nodes of the run that suil can connect to, even if their other data is wrong. */
     Directory reachable(Run run);
 
+/** All nodes of the workspace, with the overrides of the run. Nix gets these, whichever nodes the run selects. */
+Directory whole(Run run, Map<String, OsFacts> probed);
+
     /**
      * Checks the modules that the run does not declare before it connects: modules that only modules.yaml names, and
      * modules of nodes with an unknown OS. Loads no Java code.
@@ -61,18 +69,34 @@ public interface RunInputs {
 
         @Override
         public Directory resolve(Run run, Map<String, OsFacts> probed) {
-            return opened.resolve(run, probed);
+            return hosts(opened.resolve(run, probed));
         }
 
         @Override
         public Directory provisional(Run run, Map<String, OsFacts> probed) {
-            return opened.resolveProvisionally(run, probed);
+            return hosts(opened.resolveProvisionally(run, probed));
         }
 
         @Override
         public Directory reachable(Run run) {
-            return opened.resolveForReading(run, KeyPath.of("deployment"));
-        }
+            return hosts(opened.resolveForReading(run, KeyPath.of("deployment"))); }
+
+/** Leaves out the nodes that are only data. */
+private static Directory hosts(Directory all) {
+List<Node> hosts = all.nodes().stream().filter(DeploymentReader::hasHost).toList();
+if (hosts.size() == all.nodes().size()) { return all; }
+else if (hosts.isEmpty() && all.run().shard() == null && all.problems().isEmpty()) {
+throw new SuilException(List.of(Problem.of(ProblemCode.SELECTOR_NOTHING, null, Messages.text("Connectors.noHost", all.nodes().get(0).name())).withHint(Messages.text("Connectors.selectHost"))));
+}
+return ResolvedRun.of(all).with(hosts, all.problems());
+}
+
+@Override
+public Directory whole(Run run, Map<String, OsFacts> probed) {
+Run all = Run.all().scope(Run.Scope.WORKSPACE).phases(run.phases());
+for (String assignment : run.overrides()) { all = all.set(assignment); }
+return ModuleSchemas.typed(opened, opened.resolve(all, probed));
+}
 
         @Override
         public List<Problem> check(Directory directory) {

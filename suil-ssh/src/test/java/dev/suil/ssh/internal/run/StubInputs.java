@@ -121,7 +121,9 @@ final class StubInputs implements RunInputs {
                 List.of());
     }
 
-    @Override
+    @Override public Directory whole(Run run, Map<String, OsFacts> probed) { return resolve(run, probed); }
+
+@Override
     public Directory reachable(Run run) {
         return resolve(run, Map.of());
     }

@@ -1,0 +1,78 @@
+package dev.suil.cli.nodes;
+
+import static dev.suil.cli.nodes.NixSite.ONE;
+import static dev.suil.cli.nodes.NixSite.TWO;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.TestInstance;
+/** Real hosts that look like NixOS. Before each test, they run version 1 of the system of {@link NixSite}. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class NixHosts {
+
+    static final String APPLY = "apply --all --confirm";
+
+    RealNodes nodes;
+    NixSite site;
+
+    @BeforeAll
+    void hosts() throws IOException {
+        nodes = RealNodes.orSkip(ONE, TWO);
+        NixSite.assumeNix();
+        install(ONE);
+        install(TWO);
+    }
+
+    void install(String host) throws IOException {
+        nodes.reset(host);
+        nodes.shell(host, "apt-get update -q && apt-get install -qy --no-install-recommends nix-bin && apt-get clean");
+        nodes.shell(host, Files.readString(NixSite.FIXTURE.resolve("install.sh")));
+    }
+
+    @BeforeEach
+    void firstVersion(@TempDir Path folder) throws IOException {
+        site = new NixSite(folder);
+        node(ONE, "");
+        node(TWO, "");
+        site.run(0, APPLY + " --parallel 2");
+        List.of(ONE, TWO).forEach(host -> nodes.shell(host, ": >/var/log/activations"));
+    }
+
+    @AfterAll
+    void debianAgain() {
+        if (site != null) {
+            nodes.reset(ONE, TWO);
+        }
+    }
+
+    /** The login needs a password for sudo, and Nix on the host does not trust it. */
+    void node(String name, String system) throws IOException {
+        RealNodes.Host host = nodes.host(name);
+        site.node(name, "ssh_host: %s, ssh_user: admin, sudo_password: '%s', ssh_key: %s, ssh_known_hosts_file: %s"
+                .formatted(host.address(), host.password(), host.identityFile(), host.knownHosts()), system);
+    }
+
+    /** The versions of the running system, of the generation, and of the next boot. */
+    String versions(String host) {
+        return nodes.shell(host, "echo $(cat /run/current-system/shop /nix/var/nix/profiles/system/shop /boot/default/shop)");
+    }
+
+    /** The arguments of switch-to-configuration during this test; {@code test} is a start of the host. */
+    String activations(String host) {
+        return nodes.shell(host, "echo $(cat /var/log/activations)");
+    }
+
+    String running(String host) {
+        return nodes.shell(host, "readlink /run/current-system");
+    }
+
+    int generations(String host) {
+        return Integer.parseInt(nodes.shell(host, "ls -d /nix/var/nix/profiles/system-* | wc -l"));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.suil.cli.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.Objects;
+import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
+import dev.suil.cli.SuilCommand;
+import java.io.UncheckedIOException;
+/** A workspace whose module {@code system} builds a stand-in for NixOS from the data of each node. */
+final class NixSite {
+
+    static final Path FIXTURE = Path.of("src/test/resources/nixos").toAbsolutePath();
+    static final String ONE = "web-01.example.com";
+    static final String TWO = "web-02.example.com";
+
+    final SuilCommand suil;
+
+    NixSite(Path folder) throws IOException {
+        suil = SuilCommand.in(folder, folder.resolve("home"));
+        write("data/common.yaml", "");
+        write("data/roles/web.yaml", "modules: [system]");
+        module("{nixos: system.nix}");
+        write("modules/system/system.nix", """
+                { name, node }:
+                let built = import ./nixpkgs ({ inherit name; } // node.data.system or { });
+                in { system = built.toplevel; inherit (built) tests; }
+                """);
+        local("cp -r " + FIXTURE + "/nixpkgs " + folder + "/modules/system/");
+    }
+
+    static void assumeNix() {
+        assumeTrue(
+                local("command -v nix >/dev/null && { [ -w /nix/store ] || [ -w / ]; } && echo yes || true").equals("yes"),
+                "needs nix, and the right to write to its store");
+    }
+
+    /** Runs a line of shell on this machine. It must succeed. */
+    static String local(String line) {
+        try {
+            Process shell = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).start();
+            String printed = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(shell.onExit().join().exitValue()).as("%s: %s", line, printed).isZero();
+            return printed.strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    void write(String path, String content) throws IOException {
+        Path file = suil.folder().resolve(path);
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        Files.writeString(file, content + "\n");
+    }
+
+    void module(String item) throws IOException {
+        write("modules/system/module.yaml", "resources:\n  - " + item);
+    }
+
+    /** Writes a node whose OS is known. {@code deployment} and {@code system} are entries of mappings. */
+    void node(String name, String deployment, String system) throws IOException {
+        write("data/nodes/" + name + ".yaml", "role: web\ndeployment: {" + deployment + "}\nsystem: {" + system + "}");
+        write("facts/" + name + "/suil.yaml", "family: nixos\nrelease: '25.11'");
+    }
+
+    /** Runs suil, checks its exit code, and returns all that it printed. */
+    String run(int exit, String arguments) {
+        SuilCommand.Result result = suil.line("suil " + arguments);
+        assertThat(result.exit()).as("%s\n%s", arguments, result.all()).isEqualTo(exit);
+        return result.all();
+    }
+}

@@ -1,0 +1,127 @@
+package dev.suil.cli.nodes;
+
+import static dev.suil.cli.nodes.NixSite.ONE;
+import static dev.suil.cli.nodes.NixSite.TWO;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.io.IOException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
+class RealNodesNixosFaultsTest extends NixHosts {
+
+    @Test
+    void switchThatCutsTheNetworkIsUndoneAndTheNextHostIsNotTouched() throws IOException {
+        int generations = generations(ONE);
+        site.module("{nixos: system.nix, confirm: 10}");
+        node(ONE, "version: 2, fault: network");
+        node(TWO, "version: 2");
+        assertThat(site.run(1, APPLY + " --keep-going"))
+                .containsPattern("the host undid this apply by itself at [0-9-]+ [0-9:]+ UTC.* 10 s")
+                .contains("1 not reached")
+                .doesNotContain("except");
+        RealNodes.await("the end of the undo", () -> !nodes.shell(ONE, "ls /var/lib/suil").contains("undo."));
+        assertThat(versions(ONE)).isEqualTo("1 1 1");
+        assertThat(generations(ONE)).isEqualTo(generations);
+        assertThat(versions(TWO)).isEqualTo("1 1 1");
+        assertThat(activations(TWO)).isEmpty();
+        assertThat(site.run(0, "handlers --all")).doesNotContain("activate");
+    }
+
+    @Test
+    void stagedSystemThatCutsTheNetworkIsNotBootedEither() throws IOException {
+        site.module("{nixos: system.nix, confirm: 10}");
+        node(ONE, "version: 2, fault: network");
+        site.run(0, APPLY + " --handlers later");
+        site.run(1, APPLY);
+        RealNodes.await("the end of the undo", () -> !nodes.shell(ONE, "ls /var/lib/suil").contains("undo."));
+        assertThat(versions(ONE)).isEqualTo("1 2 1");
+    }
+
+    @Test
+    void activationThatHangsIsStoppedAndStaysPending() throws IOException {
+        node(ONE, "fault: hang");
+        assertThat(site.run(1, APPLY + " --timeout 15")).contains("'activate nixos' took");
+        assertThat(site.run(0, "handlers --all")).contains("activate nixos");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"auto, boot test", "switch, switch test"})
+    void anotherInitIsActivatedByAReboot(String goal, String calls) throws IOException {
+        node(ONE, "version: 2, fault: init, goal: " + goal);
+        site.run(0, APPLY);
+        assertThat(activations(ONE)).isEqualTo(calls);
+        assertThat(versions(ONE)).isEqualTo("2 2 2");
+    }
+
+    @Test
+    void stagedKernelIsBootedByTheNextApply() throws IOException {
+        node(ONE, "kernel: 6.1.9, version: 2");
+        site.run(0, APPLY + " --handlers later");
+        assertThat(versions(ONE)).isEqualTo("1 2 2");
+        site.run(0, APPLY);
+        assertThat(versions(ONE)).isEqualTo("2 2 2");
+    }
+
+    @Test
+    void stagedKernelThatIsTakenBackCausesNoReboot() throws IOException {
+        node(ONE, "kernel: 6.1.9");
+        site.run(0, APPLY + " --handlers later");
+        node(ONE, "");
+        site.run(0, APPLY);
+        assertThat(activations(ONE)).isEqualTo("boot switch");
+        assertThat(site.run(0, "handlers --all")).doesNotContain("reboot");
+    }
+
+    @Test
+    void systemThatIsLargerThanTheDiskIsRefusedBeforeAByteIsSent() throws IOException {
+        String small = "disk-01.example.com";
+        RealNodes.orSkip(small);
+        install(small);
+        node(small, "ballast: 300");
+        assertThat(site.run(1, APPLY)).contains("not enough free space", "needs 317 MiB").doesNotContain("copying");
+        assertThat(nodes.shell(small, "ls /nix/store 2>/dev/null || true")).isEmpty();
+    }
+
+    @Test
+    void interruptedCopyIsRemovedAndASecondCopySaysThatItWaits() throws IOException {
+        String partial = "ls /nix/store | grep -e '-pictures-40$' || true";
+        node(ONE, "version: 2, ballast: 40");
+        nodes.script("slow", ONE, "1ms", "--rate", "4000");
+        try {
+            CompletableFuture<String> first = CompletableFuture.supplyAsync(() -> site.run(1, APPLY));
+            RealNodes.await("a part of the copy", () -> !nodes.shell(ONE, partial).isEmpty());
+            assertThat(site.run(1, APPLY + " --timeout 10")).contains("waiting for another copy", "no progress for 10 s");
+            nodes.script("cut", ONE, "reset");
+            assertThat(first.join()).contains("cannot copy the system", "connection");
+        } finally {
+            nodes.script("heal", ONE);
+        }
+        RealNodes.await("the removal of the part", () -> nodes.shell(ONE, partial).isEmpty());
+        assertThat(versions(ONE)).isEqualTo("1 1 1");
+        site.run(0, APPLY);
+        assertThat(versions(ONE)).isEqualTo("2 2 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"yes, 11", "no, 12"})
+    void hostDownloadsFromItsOwnCacheUnlessThatIsTurnedOff(String substitute, int version) throws IOException {
+        String conf = "substituters = file:///srv/cache?trusted=1";
+        node(ONE, "version: " + version);
+        site.run(0, APPLY);
+        // Only the paths in the cache have a signature.
+        nodes.shell(ONE, """
+                nix-store --generate-binary-cache-key cache /srv/key /srv/key.pub && echo '%s' >>/etc/nix/nix.conf &&
+                nix --extra-experimental-features nix-command copy --to 'file:///srv/cache?secret-key=/srv/key' /run/current-system
+                """.formatted(conf));
+        node(ONE, "");
+        site.run(0, APPLY);
+        nodes.shell(ONE, "ln -sfn /run/booted-system /nix/var/nix/gcroots/booted && nix-collect-garbage -d && rm -r ~/.cache/nix");
+        site.module("{nixos: system.nix, substitute: " + substitute + "}");
+        node(ONE, "version: " + version);
+        site.run(0, APPLY);
+        String signatures = nodes.shell(ONE, "nix --extra-experimental-features nix-command path-info --sigs /run/current-system");
+        assertThat(signatures.contains("cache:")).as(signatures).isEqualTo(substitute.equals("yes"));
+    }
+}

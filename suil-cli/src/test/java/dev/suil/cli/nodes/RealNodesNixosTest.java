@@ -1,0 +1,135 @@
+package dev.suil.cli.nodes;
+
+import static dev.suil.cli.nodes.NixSite.ONE;
+import static dev.suil.cli.nodes.NixSite.TWO;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import dev.suil.cli.SuilCommand;
+import org.junit.jupiter.api.Test;
+class RealNodesNixosTest extends NixHosts {
+
+    @Test
+    void newVersionIsOneGenerationAndOneSwitchOverOneConnectionAndItsConfirmation() throws IOException {
+        int generations = generations(ONE);
+        RealNodes.Traffic before = nodes.traffic(ONE);
+        node(ONE, "version: 2");
+        Files.delete(site.suil.folder().resolve("facts/" + ONE + "/suil.yaml"));
+        site.run(0, APPLY);
+        assertThat(nodes.traffic(ONE).since(before).logins()).isEqualTo(2);
+        assertThat(versions(ONE)).isEqualTo("2 2 2");
+
+        assertThat(site.run(0, APPLY)).contains("2 unchanged");
+        assertThat(nodes.traffic(ONE).since(before).logins()).isEqualTo(3);
+        assertThat(generations(ONE)).isEqualTo(generations + 1);
+        assertThat(activations(ONE)).isEqualTo("switch");
+        assertThat(activations(TWO)).isEmpty();
+    }
+
+    @Test
+    void dryRunShowsThePackagesThatNixShowsAndItsPlanCanBeApplied() throws IOException {
+        String old = running(ONE);
+        String store = nodes.shell(ONE, "ls /nix/store");
+        node(ONE, "version: 2.5, ballast: 3");
+        String shown = site.run(0, "apply --all --dry-run --out plan.json");
+        assertThat(shown).contains(ONE + ": would copy 4 MiB").doesNotContain("linux", "reboot");
+        assertThat(nodes.shell(ONE, "ls /nix/store")).isEqualTo(store);
+
+        site.run(0, "apply --plan plan.json --confirm");
+        assertThat(NixSite.local("nix store diff-closures " + old + " " + running(ONE)).lines())
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(shown).contains(line.replace("→", "->").replaceFirst(",.*", "")));
+    }
+
+    @Test
+    void anotherKernelIsBootedInsteadOfSwitched() throws IOException {
+        node(ONE, "kernel: 6.1.9");
+        site.run(0, APPLY);
+        assertThat(activations(ONE)).isEqualTo("boot test");
+        assertThat(nodes.shell(ONE, "readlink /run/booted-system/kernel")).contains("linux-6.1.9");
+    }
+
+    @Test
+    void hostThatMustNotRebootSaysSoInEveryRun() throws IOException {
+        site.module("{nixos: system.nix, reboot: no}");
+        node(ONE, "kernel: 6.1.9, version: 2");
+        assertThat(site.run(0, APPLY)).contains(ONE + ": the host needs a reboot");
+        assertThat(site.run(0, APPLY)).contains(ONE + ": the host needs a reboot", "2 unchanged");
+        assertThat(versions(ONE)).isEqualTo("1 2 2");
+        site.module("{nixos: system.nix, reboot: no, goal: switch}");
+        site.run(0, APPLY);
+        assertThat(activations(ONE)).isEqualTo("boot switch");
+    }
+
+    @Test
+    void goalOfOneRunLeavesTheRunningSystemAndTheNextRunSwitches() throws IOException {
+        node(ONE, "version: 2");
+        site.run(0, APPLY + " --set system.goal=boot");
+        assertThat(versions(ONE)).isEqualTo("1 2 2");
+        site.run(0, APPLY);
+        assertThat(activations(ONE)).isEqualTo("boot switch");
+    }
+
+    @Test
+    void stagedSystemIsUsedByTheNextBootAndTheNextApply() throws IOException {
+        node(ONE, "version: 4");
+        site.run(0, APPLY + " --handlers later");
+        assertThat(versions(ONE)).isEqualTo("1 4 4");
+        site.run(0, APPLY);
+        assertThat(versions(ONE)).isEqualTo("4 4 4");
+    }
+
+    @Test
+    void failedUnitStopsTheLaterPhaseAndFailsAgainUntilItIsFixed() throws IOException {
+        site.write("data/common.yaml", "phases: [{name: identity, when: system.first}, {name: main}]");
+        node(ONE, "version: 3");
+        node(TWO, "version: 3, first: true, fault: unit");
+        for (int i = 0; i < 2; i++) {
+            assertThat(site.run(1, APPLY)).contains("status 4", "shop.service", "1 not reached");
+        }
+        assertThat(versions(ONE)).isEqualTo("1 1 1");
+        node(TWO, "version: 5");
+        site.run(0, APPLY);
+        assertThat(nodes.shell(TWO, "cat /run/shop")).isEqualTo("5");
+    }
+
+    @Test
+    void oneNodeGetsTheSameSystemAsInARunOfAll() throws IOException {
+        site.node("vm", "connector: none", "version: 7");
+        node(ONE, "notes: !LOOKUP {field: system.version, format: '{node}'}");
+        node(TWO, "version: 1");
+        site.run(0, APPLY);
+        assertThat(site.run(0, "apply --confirm --node " + ONE)).contains("1 unchanged");
+        site.run(0, "apply --confirm --force --node " + ONE);
+        assertThat(nodes.shell(ONE, "cat /run/current-system/notes.json")).isEqualTo("[\"vm\",\"" + TWO + "\"]");
+        assertThat(activations(ONE)).isEqualTo("switch switch");
+    }
+
+    @Test
+    void copySurvivesAGarbageCollectionAndALaterModuleChecksTheNewSystem() throws IOException {
+        site.write("data/common.yaml", "phases: [{name: main, before: {on: {role: web}, command: nix-store --gc}}]");
+        site.write("data/roles/web.yaml", "modules: [health]");
+        site.write("modules/health/requires.yaml", "[system]");
+        site.write("modules/health/module.yaml", "resources: [{wait_for: the shop, command: grep -x 1 /run/shop, timeout: 1}]");
+        node(ONE, "version: 6");
+        SuilCommand.Result result = site.suil.with("GITHUB_ACTIONS", "true").line("suil " + APPLY);
+        assertThat(result.all()).contains("::group::", "wait_for the shop", "1 failed", "1 not reached");
+        assertThat(versions(ONE)).isEqualTo("6 6 6");
+    }
+
+    @Test
+    void hostWithoutNixIsFoundBeforeAnyHostIsChanged() throws IOException {
+        node(ONE, "version: 2");
+        nodes.shell(TWO, "mv /usr/bin/nix-store /usr/bin/hidden");
+        try {
+            assertThat(site.run(1, "apply --all --dry-run")).contains("the host has no Nix");
+            assertThat(site.run(1, APPLY)).contains("the host has no Nix", "1 not reached");
+            assertThat(versions(ONE)).isEqualTo("1 1 1");
+            site.run(1, APPLY + " --keep-going");
+            assertThat(versions(ONE)).isEqualTo("2 2 2");
+        } finally {
+            nodes.shell(TWO, "mv /usr/bin/hidden /usr/bin/nix-store");
+        }
+    }
+}

@@ -1,0 +1,1 @@
+{ outputs = _: { lib.nixosSystem = import ./nixos/lib/eval-config.nix; }; }

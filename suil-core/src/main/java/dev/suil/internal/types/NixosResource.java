@@ -1,0 +1,191 @@
+package dev.suil.internal.types;
+
+import java.util.ArrayList;
+import dev.suil.internal.facts.BuiltSystem;
+import dev.suil.resource.Change;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import dev.suil.data.Mapping;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.facts.NixosHosts;
+import dev.suil.resource.Operation;
+import java.util.Optional;
+import java.nio.file.Path;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import dev.suil.data.Scalar;
+import java.util.Set;
+import dev.suil.resource.Sh;
+import dev.suil.SuilException;
+import dev.suil.data.Value;
+import dev.suil.internal.facts.NixosHosts.Systems;
+import dev.suil.internal.types.NixosType.Goal;
+
+/**
+ * The generation of a NixOS host. A handler activates it, so a failed activation stays pending. A run builds the system
+ * and copies it to the host before it plans this resource.
+ *
+ * @param source the Nix file, or for a flake the folder of the module
+ * @param staged whether handlers run later; then the operation itself selects the system for the next boot
+ */
+public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSystem system, boolean staged) implements Resource {
+
+    /** Room for the database of Nix and the state of suil, beside the files of the system. */
+    private static final long RESERVE = 16L << 20;
+
+    /** A host has one system, whatever its file is called. */
+    @Override
+    public ResourceId id() {
+        return new ResourceId(NixosType.NAME, "system");
+    }
+
+    public NixosResource built(BuiltSystem built, boolean handlersLater) {
+        return new NixosResource(fields, source, goal, built, handlersLater);
+    }
+
+    /** This resource with the {@code goal} in the data of its module, so that {@code --set} can change it for a run. */
+    public NixosResource configured(Mapping configuration) {
+        Value value = configuration.entries().get("goal");
+        if (value == null || value instanceof Scalar empty && empty.isNull()) {
+            return this;
+        }
+        for (Goal other : Goal.values()) {
+            if (value instanceof Scalar word && word.text().equalsIgnoreCase(other.name())) {
+                return new NixosResource(fields, source, other, system, staged);
+            }
+        }
+        throw new SuilException(List.of(Problem.of(ProblemCode.MODULE_CONFIG, value.origin(), Messages.text("NixosResource.badGoal"))));
+    }
+
+    public Fact<BuiltSystem, Systems> host() {
+        return NixosHosts.of(system);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(host());
+    }
+
+    @Override
+    public List<String> notifies() {
+        return List.of(NixosHosts.ACTIVATE);
+    }
+
+    /** Why the host cannot take the system; empty if it can. No other resource can help: the copy comes before them. */
+    public Optional<String> obstacle(Systems host) {
+        long needed = system.size(host.missing()) + RESERVE;
+        if (!host.hasNix()) {
+            return Optional.of(Messages.text("NixosResource.noNix"));
+        } else if (!host.isNixos()) {
+            return Optional.of(Messages.text("NixosResource.notNixos"));
+        }
+        return host.missing().isEmpty() || needed <= host.free()
+                ? Optional.empty()
+                : Optional.of(Messages.text("NixosResource.noSpace", BuiltSystem.mebibytes(needed), host.free() >> 20));
+    }
+
+    /** Whether the host has the system, but only a reboot by hand makes all of it run. */
+    public boolean waitsForBoot(Systems host) {
+        return host.profile().equals(system.path())
+                && !host.willActivate()
+                && !host.willReboot()
+                && !(host.running().equals(system.path()) && host.booted().equals(system.boot()));
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Systems host = facts.get(host());
+        obstacle(host).ifPresent(reason -> {
+            throw new PlanException(reason);
+        });
+        boolean runs = host.running().equals(system.path());
+        List<Change> changes = new ArrayList<>();
+        if (!host.profile().equals(system.path())) {
+            changes.add(change("generation", host.profile(), system.path()));
+        } else if (!runs && !host.willActivate() && canSwitch(host)) {
+            changes.add(change("running", host.running(), system.path()));
+        } else if (!force) {
+            return Plan.nothing();
+        }
+        if (!runs && !system.equals(BuiltSystem.UNKNOWN)) {
+            changes.addAll(system.packages(host.closure()));
+        }
+        return new Plan(changes, List.of(selection()), Map.of(host(), host.selected(system.path())));
+    }
+
+    /** A running host cannot switch to a system with another interface of init, which is the last part. */
+    private boolean canSwitch(Systems host) {
+        int skipped = goal == Goal.SWITCH ? NixosHosts.BOOT_PARTS.size() - 1 : 0;
+        return goal != Goal.BOOT
+                && host.booted().stream().skip(skipped).toList().equals(system.boot().stream().skip(skipped).toList());
+    }
+
+    private Operation selection() {
+        String script = Sh.words(List.of("nix-env", "-p", NixosHosts.PROFILE, "--set", system.path()));
+        return Operation.of(
+                Messages.text("NixosResource.select"),
+                staged ? script + "\n" + Sh.quote(system.path()) + "/bin/switch-to-configuration boot" : script);
+    }
+
+    /** The handler. Status 100 means that the boot loader has the system, and only a reboot can activate it. */
+    public Operation activation() {
+        return Operation.of(NixosHosts.ACTIVATE, NixosHosts.BOOT + """
+                system=$(readlink -f %s) goal=%s
+                if [ "$goal" = auto ]; then
+                  goal=switch
+                  [ "$(suil_boot "$system")" = "$(suil_boot /run/booted-system)" ] || goal=boot
+                fi
+                "$system/bin/switch-to-configuration" "$goal" || { status=$?; [ "$status" = 100 ] || exit "$status"; }
+                """.formatted(NixosHosts.PROFILE, goal.name().toLowerCase(Locale.ROOT)));
+    }
+
+    /** The resource that reboots the host for another kernel; empty if it must not, or if the kernel is unknown. */
+    public Optional<Resource> kernel() {
+        return fields.reboot().orElse(true) && !system.equals(BuiltSystem.UNKNOWN) ? Optional.of(new Kernel(system)) : Optional.empty();
+    }
+
+    private static Change change(String what, String from, String to) {
+        return new Change.Attribute(what, BuiltSystem.shown(from), BuiltSystem.shown(to));
+    }
+
+    /** The running kernel is that of the system. The operation only makes the reboot pending. */
+    public record Kernel(BuiltSystem system) implements Resource {
+
+        @Override
+        public ResourceId id() {
+            return new ResourceId(NixosType.NAME, "kernel");
+        }
+
+        @Override
+        public Set<Fact<?, ?>> reads() {
+            return Set.of(NixosHosts.of(system));
+        }
+
+        @Override
+        public List<String> notifies() {
+            return List.of("reboot");
+        }
+
+        /** Ignores {@code force}: only another kernel is a reason to reboot. */
+        @Override
+        public Plan plan(Facts facts, boolean force) {
+            Systems host = facts.get(NixosHosts.of(system));
+            if (host.willReboot() || !host.profile().equals(system.path()) || host.booted().equals(system.boot())) {
+                return Plan.nothing();
+            }
+            List<Change> changes = IntStream.range(0, NixosHosts.BOOT_PARTS.size())
+                    .filter(i -> !host.booted().get(i).equals(system.boot().get(i)))
+                    .mapToObj(i -> change(NixosHosts.BOOT_PARTS.get(i), host.booted().get(i), system.boot().get(i)))
+                    .toList();
+            return new Plan(changes, List.of(Operation.of(Messages.text("NixosResource.requestReboot"), ":")), Map.of());
+        }
+    }
+}

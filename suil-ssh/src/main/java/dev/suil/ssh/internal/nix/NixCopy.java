@@ -1,0 +1,168 @@
+package dev.suil.ssh.internal.nix;
+
+import java.nio.ByteBuffer;
+import dev.suil.CancelledException;
+import java.util.function.Consumer;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.io.IOException;
+import java.util.List;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.NixosResource;
+import java.util.Objects;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import dev.suil.ssh.internal.remote.RootShell;
+import dev.suil.ssh.internal.remote.Scripts;
+import dev.suil.resource.Sh;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.nix.NixProgram.NixException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+
+/**
+ * Copies a system to a host over suil's own connection. {@code nix copy} talks to a socket on this machine, and the
+ * socket leads to a Nix daemon in a root shell on the host. Root needs no signatures. Use an object only once.
+ */
+public final class NixCopy {
+
+    private static final int BUFFER = 1 << 18;
+
+    private final NixProgram program;
+    private final RootShell shell;
+    private final Consumer<String> notice;
+
+    /** When the last bytes moved, in nanoseconds. */
+    private volatile long moved = System.nanoTime();
+
+    /** @param shell reads a {@linkplain RootShell.Input#STREAM stream}; closed by the caller */
+    public NixCopy(NixProgram program, RootShell shell, Consumer<String> notice) {
+        this.program = program;
+        this.shell = shell;
+        this.notice = notice;
+    }
+
+    /**
+     * Copies the system and protects it from the garbage collector of the host.
+     *
+     * @param missing the paths that the host lacks
+     * @param limit how long nothing may move; a slow copy can take longer
+     */
+    public void copy(NixosResource resource, List<String> missing, Duration limit) throws NixException, TransportException {
+        Path socket = program.file();
+        try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            server.bind(UnixDomainSocketAddress.of(socket));
+            String path = resource.system().path();
+            shell.send(Scripts.load(NixCopy.class, "receive.sh") + "receive " + Sh.quote(path) + " " + Sh.words(missing) + "\n");
+            await(background(this::ready), limit);
+            if (missing.isEmpty()) {
+                await(background(shell.out()::read), limit);
+                return;
+            }
+            ProcessBuilder nix = NixProgram.nix("copy", "--no-check-sigs", "--to", "unix://" + socket + "?max-connections=1", path);
+            if (resource.fields().substitute().orElse(true)) {
+                // Older versions of Nix ignore the flag without the option.
+                nix.command().addAll(List.of("--substitute-on-destination", "--option", "builders-use-substitutes", "true", "--substitute"));
+            }
+            Future<?> bridge = background(() -> bridge(server));
+            try {
+                await(background(() -> program.run(nix)), limit);
+            } finally {
+                // The host removes incomplete paths before its output ends. A lost connection explains any error of Nix.
+                if (!server.isOpen()) {
+                    await(bridge, limit);
+                }
+            }
+        } catch (IOException e) {
+            throw new NixException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void ready() throws IOException, TransportException {
+        int answer = shell.out().read();
+        if (answer == 'w') {
+            notice.accept(Messages.text("NixCopy.waiting"));
+            answer = shell.out().read();
+        }
+        if (answer != 'r') {
+            throw shell.ended();
+        }
+    }
+
+    /** Serves one client. It uses the channel itself, because its two streams block each other on Java 17. */
+    private void bridge(ServerSocketChannel server) throws IOException {
+        try (SocketChannel client = server.accept()) {
+            server.close();
+            Future<?> unused = background(() -> send(client));
+            byte[] bytes = new byte[BUFFER];
+            for (int n = shell.out().read(bytes); n >= 0; n = shell.out().read(bytes)) {
+                try {
+                    client.write(ByteBuffer.wrap(bytes, 0, n));
+                    moved = System.nanoTime();
+                } catch (IOException e) {
+                    // Nix has ended, and reports why.
+                }
+            }
+        }
+    }
+
+    private void send(SocketChannel client) throws IOException {
+        ByteBuffer buffer = ByteBuffer.wrap(new byte[BUFFER]);
+        try (OutputStream host = shell.in()) {
+            while (client.read(buffer.clear()) >= 0) {
+                host.write(buffer.array(), buffer.arrayOffset(), buffer.position());
+                host.flush();
+                moved = System.nanoTime();
+            }
+        }
+    }
+
+    private interface Transfer {
+        void run() throws IOException, TransportException, NixException;
+    }
+
+    /** Reading and writing have no time limit of their own, so other threads do it. */
+    private static Future<?> background(Transfer work) {
+        return NixProgram.background(() -> {
+            work.run();
+            return work;
+        });
+    }
+
+    private void await(Future<?> work, Duration limit) throws NixException, TransportException {
+        try {
+            while (!isDone(work)) {
+                program.checkStopped();
+                if (System.nanoTime() - moved > limit.toNanos()) {
+                    throw new NixException(Messages.text("NixCopy.stalled", limit.toSeconds()));
+                }
+            }
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof TransportException lost) {
+                throw lost;
+            } else if (e.getCause() instanceof IOException broken) {
+                throw shell.broken(broken);
+            }
+            throw new NixException(String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+        } finally {
+            work.cancel(true);
+        }
+    }
+
+    private static boolean isDone(Future<?> work) throws ExecutionException {
+        try {
+            work.get(100, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancelledException();
+        }
+    }
+}

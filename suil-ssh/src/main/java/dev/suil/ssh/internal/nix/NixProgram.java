@@ -1,0 +1,153 @@
+package dev.suil.ssh.internal.nix;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.io.BufferedReader;
+import java.util.concurrent.Callable;
+import dev.suil.CancelledException;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
+import java.util.function.Consumer;
+import java.nio.file.DirectoryStream;
+import java.util.concurrent.ExecutionException;
+import java.io.File;
+import java.nio.file.Files;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.io.IOException;
+import java.util.List;
+import dev.suil.internal.text.Messages;
+import org.jspecify.annotations.Nullable;
+import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import java.io.UncheckedIOException;
+/**
+ * Runs the programs of Nix on this machine, with the user's own settings. It has a private folder for their input,
+ * sockets and garbage collector roots; closing removes it. Thread-safe.
+ */
+public final class NixProgram implements AutoCloseable {
+
+    private final BooleanSupplier stopped;
+    private final Path folder;
+    private final AtomicInteger files = new AtomicInteger();
+
+    /** @param stopped whether to end all programs */
+    public NixProgram(BooleanSupplier stopped) {
+        this.stopped = stopped;
+        try {
+            this.folder = Files.createTempDirectory("suil-nix-");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A program failed. The message has its errors. */
+    public static final class NixException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        NixException(String message) {
+            super(message);
+        }
+
+        public String errors() {
+            return String.valueOf(getMessage());
+        }
+    }
+
+    /** A new name in the private folder. */
+    Path file() {
+        return folder.resolve(Integer.toString(files.incrementAndGet()));
+    }
+
+    /** A subcommand of {@code nix}. */
+    static ProcessBuilder nix(String... words) {
+        ProcessBuilder nix = new ProcessBuilder("nix", "--extra-experimental-features", "nix-command flakes");
+        nix.command().addAll(List.of(words));
+        return nix;
+    }
+
+    String run(ProcessBuilder program) throws NixException {
+        return run(program, line -> {});
+    }
+
+    /**
+     * Runs a program and returns its output.
+     *
+     * @param progress receives each line of standard error
+     * @throws CancelledException if the run was stopped
+     */
+    String run(ProcessBuilder program, Consumer<String> progress) throws NixException {
+        ChildEnvironment.clean(program.environment());
+        Path out = file();
+        @Nullable Process process = null;
+        try {
+            process = start(program.redirectInput(new File("/dev/null")).redirectOutput(out.toFile()));
+            BufferedReader lines = process.errorReader(StandardCharsets.UTF_8);
+            Future<String> errors = background(() -> read(lines, progress));
+            boolean ended = false;
+            while (!ended) {
+                ended = process.waitFor(100, TimeUnit.MILLISECONDS);
+                checkStopped();
+            }
+            String printed = errors.get();
+            if (process.exitValue() != 0) {
+                throw new NixException(printed.contains("error:")
+                        ? printed.substring(printed.indexOf("error:")).strip()
+                        : Messages.text("NixProgram.status", program.command().get(0), process.exitValue(), printed).strip());
+            }
+            return Files.readString(out);
+        } catch (IOException | ExecutionException e) {
+            throw new NixException(String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancelledException();
+        } finally {
+            if (process != null) {
+                process.destroy();
+            }
+        }
+    }
+
+    void checkStopped() { if (stopped.getAsBoolean()) { throw new CancelledException(); } }
+
+private static Process start(ProcessBuilder program) throws NixException {
+        try {
+            return program.start();
+        } catch (IOException e) {
+            throw new NixException(Messages.text("NixProgram.missing", program.command().get(0)));
+        }
+    }
+
+    /** Keeps the first MiB: the messages of a copy come from a host, and may never end. */
+    private static String read(BufferedReader lines, Consumer<String> progress) throws IOException {
+        StringBuilder all = new StringBuilder();
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            String plain = line.replaceAll("\033\\[[0-9;]*[A-Za-z]", "");
+            progress.accept(plain);
+            if (all.length() < 1 << 20 && !plain.isBlank() && !plain.matches("(building|copying path) '.*|  /nix/store/\\S+")) {
+                all.append(plain).append('\n');
+            }
+        }
+        return all.toString();
+    }
+
+    static <T> Future<T> background(Callable<T> work) {
+        FutureTask<T> task = new FutureTask<>(work);
+        Thread thread = new Thread(task, "suil-nix");
+        thread.setDaemon(true);
+        thread.start();
+        return task;
+    }
+
+    @Override
+    public void close() {
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
+            for (Path file : all) {
+                Files.delete(file);
+            }
+            Files.delete(folder);
+        } catch (IOException e) {
+            // The folder is private and has no secrets.
+        }
+    }
+}
