@@ -88,7 +88,7 @@ record JavaModule(
             JavaResources resources = new JavaResources(this, node, force, configuration, variables, problems);
             code.declare(bound, resources);
             return resources.declarations();
-        });
+        }).withSystem(system -> system.configured(configuration));
     }
 
     private <T> T ask(Mapping configuration, Function<Secret, String> reveal, NodeContext node, Question<T> question) {
