@@ -108,6 +108,22 @@ class NixosTest {
     }
 
     @Test
+void hookOfNixCanPushWhatWasBuilt(@TempDir Path folder) throws Exception {
+node(ONE, "notes: " + folder);
+Files.writeString(folder.resolve("hook"), "#!/bin/sh\necho $OUT_PATHS >>" + folder + "/pushed\n");
+NixSite.local("chmod +x " + folder + "/hook");
+Process suil = site.suil.with("NIX_USER_CONF_FILES", NixSite.FIXTURE + "/nix.conf").with("NIX_CONFIG", "post-build-hook = " + folder + "/hook").start(folder.resolve("out"), "test");
+assertThat(suil.waitFor()).isZero();
+assertThat(Files.readString(folder.resolve("pushed"))).contains("nixos-system-" + ONE);
+}
+
+@Test
+void testsOfTheModuleItselfNeedNoBuild() throws IOException {
+site.write("modules/system/tests/main.yaml", "applied: {state: applied, want: nothing}");
+assertThat(site.run(0, "test")).contains("3 tests passed");
+}
+
+@Test
     void machineWithoutNixGetsAHint(@TempDir Path empty) throws Exception {
         Process suil = site.suil.with("PATH", empty.toString()).start(empty.resolve("out"), "apply", "--all", "--confirm");
         assertThat(suil.waitFor()).isEqualTo(3);

@@ -83,7 +83,8 @@ final class RealNodesExamplesTest {
     static Stream<List<String>> examples() throws IOException {
         Matcher sections =
                 Pattern.compile("(?ms)^## (\\w+)\n.*?```yaml\n(.*?)```").matcher(Files.readString(PAGE));
-        return sections.results().map(section -> List.of(section.group(1), section.group(2)));
+        // NixOS needs other hosts: see RealNodesNixosTest.
+return sections.results().filter(section -> !section.group(1).equals("nixos")).map(section -> List.of(section.group(1), section.group(2)));
     }
 
     @ParameterizedTest

@@ -4,6 +4,11 @@ import static dev.suil.cli.nodes.NixSite.ONE;
 import static dev.suil.cli.nodes.NixSite.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.cli.documents.FollowedPage;
+import java.util.List;
+import java.util.Map;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Files;
 import java.io.IOException;
 import dev.suil.cli.SuilCommand;
@@ -119,6 +124,33 @@ class RealNodesNixosTest extends NixHosts {
     }
 
     @Test
+void everyStepOfThePageWorks(@TempDir Path folder) throws IOException {
+RealNodes.Host one = nodes.host(ONE);
+FollowedPage page = FollowedPage.of(Path.of("../docs/nixos.md")).with(Map.of(
+"192.0.2.11", one.address(),
+"192.0.2.12", nodes.host(TWO).address(),
+"github:NixOS/nixpkgs/nixos-25.11", "path:" + NixSite.FIXTURE + "/nixpkgs",
+"ssh_user: deploy", "ssh_user: deploy\n  ssh_key: %s\n  ssh_known_hosts_file: %s".formatted(one.identityFile(), one.knownHosts())));
+for (String host : List.of("web-01", "web-02", "vm-01")) {
+Files.writeString(Files.createDirectories(folder.resolve("modules/system/hosts/" + host)).resolve("configuration.nix"), "{ }");
+}
+Files.createSymbolicLink(folder.resolve("modules/system/nixpkgs"), NixSite.FIXTURE.resolve("nixpkgs"));
+SuilCommand suil = SuilCommand.in(folder, folder).with("NIX_USER_CONF_FILES", NixSite.FIXTURE + "/nix.conf");
+String notes = "cat /run/current-system/notes.json";
+
+page.section("Deploy two hosts").follow(suil, true);
+assertThat(nodes.shell(TWO, notes)).contains("Authorised use only.", "web-01 web-02");
+page.section("Test before you deploy").follow(suil, true);
+assertThat(page.section("From a flake").follow(suil, true)).contains("2 unchanged");
+page.section("MicroVMs and exports").follow(suil, true);
+page.section("Switch later, or at the next boot").follow(suil, true);
+assertThat(nodes.shell(TWO, "cat /boot/default/notes.json")).contains("vm-01");
+assertThat(nodes.shell(TWO, notes)).doesNotContain("vm-01");
+page.section("From a plans.nix").follow(suil, true);
+assertThat(nodes.shell(TWO, notes)).contains("web-02").doesNotContain("Authorised");
+}
+
+@Test
     void hostWithoutNixIsFoundBeforeAnyHostIsChanged() throws IOException {
         node(ONE, "version: 2");
         nodes.shell(TWO, "mv /usr/bin/nix-store /usr/bin/hidden");

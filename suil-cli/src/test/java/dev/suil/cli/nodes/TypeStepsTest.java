@@ -13,7 +13,8 @@ class TypeStepsTest {
     @Test
     void everyFieldOfEveryTypeIsTestedOnRealHosts() {
         Map<String, TypeSteps> tested = TypeSteps.all();
-        assertThat(TypeRecord.installed()).allSatisfy(type -> {
+        // NixOS needs other hosts: see RealNodesNixosTest.
+assertThat(TypeRecord.installed()).filteredOn(type -> !type.name().equals("nixos")).allSatisfy(type -> {
             assertThat(tested).containsKey(type.name());
             assertThat(Objects.requireNonNull(tested.get(type.name())).fields())
                     .as("nodes/types/%s.yaml", type.name())
