@@ -77,7 +77,8 @@ public final class ProblemText {
             text.append("  ").append(Messages.text("ProblemText.forNode", Harmless.inLine(problem.nodes()))).append('\n');
         }
         if (problem.hint() != null) {
-            text.append("  ").append(Harmless.inLine(problem.hint())).append('\n');
+            // The hint can be the output of a program, such as the log of a build.
+for (String line : problem.hint().split("\n {0,2}")) { text.append("  ").append(Harmless.inLine(line)).append('\n'); }
         }
     }
 

@@ -73,7 +73,7 @@ class NixosTest {
         node(TWO, "fault: build");
         assertThat(site.run(1, "apply --all --confirm"))
                 .containsPattern("building shop-1 \\([0-9]+ of [0-9]+\\)")
-                .contains("shop.c: missing semicolon", "node " + TWO)
+                .contains("\n  > shop.c: missing semicolon\n", "node " + TWO)
                 .containsOnlyOnce("nixos.build")
                 .doesNotContain("node " + ONE);
     }
