@@ -30,6 +30,7 @@ final class EveryBlockTest {
             example/README.md           CommandsInDocumentsTest  *  indented\\n(suil .*\\n)+\\z
             install.md                  SnippetsTest             1  indented\\nPATH=
             migration.md                RealNodesImportTest      2  console hosts
+            nixos.md                    RealNodesNixosTest       *  \\w+ \\S
             reference/cli.md            CommandsInDocumentsTest  *  indented\\n(suil [a-z].*\\n)+\\z
             reference/cli.md            RealNodesCookbookTest    2  sh inventory|console hosts
             reference/cli.md            SnippetsTest             3  json|indented\\n(mkdir|suil \\[)

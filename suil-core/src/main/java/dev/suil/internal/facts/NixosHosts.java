@@ -118,7 +118,7 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
 
     @Override
     public Map<BuiltSystem, Systems> parse(byte[] output, List<BuiltSystem> keys) {
-        Answer answer = new Answer(name(), output, StandardCharsets.UTF_8);
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Map<BuiltSystem, Systems> hosts = new LinkedHashMap<>();
         for (BuiltSystem key : keys) {
             hosts.put(key, new Systems(
@@ -137,15 +137,15 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
         return hosts;
     }
 
-    private static boolean isYes(Answer answer) {
+    private static boolean isYes(AnswerReader answer) {
         return line(answer, "yes|no").equals("yes");
     }
 
-    private static List<String> paths(Answer answer) {
+    private static List<String> paths(AnswerReader answer) {
         return Stream.generate(() -> line(answer, "end|/nix/store/[^/]+")).takeWhile(line -> !line.equals("end")).toList();
     }
 
-    private static String line(Answer answer, String pattern) {
+    private static String line(AnswerReader answer, String pattern) {
         String line = answer.next();
         if (!line.matches(pattern)) {
             throw answer.wrong();

@@ -39,7 +39,7 @@ class ResourcesPageTest {
         write("modules/m/module.yaml", "resources:\n- package: curl\n" + example.get(1));
         write("modules/m/data/main.yaml", "m: {passwords: {app: x, shop: x, backup: x, report: x, monitor: x}}\n");
         for (String file :
-                List.of("files/errors/en/404.html", "files/example.asc", "files/www.tar.gz", "templates/nginx.conf")) {
+                List.of("files/errors/en/404.html", "files/example.asc", "files/www.tar.gz", "templates/nginx.conf", "system.nix")) {
             write("modules/m/" + file, "x");
         }
         write("modules/m/tests/main.yaml", "an applied host:\n  state: applied\n  want: nothing\n");
