@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What suil says. Each Maven module has its texts in one file {@code messages.properties}, for a writer to edit. A key
- * starts with the name of the class that uses it.
+ * starts with the name of the class that it belongs to. Other classes can use it too.
  *
  * <pre>{@code
  * Messages.text("Check.mustStart", path)    // '{0}' must start with /

@@ -49,7 +49,7 @@ final class MountedBelow {
 
     private static String guard(String path, String expected) {
         return "while read -r _ at _; do\n  case $at in\n" + expected + "    " + patterns(Set.of(path)) + ")\n"
-                + "      echo \"something is mounted at $at: unmount it before\" >&2\n"
+                + "      echo \"something is mounted at $at: unmount it first\" >&2\n"
                 + "      exit 1;;\n  esac\ndone </proc/self/mounts\n";
     }
 
