@@ -67,13 +67,15 @@ final class SettingsInDocumentsTest {
 
     @Test
     void jobOfKubernetesAppliesItsPart() throws Exception {
-        String job = fence(Pages.text(Pages.DOCS.resolve("sharding.md")), "yaml");
+        String page = Pages.text(Pages.DOCS.resolve("sharding.md"));
         JsonNode container = new ObjectMapper()
-                .valueToTree(new Load(LoadSettings.builder().build()).loadFromString(job))
+                .valueToTree(new Load(LoadSettings.builder().build()).loadFromString(fence(page, "yaml")))
                 .at("/spec/template/spec/containers/0");
-        assertThat(container.at("/command/0").asText()).isEqualTo("sh");
+        List<String> command = new ArrayList<>();
+        container.get("command").forEach(word -> command.add(word.textValue()));
+        Files.writeString(scratch.resolve("apply-part"), fence(page, "sh apply-part"));
 
-        List<String> words = started(container.at("/args/0").asText(), Map.of("JOB_COMPLETION_INDEX", "0"));
+        List<String> words = started(String.join(" ", command), Map.of("JOB_COMPLETION_INDEX", "0"));
 
         try (ExampleWorld world = ExampleWorld.in(scratch)) {
             SuilCommand.Result result = world.suil().run(words.toArray(String[]::new));
@@ -89,7 +91,7 @@ final class SettingsInDocumentsTest {
         Path suil = Files.createDirectories(scratch.resolve("bin")).resolve("suil");
         Files.writeString(suil, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
         assertThat(suil.toFile().setExecutable(true)).isTrue();
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", script);
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", script).directory(scratch.toFile());
         builder.environment().putAll(environment);
         builder.environment().merge("PATH", suil.getParent() + ":", (path, first) -> first + path);
         Process process = builder.start();

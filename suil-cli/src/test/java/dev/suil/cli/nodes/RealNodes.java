@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The hosts that the script {@code nodes} started, and actions on them. */
@@ -116,6 +118,27 @@ final class RealNodes {
     /** Copies a file to a host. Only root can read it there. */
     void copy(String host, Path file, String target) {
         String unused = script(file, "exec", host, "--", "sh", "-c", "umask 077 && cat >'" + target + "'");
+    }
+
+    /** Unpacks the archive that has its own Java to {@code /opt/suil}, and puts {@code suil} on the search path. */
+    void installSuil(String host) throws IOException {
+        copy(host, built("suil-", "-linux-" + System.getProperty("os.arch") + ".tar.gz"), "/root/suil.tar.gz");
+        shell(host, """
+                mkdir /opt/suil && tar -C /opt/suil --strip-components=1 -xzf /root/suil.tar.gz &&
+                ln -s /opt/suil/bin/suil /usr/local/bin/suil""");
+    }
+
+    /** Finds a file that {@code mvn package} built. */
+    static Path built(String start, String end) throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("target"))) {
+            List<Path> built = files.filter(
+                            file -> file.getFileName().toString().startsWith(start)
+                                    && file.getFileName().toString().endsWith(end))
+                    .toList();
+            assumeTrue(
+                    !built.isEmpty(), "needs target/" + start + "VERSION" + end + ": run mvn package -Pruntime before");
+            return built.get(0);
+        }
     }
 
     /** Resets hosts to a clean disk. */

@@ -1,13 +1,9 @@
 package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +19,8 @@ final class RealNodesInstallTest {
 
     @Test
     void whatIsInstalledAppliesToAnotherHost() throws IOException {
-        Path deb = built("suil_", ".deb");
-        Path tar = built("suil-", ".tar.gz");
+        Path deb = RealNodes.built("suil_", ".deb");
+        Path tar = RealNodes.built("suil-", ".tar.gz");
         nodes.reset(HERE, THERE);
         nodes.script("fetch", "openjdk-17-jre-headless");
         nodes.copy(HERE, deb, "/root/suil.deb");
@@ -53,14 +49,37 @@ final class RealNodesInstallTest {
 
     @Test
     void archiveWithItsOwnJavaNeedsNoneOnTheHost() throws IOException {
-        Path tar = built("suil-", "-linux-amd64.tar.gz");
-        nodes.reset(HERE);
-        nodes.copy(HERE, tar, "/root/suil.tar.gz");
-        assertThat(nodes.shell(HERE, """
-                ! command -v java || exit 1
-                mkdir /opt/suil && tar -C /opt/suil --strip-components=1 -xzf /root/suil.tar.gz
-                ls /opt/suil/share/man/man1/suil.1 /opt/suil/share/bash-completion/completions/suil
-                cd /tmp && runuser -u deploy -- /opt/suil/bin/suil demo""")).contains("suil.1", "That was suil");
+        nodes.reset(HERE, THERE);
+        assertThat(nodes.shell(HERE, "command -v java javac || true")).isEmpty();
+        nodes.installSuil(HERE);
+        site();
+        nodes.shell(HERE, """
+                cd /home/deploy/site/modules/mark && rm module.yaml && cat >Mark.java <<'E'
+                public final class Mark implements dev.suil.module.Module<Mark.Configuration> {
+                    public record Configuration() {}
+
+                    public Class<Configuration> configuration() {
+                        return Configuration.class;
+                    }
+
+                    public void declare(Configuration configuration, dev.suil.module.Resources resources) {
+                        resources.file("/etc/installed").content("from Java");
+                    }
+                }
+                E
+                """);
+
+        assertThat(nodes.shell(HERE, AS_DEPLOY + "suil" + APPLY)).contains("1 changed");
+        assertThat(nodes.shell(THERE, "cat /etc/installed")).isEqualTo("from Java");
+        assertThat(nodes.shell(HERE, "ls /opt/suil/archive/*/suil.jsa")).isNotEmpty();
+        assertThat(nodes.shell(HERE, AS_DEPLOY + "suil demo")).contains("That was suil");
+        assertThat(nodes.shell(HERE, AS_DEPLOY + """
+                bash -c '. /opt/suil/share/bash-completion/completions/suil
+                COMP_LINE="suil apply --role ma"; COMP_POINT=${#COMP_LINE} COMP_WORDS=($COMP_LINE) COMP_CWORD=3
+                _suil; echo "${COMPREPLY[@]}"'""")).isEqualTo("marked");
+        nodes.script("fetch", "man-db");
+        nodes.shell(HERE, "DEBIAN_FRONTEND=noninteractive apt-get install -y -qq man-db");
+        assertThat(nodes.shell(HERE, "PATH=/opt/suil/bin:$PATH man suil-apply")).contains("--dry-run");
     }
 
     @AfterEach
@@ -89,18 +108,5 @@ final class RealNodesInstallTest {
                 """.formatted(THERE, there.address()));
         nodes.copy(HERE, Path.of(there.identityFile()), "/home/deploy/.ssh/id_ed25519");
         nodes.shell(HERE, "chown -R deploy: /home/deploy && chmod 700 /home/deploy/.ssh");
-    }
-
-    /** Finds a file that {@code mvn package} built. */
-    private static Path built(String start, String end) throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("target"))) {
-            List<Path> built = files.filter(
-                            file -> file.getFileName().toString().startsWith(start)
-                                    && file.getFileName().toString().endsWith(end))
-                    .toList();
-            assumeTrue(
-                    !built.isEmpty(), "needs target/" + start + "VERSION" + end + ": run mvn package -Pruntime before");
-            return built.get(0);
-        }
     }
 }
