@@ -4,6 +4,7 @@ import dev.suil.SuilException;
 import dev.suil.cli.arguments.Arguments;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
+import dev.suil.cli.arguments.OtherTools;
 import dev.suil.cli.command.Commands;
 import dev.suil.cli.command.InteractiveCommand;
 import dev.suil.cli.command.Invocation;
@@ -126,7 +127,8 @@ final class Dispatcher {
     private static Subcommand command(String name) {
         return Commands.named(name)
                 .orElseThrow(() -> CommandException.usage(
-                        Messages.text("Dispatcher.unknownCommand", name), Suggest.hint(name, Commands.NAMES)));
+                        Messages.text("Dispatcher.unknownCommand", name), 
+                        OtherTools.command(name).orElseGet(() -> Suggest.hint(name, Commands.NAMES))));
     }
 
     private Path directory(Arguments parsed) {

@@ -83,14 +83,21 @@ public final class Arguments {
                 Messages.text("Arguments.unknownOption", name),
                 ofAnotherCommand
                         ? Messages.text("Arguments.writeBeforeCommandOptions", before.get(0), word)
-                        : Suggest.nearest(name, known)
-                                .map(near -> Messages.text("Suggest.didYouMean", near))
+                        : OtherTools.option(name, known)
+                                .or(() -> Suggest.nearest(name, known)
+                                        .map(near -> Messages.text("Suggest.didYouMean", near)))
                                 .orElse(null));
     }
 
     private static @Nullable String hint(String word, CommandLine command) {
-        boolean selects = command.getCommandSpec().findOption("--role") != null;
-        return selects ? Messages.text("Arguments.selectNodesWriteRole", word) : null;
+        if (command.getCommandSpec().findOption("--role") == null) {
+            return null;
+        } else if (word.matches(".*\\.ya?ml")) {
+            return Messages.text("Arguments.noPlaybooks");
+        }
+        return word.equals("all")
+                ? Messages.text("Suggest.didYouMean", "--all")
+                : Messages.text("Arguments.selectNodesWriteRole", word);
     }
 
     private static CommandException missing(ArgSpec missing) {
@@ -98,7 +105,10 @@ public final class Arguments {
                 missing instanceof OptionSpec option
                         ? Messages.text("Arguments.optionNeedsValue", option.longestName(), option.paramLabel())
                         : Messages.text("Arguments.argumentMissing", missing.paramLabel()),
-                null);
+                // In Ansible, -C starts a dry run.
+                missing instanceof OptionSpec named && named.longestName().equals("-C")
+                        ? Messages.text("Arguments.folderOrDryRun")
+                        : null);
     }
 
     private static List<String> positionals(CommandSpec command) {

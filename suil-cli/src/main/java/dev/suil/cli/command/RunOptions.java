@@ -49,12 +49,15 @@ final class RunOptions {
         boolean all = invocation.has("--all");
         int given = (role.isPresent() ? 1 : 0) + (node.isPresent() ? 1 : 0) + (all ? 1 : 0);
         Optional<PastRun> failedOf = invocation.option(FAILED_OF).map(name -> past(invocation, name));
-        if (given > 1 || given == 0 && failedOf.isEmpty()) {
+        if (given > 1) {
             throw CommandException.usage(
-                    given == 0
-                            ? Messages.text("RunOptions.noNodesSelected")
-                            : Messages.text("RunOptions.roleNodeAllExclude"),
-                    Messages.text("RunOptions.addOneRoleRole"));
+                    Messages.text("RunOptions.roleNodeAllExclude"), Messages.text("RunOptions.keepOne"));
+        } else if (given == 0 && failedOf.isEmpty()) {
+            throw CommandException.usage(
+                    Messages.text("RunOptions.noNodesSelected"),
+                    invocation.has("--limit")
+                            ? Messages.text("RunOptions.limitAlone")
+                            : Messages.text("RunOptions.addOneRoleRole"));
         }
         Run run = role.isPresent()
                 ? Run.role(role.get())

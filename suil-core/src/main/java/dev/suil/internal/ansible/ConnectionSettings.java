@@ -22,27 +22,6 @@ import java.util.regex.Pattern;
  */
 record ConnectionSettings(Map<DeploymentKey, Value> keys, boolean complete) {
 
-    private static final Map<String, DeploymentKey> SAME = Map.ofEntries(
-            Map.entry("ansible_host", DeploymentKey.SSH_HOST),
-            Map.entry("ansible_ssh_host", DeploymentKey.SSH_HOST),
-            Map.entry("ansible_port", DeploymentKey.SSH_PORT),
-            Map.entry("ansible_ssh_port", DeploymentKey.SSH_PORT),
-            Map.entry("ansible_user", DeploymentKey.SSH_USER),
-            Map.entry("ansible_ssh_user", DeploymentKey.SSH_USER),
-            Map.entry("ansible_password", DeploymentKey.SSH_PASSWORD),
-            Map.entry("ansible_ssh_pass", DeploymentKey.SSH_PASSWORD),
-            Map.entry("ansible_ssh_password", DeploymentKey.SSH_PASSWORD),
-            Map.entry("ansible_private_key_file", DeploymentKey.SSH_KEY),
-            Map.entry("ansible_ssh_private_key_file", DeploymentKey.SSH_KEY),
-            Map.entry("ansible_timeout", DeploymentKey.SSH_CONNECT_TIMEOUT),
-            Map.entry("ansible_ssh_timeout", DeploymentKey.SSH_CONNECT_TIMEOUT),
-            Map.entry("ansible_ssh_retries", DeploymentKey.SSH_CONNECT_RETRIES),
-            Map.entry("ansible_become", DeploymentKey.SUDO),
-            Map.entry("ansible_become_user", DeploymentKey.SUDO_USER),
-            Map.entry("ansible_become_pass", DeploymentKey.SUDO_PASSWORD),
-            Map.entry("ansible_become_password", DeploymentKey.SUDO_PASSWORD),
-            Map.entry("ansible_sudo_pass", DeploymentKey.SUDO_PASSWORD));
-
     /** Suil works without these: it needs no Python, and keeps one connection open. */
     private static final Pattern NEEDLESS = Pattern.compile(
             "ansible_(\\w+_interpreter|(ssh_)?pipelining|ssh_(control_path|control_path_dir|executable|transfer_method)"
@@ -78,7 +57,7 @@ record ConnectionSettings(Map<DeploymentKey, Value> keys, boolean complete) {
 
     /** The settings for a variable whose name starts with {@code ansible_}. */
     static ConnectionSettings of(String name, Value value) {
-        DeploymentKey same = SAME.get(name);
+        DeploymentKey same = DeploymentKey.ofAnsible(name).orElse(null);
         String text = value.toString();
         if (same != null) {
             return new ConnectionSettings(Map.of(same, value), true);

@@ -3,6 +3,7 @@ package dev.suil.internal.module;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
+import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.data.Kinds;
@@ -72,6 +73,13 @@ record ItemReader(
         if (type == null) {
             return Optional.empty();
         }
+        if (entries.get("block") instanceof Sequence tasks
+                && tasks.items().stream().anyMatch(Mapping.class::isInstance)) {
+            problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, tasks.origin(), Messages.text("ItemReader.blockOfItems"))
+                    .withPath(RESOURCES.child("block"))
+                    .withHint(Messages.text("ItemReader.groupItems")));
+            return Optional.empty();
+        }
         if (entries.get(type.name()) instanceof Mapping below) {
             problems.add(Problem.of(
                             ProblemCode.MODULE_RESOURCE,
@@ -125,12 +133,13 @@ record ItemReader(
             } else if (!key.equals(own) && !ModuleKeys.ITEM.contains(key)) {
                 List<String> all = new ArrayList<>(known.keySet());
                 all.addAll(ModuleKeys.ITEM);
+                String written = entries.value(i) instanceof Scalar scalar ? scalar.text() : "";
                 problems.add(Problem.of(
                                 ProblemCode.MODULE_RESOURCE,
                                 entries.keyOrigin(i),
                                 Messages.text("ItemReader.noField", what, key))
                         .withPath(RESOURCES.child(key))
-                        .withHint(Suggest.hint(key, all)));
+                        .withHint(AnsibleTasks.field(key, written, all)));
             }
         }
         return given;
@@ -180,14 +189,16 @@ record ItemReader(
         Set<String> names = new TreeSet<>(types.keySet());
         for (int i = 0; i < entries.size(); i++) {
             String key = entries.key(i);
-            Optional<String> near = ModuleKeys.ITEM.contains(key) ? Optional.empty() : Suggest.nearest(key, names);
-            if (near.isPresent()) {
+            Optional<String> hint = AnsibleTasks.type(key)
+                    .or(() -> Suggest.nearest(AnsibleTasks.shortName(key), names)
+                            .map(near -> Messages.text("Suggest.didYouMean", near)));
+            if (hint.isPresent() && !ModuleKeys.ITEM.contains(key)) {
                 problems.add(Problem.of(
                                 ProblemCode.MODULE_RESOURCE,
                                 entries.keyOrigin(i),
                                 Messages.text("ItemReader.unknownResourceType", key))
                         .withPath(RESOURCES.child(key))
-                        .withHint(Messages.text("Suggest.didYouMean", near.get())));
+                        .withHint(hint.get()));
                 return;
             }
         }

@@ -82,7 +82,8 @@ record ModuleYaml(
                 problems.add(Problem.of(
                         ProblemCode.MODULE_RESOURCE,
                         value.origin(),
-                        Messages.text("ModuleYaml.moduleYamlMustMapping", Kinds.one(value))));
+                        Messages.text("ModuleYaml.moduleYamlMustMapping", Kinds.one(value)))
+                        .withHint(Messages.text("ModuleYaml.startWithResources")));
             }
             return new ModuleYaml(List.of(), List.of(), List.of(), Map.of());
         }
@@ -108,7 +109,7 @@ record ModuleYaml(
                                 entries.keyOrigin(i),
                                 Messages.text("ModulesFile.unknownKey", key))
                         .withPath(KeyPath.of(key))
-                        .withHint(Suggest.hint(key, ModuleKeys.FILE)));
+                        .withHint(Suggest.hint(key.equals("tasks") ? ModuleKeys.ITEMS : key, ModuleKeys.FILE)));
             }
         }
     }
@@ -129,7 +130,8 @@ record ModuleYaml(
                             ProblemCode.MODULE_RESOURCE,
                             value.origin(),
                             Messages.text("ModuleYaml.handlersMustMappingNames", Kinds.one(value)))
-                    .withPath(KeyPath.of("handlers")));
+                    .withPath(KeyPath.of("handlers"))
+                    .withHint(Messages.text("ModuleYaml.handlerForm")));
         }
         return handlers;
     }

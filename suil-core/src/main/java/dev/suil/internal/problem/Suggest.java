@@ -37,7 +37,15 @@ public final class Suggest {
                 bestDistance = distance;
             }
         }
-        return Optional.ofNullable(best);
+        return best != null
+                ? Optional.of(best)
+                : known.stream().filter(name -> isFormOf(word, name)).findFirst();
+    }
+
+    /** Whether {@code word} is the name in another case, without its domain, with a folder, or with Jinja's ending. */
+    private static boolean isFormOf(String word, String name) {
+        String file = word.substring(word.lastIndexOf('/') + 1);
+        return file.equalsIgnoreCase(name) || name.startsWith(file + ".") || file.equals(name + ".j2");
     }
 
     /**

@@ -89,7 +89,10 @@ final class Selection {
 
     private List<LoadedNode> one(String name) {
         if (!Names.isNode(name) || !data.layers().files().isLayer(data.nodeFile(name))) {
-            reportNothing(Messages.text("Selection.noNodeName", name), Suggest.hint(name, namesLeniently()));
+            reportNothing(Messages.text("Selection.noNodeName", name), 
+                    data.roles().contains(name)
+                            ? Messages.text("Selection.isRole", name)
+                            : Suggest.hint(name, namesLeniently()));
             return List.of();
         }
         return List.of(loader.load(name));
@@ -102,7 +105,10 @@ final class Selection {
         if (ofRole.stream().noneMatch(Selection::isKnown)) {
             boolean exists = Names.isName(role) && data.layers().files().isLayer(data.roleFile(role));
             if (!exists) {
-                reportNothing(Messages.text("Selection.noRoleName", role), Suggest.hint(role, data.roles()));
+                reportNothing(Messages.text("Selection.noRoleName", role), 
+                        namesLeniently().contains(role)
+                                ? Messages.text("Selection.isNode", role)
+                                : Suggest.hint(role, data.roles()));
             } else if (ofRole.isEmpty()) {
                 reportNothing(
                         Messages.text("Selection.noNodeRole", role), Messages.text("Selection.addRoleFileNode", role));
@@ -197,7 +203,11 @@ final class Selection {
     private static String hint(Limit limit, List<LoadedNode> nodes) {
         String value = limit.value();
         @Nullable String label = limit.label();
-        if (label == null) {
+        if (label == null && value.contains(",")) {
+            return Messages.text("Selection.onePatternPerLimit", limit.text().replace(",", "' --limit '"));
+        } else if (limit.text().equals(value) && nodes.stream().anyMatch(node -> node.role().equals(value))) {
+            return Messages.text("Selection.isRole", value);
+        } else if (label == null) {
             return Suggest.nearest(value, nodes.stream().map(LoadedNode::name).toList())
                     .map(near -> Messages.text("Suggest.didYouMean", near))
                     .orElse(Messages.text("Selection.limitGlobOverWhole"));

@@ -13,6 +13,7 @@ import dev.suil.internal.phase.Phases;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
+import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -86,14 +87,24 @@ public final class UsedKeys {
         Set<String> known = new TreeSet<>(modules);
         known.addAll(LayerFiles.OWN);
         known.add(DEPLOYMENT);
-        return Suggest.nearest(key, known);
+        if (key.equals("roles") || key.equals("classes")) {
+            return Optional.of("modules"); // the words of Ansible and Puppet
+        }
+        return setting(key).isPresent() ? Optional.of(DEPLOYMENT) : Suggest.nearest(key, known);
+    }
+
+    /** The connection setting that {@code key} is meant to be. Outside {@code deployment}, it has no effect. */
+    private static Optional<DeploymentKey> setting(String key) {
+        return key.startsWith("ssh_") ? DeploymentKey.of(key) : DeploymentKey.ofAnsible(key);
     }
 
     /** @param meant the suggestion for {@code key} */
     public static Problem unused(String key, Origin place, Optional<String> meant) {
         return Problem.of(ProblemCode.WORKSPACE_UNUSED_KEY, place, Messages.text("UsedKeys.noModuleLookupPhase", key))
                 .withPath(KeyPath.of(key))
-                .withHint(meant.map(near -> Messages.text("Suggest.didYouMean", near))
+                .withHint(setting(key)
+                        .map(setting -> Messages.text("UsedKeys.belowDeployment", setting.key()))
+                        .or(() -> meant.map(near -> Messages.text("Suggest.didYouMean", near)))
                         .orElse(Messages.text("UsedKeys.addModulesRoleNode", key)));
     }
 }

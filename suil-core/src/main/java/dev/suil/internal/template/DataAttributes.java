@@ -45,6 +45,10 @@ final class DataAttributes implements AttributeResolver {
         if (!context.isStrictVariables()) {
             return new ResolvedAttribute(null);
         }
+        if (args != null && Filters.all().containsKey(key)) {
+            throw new MistakeException(
+                    Messages.text("DataAttributes.noMethods", key), Messages.text("Jinja.write", "| " + key), line, file);
+        }
         throw new UnknownPart(key, args == null ? keys(instance) : Set.of(), line, file);
     }
 

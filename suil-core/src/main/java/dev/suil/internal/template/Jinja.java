@@ -40,9 +40,36 @@ final class Jinja {
         return Optional.ofNullable(TESTS.get(name));
     }
 
+    /** What to write instead of a variable of Ansible; {@code part} is the name after its dot. */
+    static Optional<String> variable(String name, @Nullable String part) {
+        return Optional.ofNullable(
+                switch (name.equals("ansible_facts") ? "ansible_" + part : name) {
+                    case "inventory_hostname" -> write("node.name");
+                    case "ansible_hostname" -> write("host.hostname");
+                    case "ansible_os_family" -> Messages.text("Jinja.lowerCase", "os.family");
+                    case "ansible_distribution" -> Messages.text("Jinja.lowerCase", "os.distribution");
+                    case "ansible_distribution_version", "ansible_distribution_major_version" -> write("os.release");
+                    case "ansible_distribution_release" -> write("os.codename");
+                    case "ansible_architecture" -> write("os.arch");
+                    case "ansible_kernel" -> write("host.kernel");
+                    case "ansible_processor_vcpus" -> write("host.cpus");
+                    case "ansible_memtotal_mb" -> write("host.memory");
+                    case "hostvars", "groups" -> Messages.text("Jinja.otherNodes");
+                    case "item" -> Messages.text("Jinja.itemNeedsEach");
+                    case "True" -> write("true");
+                    case "False" -> write("false");
+                    case "None" -> write("null");
+                    default -> null;
+                });
+    }
+
     /** A hint, if Pebble's {@code message} is about something that only Jinja has; otherwise null. */
     static @Nullable String hint(String message) {
         Map<String, String> forms = new LinkedHashMap<>();
+        forms.put("\"if\" and type NAME, expected token of type EXECUTE_END", Messages.text("Jinja.conditionalInTag"));
+        forms.put("\",\" and type PUNCTUATION, expected token of type NAME", Messages.text("Jinja.loopOverMapping"));
+        forms.put("value \"=\"", write("=="));
+        forms.put("character [&]", write("and"));
         forms.put("value \"if\"", Messages.text("Jinja.conditional"));
         forms.put("tag name \"elif\"", write("elseif"));
         forms.put("tag name \"raw\"", write("verbatim"));

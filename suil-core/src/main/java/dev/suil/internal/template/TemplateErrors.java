@@ -28,6 +28,10 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
     /** The file name in errors for a string or expression that is not a template file. */
     static final String IN_PLACE = "";
 
+    private static final Pattern OPEN_BLOCK = Pattern.compile("looking for the \"(\\w+)\" tag");
+    private static final Pattern UNEXPECTED =
+            Pattern.compile("unexpected (?:token of value \"|character \\[)(.+?)(?:\" and type .*|])");
+
     /** The error if a template cannot be compiled. */
     TemplateException compiling(RuntimeException e, Origin place) {
         @Nullable PebbleException deepest = deepest(e);
@@ -35,6 +39,23 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
             return problem(place, Messages.text("TemplateErrors.templateCannotRead"), null);
         }
         String message = message(deepest);
+        Matcher block = OPEN_BLOCK.matcher(message);
+        Matcher unexpected = UNEXPECTED.matcher(message);
+        if (block.find()) {
+            return problem(
+                    atEnd(deepest, place),
+                    Messages.text("TemplateErrors.openBlock"),
+                    Messages.text("TemplateErrors.closeBlock", block.group(1)));
+        } else if (unexpected.matches() && unexpected.group(1).equals("\0")) {
+            return problem(
+                    atEnd(deepest, place),
+                    Messages.text("TemplateErrors.openTag"),
+                    Messages.text("TemplateErrors.closeTag"));
+        } else if (unexpected.matches() && !unexpected.group(1).equals("null")) {
+            String word = unexpected.group(1);
+            return problem(
+                    place(deepest, place, word), Messages.text("TemplateErrors.unexpected", word), Jinja.hint(message));
+        }
         @Nullable String hint = deepest instanceof MistakeException mistake ? mistake.hint() : Jinja.hint(message);
         return problem(place(deepest, place, null), message, hint);
     }
@@ -97,6 +118,13 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
     TemplateException problem(Origin place, String message, @Nullable String hint) {
         return new TemplateException(
                 Problem.of(ProblemCode.MODULE_TEMPLATE, place, message).withHint(hint));
+    }
+
+    /** The place of an error at the end of a template. Pebble names the line after the last one. */
+    private Origin atEnd(PebbleException e, Origin start) {
+        Origin place = place(e, start, null);
+        int last = lines(place.file()).size();
+        return last > 0 && place.line() > last ? new Origin(place.file(), last, 1) : place;
     }
 
     private Origin place(@Nullable PebbleException e, Origin place, @Nullable String word) {

@@ -49,7 +49,7 @@ public record VariableNames(Map<String, Set<String>> parts) {
                     : Optional.of(new Wrong(
                             Messages.text("VariableNames.unknownVariable", use.name()),
                             use.name(),
-                            Suggest.hint(use.name(), new TreeSet<>(parts.keySet()))));
+                            hint(use)));
         }
         return use.part() == null || below == ANYTHING || below.contains(use.part())
                 ? Optional.empty()
@@ -57,6 +57,19 @@ public record VariableNames(Map<String, Set<String>> parts) {
                         Messages.text("VariableNames.no", use.name(), use.part()),
                         use.part(),
                         Suggest.hint(use.part(), new TreeSet<>(below))));
+    }
+
+    /** Users of Ansible use its variables, or start a name with that of the module: {@code nginx_port}. */
+    private String hint(NameUse use) {
+        Set<String> known = new TreeSet<>(parts.keySet());
+        Optional<String> ofAnsible = Jinja.variable(use.name(), use.part());
+        if (ofAnsible.isPresent() || Suggest.nearest(use.name(), known).isPresent()) {
+            return ofAnsible.orElseGet(() -> Suggest.hint(use.name(), known));
+        } else if (use.part() != null && known.contains(use.part())) {
+            return Messages.text("VariableNames.withoutModule", use.part());
+        }
+        String rest = use.name().substring(use.name().indexOf('_') + 1);
+        return Suggest.hint(parts.get(rest) == ANYTHING ? rest : use.name(), known);
     }
 
     /**

@@ -74,6 +74,24 @@ public enum DeploymentKey {
         return name().toLowerCase(java.util.Locale.ROOT);
     }
 
+    /** The key that means the same as a variable of Ansible. */
+    public static Optional<DeploymentKey> ofAnsible(String variable) {
+        return Optional.ofNullable(
+                switch (variable) {
+                    case "ansible_host", "ansible_ssh_host" -> SSH_HOST;
+                    case "ansible_port", "ansible_ssh_port" -> SSH_PORT;
+                    case "ansible_user", "ansible_ssh_user" -> SSH_USER;
+                    case "ansible_password", "ansible_ssh_pass", "ansible_ssh_password" -> SSH_PASSWORD;
+                    case "ansible_private_key_file", "ansible_ssh_private_key_file" -> SSH_KEY;
+                    case "ansible_timeout", "ansible_ssh_timeout" -> SSH_CONNECT_TIMEOUT;
+                    case "ansible_ssh_retries" -> SSH_CONNECT_RETRIES;
+                    case "ansible_become" -> SUDO;
+                    case "ansible_become_user" -> SUDO_USER;
+                    case "ansible_become_pass", "ansible_become_password", "ansible_sudo_pass" -> SUDO_PASSWORD;
+                    default -> null;
+                });
+    }
+
     public static Optional<DeploymentKey> of(String key) {
         return Stream.of(values()).filter(known -> known.key().equals(key)).findFirst();
     }

@@ -51,7 +51,9 @@ public final class DeploymentReader {
                                 entries.keyOrigin(i),
                                 Messages.text("DeploymentReader.deploymentNoKey", key))
                         .withPath(PATH.child(key))
-                        .withHint(Suggest.hint(key, DeploymentKey.keys())));
+                        .withHint(DeploymentKey.ofAnsible(key.startsWith("ansible_") ? key : "ansible_" + key)
+                                .map(same -> Messages.text("Suggest.didYouMean", same.key()))
+                                .orElseGet(() -> Suggest.hint(key, DeploymentKey.keys()))));
             } else if (!fits(value, known.takes())) {
                 problems.add(Problem.of(
                                 ProblemCode.DEPLOYMENT_BAD_VALUE,

@@ -17,6 +17,7 @@ final class SyntaxProblems {
 
     private static final int MAX_WORDS = 200;
 
+    private static final String ALIAS = "while scanning an alias";
     private static final String MISPLACED = "expected <block end>";
 
     private final Places places;
@@ -85,7 +86,11 @@ final class SyntaxProblems {
 
     /** Replaces messages of the library that only name the expected and the found token. */
     private static String inPlainWords(String message) {
-        if (!message.startsWith(MISPLACED)) {
+        if (message.contains("(TAB)' that cannot start")) {
+            return Messages.text("SyntaxProblems.tab");
+        } else if (message.contains(ALIAS)) {
+            return Messages.text("SyntaxProblems.alias");
+        } else if (!message.startsWith(MISPLACED)) {
             return message;
         }
         return message.contains("'<scalar>'")
@@ -100,6 +105,8 @@ final class SyntaxProblems {
             return Messages.text("SyntaxProblems.lineOneBeforeNo");
         } else if (message.contains("TAB") || (line.isBlank() && line.indexOf('\t') >= 0)) {
             return Messages.text("SyntaxProblems.indentSpacesNeverTabs");
+        } else if (message.contains(ALIAS)) {
+            return Messages.text("SyntaxProblems.putQuotesAroundAll");
         } else if (message.contains("while scanning a tag")) {
             return message.contains("'['")
                     ? Messages.text("SyntaxProblems.writeEncryptedValueEnc")

@@ -155,7 +155,9 @@ final class TagReader {
                 ProblemCode.YAML_UNKNOWN_TAG,
                 place,
                 Messages.text("TagReader.tagNotKnown", shown),
-                Messages.text("TagReader.known", near, String.join(", ", tags)));
+                tag.equalsIgnoreCase("!vault")
+                        ? Messages.text("TagReader.vault")
+                        : Messages.text("TagReader.known", near, String.join(", ", tags)));
     }
 
     /** The tag as written in YAML: {@code !!int} for {@code tag:yaml.org,2002:int}. */

@@ -354,6 +354,10 @@ final class TreeBuilder {
             if (key instanceof Scalar scalar) {
                 return new Key(scalar.text(), place);
             }
+            if (event.getEventId() == Event.ID.MappingStart && events.inFlow()) {
+                refuse(place, Messages.text("TreeBuilder.bracesWithoutQuotes"), Messages.text("TreeBuilder.quoteBraces"));
+                return null;
+            }
             refuse(
                     place,
                     Messages.text("TreeBuilder.keyMustSingleString", Kinds.of(key)),

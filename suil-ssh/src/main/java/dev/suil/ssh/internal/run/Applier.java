@@ -387,7 +387,7 @@ final class Applier implements AutoCloseable {
         }
         return new NodeFailure(
                 Messages.text("Applier.failedStatus", where, task.summary(), status, reason),
-                Messages.text("Applier.fixCauseRunAgain"));
+                Reason.advice(output));
     }
 
     /** Creates the failure for a lost connection. The outcome of the sent operations is unknown. */

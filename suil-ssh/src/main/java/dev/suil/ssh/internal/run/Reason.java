@@ -1,7 +1,9 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.internal.text.Messages;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the line that says why a program failed. It is rarely the last one, because hints and summaries follow it. */
@@ -27,5 +29,14 @@ public final class Reason {
                         .reduce((first, second) -> second))
                 .or(() -> lines.stream().reduce((first, second) -> second))
                 .map(String::strip);
+    }
+
+    /** What to do after a command failed with {@code output}. */
+    public static String advice(String output) {
+        Matcher unknown = Pattern.compile("Unable to locate package ([a-z0-9][a-z0-9.+-]*)")
+                .matcher(output);
+        return unknown.find()
+                ? Messages.text("Reason.unknownPackage", unknown.group(1))
+                : Messages.text("Reason.fixCause");
     }
 }

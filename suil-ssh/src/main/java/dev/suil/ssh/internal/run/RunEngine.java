@@ -141,7 +141,8 @@ private void probe(RunContext context, List<Node> unknown, Preparation prepared)
 
     private void phases(RunContext whole, RunLog log, Preparation prepared) {
         Directory directory = whole.directory();
-        directory.warnings().forEach(warning -> listener.on(new RunEvent.Notice(null, warning.toString())));
+        directory.warnings().forEach(warning ->
+                listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.warning", warning))));
         try (@Nullable RunFolder folder = whole.applies() ? folder() : null) {
             RunContext context = whole.in(folder);
             begin(log, folder);

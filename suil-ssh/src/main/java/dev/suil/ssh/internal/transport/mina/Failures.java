@@ -133,6 +133,9 @@ final class Failures {
         String hint = farewell != null && tried.size() > 1
                 ? Messages.text("Failures.tooManyKeysHint")
                 : Messages.text("Failures.loginHint");
+        if (attempt.keys.agentIsEmpty()) {
+            hint = Messages.text("Failures.emptyAgentHint", hint);
+        }
         return new TransportException(Kind.AUTHENTICATION, message, hint, cause);
     }
 

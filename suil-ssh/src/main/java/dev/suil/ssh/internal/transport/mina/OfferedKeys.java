@@ -107,6 +107,11 @@ final class OfferedKeys implements AutoCloseable {
         return tried;
     }
 
+    /** Whether an agent runs but has no keys, for example because they have expired. */
+    boolean agentIsEmpty() {
+        return agent != null && agentKeys.isEmpty();
+    }
+
     /** The keys that could not be offered, and why. */
     List<String> skipped() {
         return skipped;

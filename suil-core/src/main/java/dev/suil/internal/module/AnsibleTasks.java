@@ -1,0 +1,90 @@
+package dev.suil.internal.module;
+
+import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.text.Messages;
+import java.util.List;
+import java.util.Optional;
+
+/** Hints for users who write an item like a task of Ansible: what to write here instead. */
+final class AnsibleTasks {
+    private AnsibleTasks() {}
+
+    /** The name of a module without its collection, such as {@code ansible.builtin}. */
+    static String shortName(String module) {
+        return module.substring(module.lastIndexOf('.') + 1);
+    }
+
+    /** What to write instead of a module of Ansible. */
+    static Optional<String> type(String module) {
+        return Optional.ofNullable(
+                        switch (shortName(module)) {
+                            case "apt", "dnf", "yum", "apk", "zypper" -> "package: NAME";
+                            case "systemd", "systemd_service" -> "service: NAME";
+                            case "copy" -> "file: PATH";
+                            case "template" -> "{file: PATH, template: FILE}";
+                            case "get_url" -> "{file: PATH, url: URL}";
+                            case "shell", "raw", "script" -> "command: COMMAND";
+                            case "lineinfile" -> "line: PATH";
+                            case "blockinfile" -> "block: PATH";
+                            case "unarchive" -> "archive: FOLDER";
+                            case "apt_repository", "apt_key", "deb822_repository" -> "repository: NAME";
+                            case "ufw", "firewalld", "iptables" -> "firewall: NAME";
+                            case "uri" -> "http: URL";
+                            case "postgresql_db" -> "postgresql_database: NAME";
+                            case "mysql_db" -> "mariadb_database: NAME";
+                            case "mysql_user" -> "mariadb_user: NAME";
+                            default -> null;
+                        })
+                .map(AnsibleTasks::write);
+    }
+
+    /** What to do with an unknown field of an item that can have the {@code known} fields. */
+    static String field(String name, String value, List<String> known) {
+        List<String> same = switch (name) {
+            case "loop", "with_items", "with_dict", "with_list" -> List.of("each");
+            case "ignore_errors" -> List.of("optional");
+            case "become_user" -> List.of("as");
+            case "regexp" -> List.of("match");
+            case "insertafter" -> List.of("after");
+            case "insertbefore" -> List.of("before");
+            case "repo" -> List.of("repository");
+            case "job" -> List.of("command");
+            case "src" -> List.of("source", "target", "device");
+            default -> List.of();
+        };
+        Optional<String> own = same.stream().filter(known::contains).findFirst();
+        if (own.isPresent()) {
+            return Messages.text("Suggest.didYouMean", own.get());
+        }
+        return switch (name) {
+            case "state" -> state(value, known).orElseGet(() -> Suggest.hint(name, known));
+            case "name" -> Messages.text("AnsibleTasks.name");
+            case "become" -> Messages.text("AnsibleTasks.become");
+            case "tags" -> Messages.text("AnsibleTasks.tags");
+            case "register" -> Messages.text("AnsibleTasks.register");
+            case "delegate_to" -> Messages.text("AnsibleTasks.delegate");
+            default -> Suggest.hint(name, known);
+        };
+    }
+
+    private static Optional<String> state(String value, List<String> known) {
+        return switch (value) {
+            case "present", "installed", "file" -> Optional.of(Messages.text("AnsibleTasks.present"));
+            case "absent", "latest", "mounted" -> flag(value, "yes", known);
+            case "started" -> flag("running", "yes", known);
+            case "stopped" -> flag("running", "no", known);
+            case "restarted" -> Optional.of(Messages.text("AnsibleTasks.notify", "restart"));
+            case "reloaded" -> Optional.of(Messages.text("AnsibleTasks.notify", "reload"));
+            case "directory", "link" -> Optional.of(Messages.text("AnsibleTasks.ownType", value));
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> flag(String field, String value, List<String> known) {
+        return known.contains(field) ? Optional.of(write(field + ": " + value)) : Optional.empty();
+    }
+
+    private static String write(String replacement) {
+        return Messages.text("AnsibleTasks.write", replacement);
+    }
+}
