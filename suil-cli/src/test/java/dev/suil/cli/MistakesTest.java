@@ -125,6 +125,25 @@ final class MistakesTest {
     }
 
     @Test
+    void adviceLeadsFromAnEmptyFolderToADryRun(@TempDir Path empty) throws IOException {
+        SuilCommand suil = SuilCommand.in(empty, folder);
+        assertThat(suil.line(DRY_RUN).err()).contains("not a workspace", "'suil init'");
+
+        String next = suil.run("init").out().split("HOST:\n", 2)[1].replace("HOST", NODE);
+        Files.writeString(empty.resolve("data/common.yaml"), Files.readString(folder.resolve("data/common.yaml")));
+        for (String line : next.lines().map(String::strip).toList()) {
+            Matcher echo = Pattern.compile("echo '(.+)' > (.+)").matcher(line);
+            if (echo.matches()) {
+                Files.writeString(empty.resolve(echo.group(2)), echo.group(1));
+            } else {
+                works(suil.line(line));
+            }
+        }
+
+        assertThat(suil.line(DRY_RUN).out()).contains("new file");
+    }
+
+    @Test
     void missingAgeKeyNamesItsSetting() throws IOException {
         Files.writeString(folder.resolve("data/roles/web.yaml"), expanded("modules: [site]\nsite:\n  name: ENCRYPTED"));
 
