@@ -44,6 +44,7 @@ final class EveryBlockTest {
             reference/records.md        SnippetsTest             1  indented
             reference/resources.md      RealNodesExamplesTest    *  yaml\\n
             reference/secrets.md        SnippetsTest             2  indented
+            sharding.md                 RealNodesSlurmTest       3  sh \\S|indented
             sharding.md                 SettingsInDocumentsTest  1  yaml
             tour.md                     RealNodesTutorialTest    *  \\w+ \\S
             tutorial.md                 RealNodesTutorialTest    *  \\w+ \\S
