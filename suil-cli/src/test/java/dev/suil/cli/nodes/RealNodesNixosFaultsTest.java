@@ -117,7 +117,7 @@ class RealNodesNixosFaultsTest extends NixHosts {
                 """.formatted(conf));
         node(ONE, "");
         site.run(0, APPLY);
-        nodes.shell(ONE, "ln -sfn /run/booted-system /nix/var/nix/gcroots/booted && nix-collect-garbage -d && rm -r ~/.cache/nix");
+        nodes.shell(ONE, "ln -sfn /run/booted-system /nix/var/nix/gcroots/booted && nix-collect-garbage -d");
         site.module("{nixos: system.nix, substitute: " + substitute + "}");
         node(ONE, "version: " + version);
         site.run(0, APPLY);
