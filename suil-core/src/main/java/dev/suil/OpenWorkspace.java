@@ -1,8 +1,7 @@
 package dev.suil;
 
-import dev.suil.data.Value;
 import dev.suil.data.KeyPath;
-import dev.suil.data.Scalar;
+import dev.suil.data.Value;
 import dev.suil.explain.Explanation;
 import dev.suil.internal.check.WholeWorkspace;
 import dev.suil.internal.host.ShellPlanner;

@@ -127,7 +127,7 @@ final class Dispatcher {
     private static Subcommand command(String name) {
         return Commands.named(name)
                 .orElseThrow(() -> CommandException.usage(
-                        Messages.text("Dispatcher.unknownCommand", name), 
+                        Messages.text("Dispatcher.unknownCommand", name),
                         OtherTools.command(name).orElseGet(() -> Suggest.hint(name, Commands.NAMES))));
     }
 

@@ -96,7 +96,10 @@ final class ErrorPrinter {
     /** Reports an unexpected error. */
     int report(Throwable e) {
         String what = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
-        err.println(Messages.text("ErrorPrinter.unexpected", what.lines().findFirst().orElse(""), e.getClass().getSimpleName()));
+        err.println(Messages.text(
+                "ErrorPrinter.unexpected",
+                what.lines().findFirst().orElse(""),
+                e.getClass().getSimpleName()));
         err.println(Messages.text("ErrorPrinter.bugSuilPleaseReport"));
         if ("1".equals(context.env().get("SUIL_DEBUG"))) {
             e.printStackTrace(err);

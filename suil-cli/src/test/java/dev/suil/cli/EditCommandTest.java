@@ -166,9 +166,7 @@ final class EditCommandTest {
             SuilCommand.Result json = suil("true").run("secrets", "check", "--json");
             SuilCommand.Result edit = edit("touch \"$1\"");
 
-            assertThat(meanwhile.all())
-                    .as("a running edit is not a leftover")
-                    .doesNotContain(copy);
+            assertThat(meanwhile.all()).as("a running edit is not a leftover").doesNotContain(copy);
             assertThat(check.exit()).isZero();
             assertThat(List.of(check.err(), json.out(), edit.err()))
                     .allSatisfy(

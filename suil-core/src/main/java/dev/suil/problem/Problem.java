@@ -77,7 +77,9 @@ public record Problem(
         if (node == null || others == 0) {
             return node == null ? "" : node;
         }
-        return others == 1 ? Messages.text("Problem.oneMoreNode", node) : Messages.text("Problem.moreNodes", node, others);
+        return others == 1
+                ? Messages.text("Problem.oneMoreNode", node)
+                : Messages.text("Problem.moreNodes", node, others);
     }
 
     /** The problem as text: place, node, path and message, then the other place and the hint, each on its own line. */

@@ -66,10 +66,10 @@ public enum ProblemCode {
     DEPLOYMENT_BAD_VALUE,
     DEPLOYMENT_NOT_HERE,
     EXPORT_BAD,
-/** Nix cannot evaluate a system or an export. */
-NIXOS_EVALUATE,
-/** Nix cannot build a system. */
-NIXOS_BUILD,
+    /** Nix cannot evaluate a system or an export. */
+    NIXOS_EVALUATE,
+    /** Nix cannot build a system. */
+    NIXOS_BUILD,
     SELECTOR_NOTHING,
     /** A file of another tool cannot be imported. */
     IMPORT_BAD_SOURCE,

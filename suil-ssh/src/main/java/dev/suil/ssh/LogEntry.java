@@ -71,7 +71,12 @@ public record LogEntry(
 
     /** The line for the journal of the host: {@code web changed 2 resources, by ann, commit 3f1c9a7}. */
     public String journal() {
-        return Messages.text("LogEntry.journalLine", role, outcome(), by, commit == null ? "" : Messages.text("LogEntry.commit", workspace()));
+        return Messages.text(
+                "LogEntry.journalLine",
+                role,
+                outcome(),
+                by,
+                commit == null ? "" : Messages.text("LogEntry.commit", workspace()));
     }
 
     /** The commit of the workspace and whether there were uncommitted changes; empty without a commit. */
@@ -83,7 +88,10 @@ public record LogEntry(
     public String outcome() {
         return switch (result) {
             case "unchanged" -> Messages.text("LogEntry.unchanged");
-            case "changed" -> changes == 0 ? Messages.text("LogEntry.ranHandlers", count(handlers.size(), "handler")) : Messages.text("LogEntry.changed", resources());
+            case "changed" ->
+                changes == 0
+                        ? Messages.text("LogEntry.ranHandlers", count(handlers.size(), "handler"))
+                        : Messages.text("LogEntry.changed", resources());
             case "failed" -> Messages.text("LogEntry.failed", resources());
             case "interrupted" -> Messages.text("LogEntry.interrupted", resources());
             default -> Messages.text("LogEntry.unfinished", resources());

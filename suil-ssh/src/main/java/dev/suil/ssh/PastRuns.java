@@ -73,7 +73,8 @@ public final class PastRuns {
         if (shard.isEmpty()) {
             return false;
         }
-        List<Optional<Shard>> found = newer.stream().map(PastRuns::shard).distinct().toList();
+        List<Optional<Shard>> found =
+                newer.stream().map(PastRuns::shard).distinct().toList();
         if (!found.contains(shard)) {
             return true;
         }

@@ -141,8 +141,8 @@ public sealed interface RunEvent {
     /** The steps of a node, in order. */
     enum Step {
         CONNECT,
-/** Copies a NixOS system, before the first phase. */
-COPY,
+        /** Copies a NixOS system, before the first phase. */
+        COPY,
         PROBE,
         CONFIGS,
         FACTS,

@@ -23,7 +23,8 @@ final class PastRunsTest {
         shard("08:00:01", 2, "changed", "changed");
         shard("08:07:00", 1, "unchanged", "changed");
 
-        assertThat(runs()).containsExactly("changed changed changed changed", "unchanged unchanged unchanged unchanged");
+        assertThat(runs())
+                .containsExactly("changed changed changed changed", "unchanged unchanged unchanged unchanged");
     }
 
     @Test
@@ -52,7 +53,8 @@ final class PastRunsTest {
 
     private void shard(String time, int index, String first, String second) throws IOException {
         Path folder = workspace.resolve(".runs/20240101T" + time.replace(":", "") + "Z-" + index + "of2");
-        Files.writeString(Files.createDirectories(folder).resolve("run.json"), """
+        Files.writeString(
+                Files.createDirectories(folder).resolve("run.json"), """
                 {"run": {"all": true, "shard": "%2$d/2"}, "by": "eve", "interrupted": false,
                  "started": "2024-01-01T%1$sZ", "ended": "2024-01-01T%1$sZ",
                  "phases": [{"name": "main", "nodes": ["n%2$da", "n%2$db"]}],

@@ -51,12 +51,15 @@ public final class OtherTools {
                 Optional.of(Messages.text("OtherTools.vault"));
             case "-u", "--user" -> setting("ssh_user=USER", known);
             case "--private-key", "--key-file" -> setting("ssh_key=FILE", known);
-            case "-m", "-a" -> known.contains("--as") ? Optional.of(Messages.text("OtherTools.adHoc")) : Optional.empty();
+            case "-m", "-a" ->
+                known.contains("--as") ? Optional.of(Messages.text("OtherTools.adHoc")) : Optional.empty();
             default -> command(name);
         };
     }
 
     private static Optional<String> setting(String assignment, List<String> known) {
-        return known.contains("--set") ? Optional.of(Messages.text("OtherTools.setting", assignment)) : Optional.empty();
+        return known.contains("--set")
+                ? Optional.of(Messages.text("OtherTools.setting", assignment))
+                : Optional.empty();
     }
 }

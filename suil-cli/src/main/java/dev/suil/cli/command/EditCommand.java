@@ -117,19 +117,16 @@ final class EditCommand implements Subcommand {
     private static byte[] withHead(String text, @Nullable Problem problem) {
         String lineEnd = text.contains("\r\n") ? "\r\n" : "\n";
         StringBuilder head = new StringBuilder();
-        head.append(HEAD)
-                .append(Messages.text("EditCommand.secretHint"))
-                .append(lineEnd);
-        head.append(HEAD)
-                .append(Messages.text("EditCommand.blockHint"))
-                .append(lineEnd);
+        head.append(HEAD).append(Messages.text("EditCommand.secretHint")).append(lineEnd);
+        head.append(HEAD).append(Messages.text("EditCommand.blockHint")).append(lineEnd);
         if (problem != null) {
             @Nullable Origin place = problem.place();
             int line = place == null ? 0 : place.line() + 3;
             head.append(HEAD)
-                    .append(Messages.text("EditCommand.notSaved", 
-                        line == 0 ? "" : Messages.text("EditCommand.notSavedLine", line),
-                        problem.message().lines().findFirst().orElse("")))
+                    .append(Messages.text(
+                            "EditCommand.notSaved",
+                            line == 0 ? "" : Messages.text("EditCommand.notSavedLine", line),
+                            problem.message().lines().findFirst().orElse("")))
                     .append(lineEnd);
         }
         return (head + text).getBytes(StandardCharsets.UTF_8);

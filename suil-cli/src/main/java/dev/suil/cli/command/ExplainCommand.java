@@ -50,8 +50,9 @@ final class ExplainCommand implements Subcommand {
             invocation.print(
                     out -> JsonOutput.document(out, json -> ExplanationJson.write(explanations, allLayers, json)));
         } else {
-            invocation.page(new ExplanationText(invocation.colours(), allLayers, invocation.verbosity() > 0, invocation.width())
-                    .of(explanations.list()));
+            invocation.page(
+                    new ExplanationText(invocation.colours(), allLayers, invocation.verbosity() > 0, invocation.width())
+                            .of(explanations.list()));
         }
         return invocation.end(explanations.problems());
     }

@@ -1,7 +1,5 @@
 package dev.suil.cli.command;
 
-import dev.suil.ssh.internal.nix.NixEvaluation;
-import dev.suil.data.Value;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
@@ -9,12 +7,13 @@ import dev.suil.Run;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.data.Scalar;
+import dev.suil.data.Value;
 import dev.suil.internal.export.Exports;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
+import dev.suil.ssh.internal.nix.NixEvaluation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +40,7 @@ final class ExportCommand implements Subcommand {
         Directory directory =
                 ModuleSchemas.typed(workspace, workspace.resolve(Run.all().scope(Run.Scope.WORKSPACE)));
         ObjectNode results = Exports.evaluate(directory, exports);
-results.setAll(NixEvaluation.exports(workspace.root(), directory, exports));
+        results.setAll(NixEvaluation.exports(workspace.root(), directory, exports));
         invocation.print(out -> JsonOutput.document(out, name.isPresent() ? results.get(name.get()) : results));
         return ExitCode.OK;
     }

@@ -42,7 +42,8 @@ final class FactsCommand implements Subcommand {
         List<List<String>> rows = new ArrayList<>();
         for (Node node : directory.nodes()) {
             OsFacts os = node.os();
-            rows.add(os == null ? List.of(node.name(), Messages.text("PackageUpgrades.unknown")) : row(node.name(), os));
+            rows.add(
+                    os == null ? List.of(node.name(), Messages.text("PackageUpgrades.unknown")) : row(node.name(), os));
         }
         return Columns.of(rows);
     }

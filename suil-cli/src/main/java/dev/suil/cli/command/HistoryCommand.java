@@ -49,7 +49,11 @@ final class HistoryCommand implements Subcommand {
                 () -> {
                     applies.sort(Apply.NEWEST_FIRST);
                     return HistoryText.of(
-                            applies, invocation.verbosity() > 0, invocation.width(), invocation.colours(), invocation.times());
+                            applies,
+                            invocation.verbosity() > 0,
+                            invocation.width(),
+                            invocation.colours(),
+                            invocation.times());
                 },
                 Messages.text("HistoryCommand.noAppliesLogsThese"),
                 json -> {

@@ -34,8 +34,7 @@ import java.util.stream.Stream;
 /** {@code suil import ansible}: turns an inventory into layers, roles and labels. */
 final class ImportAnsible {
 
-    static final String DETAILS =
-            Messages.text("ImportAnsible.details");
+    static final String DETAILS = Messages.text("ImportAnsible.details");
 
     private static final String LABEL = "--label";
     private static final String PLAYBOOKS = "--playbook-dir";
@@ -200,11 +199,13 @@ final class ImportAnsible {
         List<List<String>> rows = new ArrayList<>();
         result.roles().forEach((role, count) -> rows.add(List.of("  role " + role, RunText.count(count, "node"))));
         result.labels().forEach((label, values) -> {
-            String more = values.size() <= SHOWN ? "" : " " + Messages.text("ResolvedRun.andMore", values.size() - SHOWN);
+            String more =
+                    values.size() <= SHOWN ? "" : " " + Messages.text("ResolvedRun.andMore", values.size() - SHOWN);
             rows.add(List.of(
                     "  label " + label, String.join(", ", values.subList(0, Math.min(SHOWN, values.size()))) + more));
         });
-        StringBuilder text = new StringBuilder(Messages.text("ImportAnsible.imported", RunText.count(nodes, "node"), Columns.of(rows)));
+        StringBuilder text = new StringBuilder(
+                Messages.text("ImportAnsible.imported", RunText.count(nodes, "node"), Columns.of(rows)));
         for (Note.Kind kind : Note.Kind.values()) {
             List<List<String>> places = result.notes().stream()
                     .filter(note -> note.kind() == kind)
@@ -220,7 +221,9 @@ final class ImportAnsible {
                 text.append(Columns.of(places.subList(0, shown)));
             }
             if (shown < places.size()) {
-                text.append("    ").append(Messages.text("ImportAnsible.more", places.size() - shown)).append("\n");
+                text.append("    ")
+                        .append(Messages.text("ImportAnsible.more", places.size() - shown))
+                        .append("\n");
             }
         }
         return Messages.text("ImportAnsible.next", text) + "\n";

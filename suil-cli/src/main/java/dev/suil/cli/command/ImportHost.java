@@ -110,6 +110,15 @@ final class ImportHost {
         draft.groups().forEach((group, count) -> groups.add(List.of("  " + group, RunText.count(count, "resource"))));
         List<List<String>> leftOut = new ArrayList<>();
         draft.leftOut().forEach((kind, names) -> leftOut.add(List.of("  " + kind, names)));
-        return Messages.text("ImportHost.created", module, node, Columns.of(groups), leftOut.isEmpty() ? "" : Messages.text("ImportHost.leftOut", Columns.of(leftOut)), module, node, module) + "\n";
+        return Messages.text(
+                        "ImportHost.created",
+                        module,
+                        node,
+                        Columns.of(groups),
+                        leftOut.isEmpty() ? "" : Messages.text("ImportHost.leftOut", Columns.of(leftOut)),
+                        module,
+                        node,
+                        module)
+                + "\n";
     }
 }

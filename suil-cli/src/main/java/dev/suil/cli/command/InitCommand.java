@@ -101,7 +101,8 @@ final class InitCommand implements Subcommand {
         String before = Files.exists(file) ? Files.readString(file) : "";
         if (!before.lines().toList().containsAll(IGNORED)) {
             String start = before.isEmpty() || before.endsWith("\n") ? before : before + "\n";
-            Files.writeString(file, start + Messages.text("InitCommand.ignoreHeader") + "\n" + String.join("\n", IGNORED) + "\n");
+            Files.writeString(
+                    file, start + Messages.text("InitCommand.ignoreHeader") + "\n" + String.join("\n", IGNORED) + "\n");
         }
     }
 

@@ -66,8 +66,9 @@ public final class InteractiveCommand implements Subcommand {
         int shown = suil(invocation, apply);
         while (true) {
             boolean good = shown == ExitCode.OK;
-            String menu =
-                    good ? Messages.text("InteractiveCommand.menu") : Messages.text("InteractiveCommand.menuAfterError");
+            String menu = good
+                    ? Messages.text("InteractiveCommand.menu")
+                    : Messages.text("InteractiveCommand.menuAfterError");
             String answer = lines.ask(menu).orElse("q");
             if (answer.equals("q")) {
                 return Optional.of(shown);
@@ -83,7 +84,9 @@ public final class InteractiveCommand implements Subcommand {
                 }
                 invocation.text().print(Messages.text("InteractiveCommand.nothingApplied"));
             } else {
-                invocation.text().print(Messages.text("InteractiveCommand.unknownAnswer", good ? "d, a, r" : "r", answer));
+                invocation
+                        .text()
+                        .print(Messages.text("InteractiveCommand.unknownAnswer", good ? "d, a, r" : "r", answer));
             }
         }
     }

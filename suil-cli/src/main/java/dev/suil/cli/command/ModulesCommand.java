@@ -65,7 +65,9 @@ final class ModulesCommand implements Subcommand {
     }
 
     private static String requires(ModuleName module) {
-        return module.requires().isEmpty() ? "" : Messages.text("ModulesCommand.requires", String.join(", ", module.requires()));
+        return module.requires().isEmpty()
+                ? ""
+                : Messages.text("ModulesCommand.requires", String.join(", ", module.requires()));
     }
 
     private static void write(List<ModuleName> modules, JsonGenerator json) throws IOException {

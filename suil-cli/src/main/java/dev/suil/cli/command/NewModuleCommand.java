@@ -62,7 +62,9 @@ final class NewModuleCommand implements Subcommand {
         Optional<String> copied = invocation.option(COPY);
         Map<String, Bytes> files;
         try {
-            files = copied.isPresent() ? copy(copied.get(), name, invocation.settings().cache()) : template(name);
+            files = copied.isPresent()
+                    ? copy(copied.get(), name, invocation.settings().cache())
+                    : template(name);
             NewFiles.writeFolder(folder, files);
         } catch (IOException e) {
             throw new CommandException(
@@ -73,7 +75,9 @@ final class NewModuleCommand implements Subcommand {
         if (invocation.json()) {
             printWritten(
                     invocation,
-                    files.keySet().stream().map(file -> "modules/" + name + "/" + file).toList());
+                    files.keySet().stream()
+                            .map(file -> "modules/" + name + "/" + file)
+                            .toList());
             return ExitCode.OK;
         }
         if (copied.isPresent()) {
@@ -98,8 +102,7 @@ final class NewModuleCommand implements Subcommand {
         Path source = ReadyModules.folder(cache).resolve(from);
         if (!Names.isModule(from) || !Files.isDirectory(source)) {
             throw CommandException.usage(
-                    Messages.text("ModuleHomes.suilNoModuleOwn", from),
-                    Suggest.hint(from, ReadyModules.names(cache)));
+                    Messages.text("ModuleHomes.suilNoModuleOwn", from), Suggest.hint(from, ReadyModules.names(cache)));
         }
         Map<String, Bytes> copy = new LinkedHashMap<>();
         try (Stream<Path> files = Files.walk(source)) {

@@ -77,7 +77,8 @@ final class PlanOptions {
     static Optional<Path> out(Invocation invocation, boolean dryRun) {
         Optional<String> name = invocation.option(OUT);
         if (name.isPresent() && !dryRun) {
-            throw CommandException.usage(Messages.text("PlanOptions.needsDryRun", OUT), Messages.text("PlanOptions.onlyDryRunCreates"));
+            throw CommandException.usage(
+                    Messages.text("PlanOptions.needsDryRun", OUT), Messages.text("PlanOptions.onlyDryRunCreates"));
         } else if (name.isPresent() && invocation.has("--set")) {
             throw CommandException.usage(
                     Messages.text("PlanOptions.cannotUsedSet", OUT),

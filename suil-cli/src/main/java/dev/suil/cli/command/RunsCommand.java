@@ -75,7 +75,8 @@ final class RunsCommand implements Subcommand {
         } else if (invocation.has(HTML)) {
             invocation.out().print(RunsHtml.page(run, nodes, invocation.times()));
         } else {
-            invocation.page(RunsText.show(run, nodes, invocation.verbosity() > 0, invocation.colours(), invocation.times()));
+            invocation.page(
+                    RunsText.show(run, nodes, invocation.verbosity() > 0, invocation.colours(), invocation.times()));
         }
     }
 
@@ -86,7 +87,9 @@ final class RunsCommand implements Subcommand {
         PastRun to = two ? find(runs, invocation, 2, 0) : found(runs, PastRuns.LAST, 0);
         RunsDiff all = RunsDiff.of(from, to);
         List<String> nodes = nodes(
-                invocation, all.nodes().stream().map(RunsDiff.Node::name).toList(), Messages.text("RunsCommand.eitherRun", from.name(), to.name()));
+                invocation,
+                all.nodes().stream().map(RunsDiff.Node::name).toList(),
+                Messages.text("RunsCommand.eitherRun", from.name(), to.name()));
         RunsDiff diff = all.of(nodes);
         if (invocation.json()) {
             invocation.print(out -> RunsJson.diff(diff, out));

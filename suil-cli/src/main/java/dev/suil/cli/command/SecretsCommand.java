@@ -158,12 +158,16 @@ final class SecretsCommand implements Subcommand {
             }));
         } else {
             invocation.warn(warnings);
-            String open =
-                    secrets == 0 ? Messages.text("RekeyCommand.thereNoSecrets") : Messages.text("SecretsCommand.allDecrypt", RunText.count(secrets, "secret"));
+            String open = secrets == 0
+                    ? Messages.text("RekeyCommand.thereNoSecrets")
+                    : Messages.text("SecretsCommand.allDecrypt", RunText.count(secrets, "secret"));
             invocation
                     .text()
                     .println(open
-                            + (plain.isEmpty() ? "" : Messages.text("SecretsCommand.notEncrypted", RunText.count(plain.size(), "value"))));
+                            + (plain.isEmpty()
+                                    ? ""
+                                    : Messages.text(
+                                            "SecretsCommand.notEncrypted", RunText.count(plain.size(), "value"))));
         }
         return ExitCode.OK;
     }

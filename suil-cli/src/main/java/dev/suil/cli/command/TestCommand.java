@@ -1,8 +1,7 @@
 package dev.suil.cli.command;
 
-import dev.suil.ssh.internal.run.NixosSystems;
-import dev.suil.Run;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.suil.Run;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
@@ -12,11 +11,11 @@ import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.module.tests.ModuleTests;
 import dev.suil.internal.module.tests.TestResult;
 import dev.suil.internal.text.Messages;
+import dev.suil.ssh.internal.run.NixosSystems;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,7 +50,8 @@ final class TestCommand implements Subcommand {
                         Messages.text("TestCommand.noModule", name), Messages.text("TestCommand.suilModulesListsThem"));
             }
         }
-        List<TestResult> results = results(invocation, Run.all(), names.isEmpty() ? known : names, invocation.has(UPDATE));
+        List<TestResult> results =
+                results(invocation, Run.all(), names.isEmpty() ? known : names, invocation.has(UPDATE));
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, json -> write(results, json)));
         } else {
@@ -85,11 +85,12 @@ final class TestCommand implements Subcommand {
         for (String module : modules) {
             results.addAll(ModuleTests.run(invocation.workspace(), cache, module, update));
         }
-results.addAll(NixosSystems.test(invocation.open(), run, modules, line -> {
-invocation.err().println(line);
-invocation.err().flush();
-}));
-return results; }
+        results.addAll(NixosSystems.test(invocation.open(), run, modules, line -> {
+            invocation.err().println(line);
+            invocation.err().flush();
+        }));
+        return results;
+    }
 
     private static void show(List<TestResult> results, PrintStream out, boolean all) {
         int failed = 0;

@@ -62,9 +62,15 @@ final class ValidateCommand implements Subcommand {
         if (!well) {
             throw new SuilException(checked.problems());
         }
-        String found = Messages.text("ValidateCommand.checked", RunText.count(checked.nodes(), "node"), RunText.count(checked.modules(), "module")) + " ";
+        String found = Messages.text(
+                        "ValidateCommand.checked",
+                        RunText.count(checked.nodes(), "node"),
+                        RunText.count(checked.modules(), "module"))
+                + " ";
         if (!checked.warnings().isEmpty()) {
-            found += Messages.text("ValidateCommand.onlyWarnings", RunText.count(checked.warnings().size(), "warning"));
+            found += Messages.text(
+                    "ValidateCommand.onlyWarnings",
+                    RunText.count(checked.warnings().size(), "warning"));
         } else {
             found += checked.unchecked().isEmpty() ? "OK" : Messages.text("ValidateCommand.noErrors");
         }

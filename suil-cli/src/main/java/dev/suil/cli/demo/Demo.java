@@ -72,7 +72,8 @@ public final class Demo {
         out.print("\n" + Messages.text("Demo.noticeChanged", NODE_FILE, OTHER_NOTICE) + "\n");
         return steps(
                 new Step(Messages.text("Demo.secondDryRunStep"), "apply", "--node", NODE, "--dry-run"),
-                new Step(Messages.text("Demo.secondApplyStep"), "apply", "--node", NODE, "--confirm", "--diff", "none"));
+                new Step(
+                        Messages.text("Demo.secondApplyStep"), "apply", "--node", NODE, "--confirm", "--diff", "none"));
     }
 
     private record Step(String title, List<String> arguments) {

@@ -24,8 +24,7 @@ public final class ManualPages {
     private static final Map<String, String> SETTINGS = ordered(
             "SUIL_AGE_KEY", Messages.text("ManualPages.ageKey"),
             "SUIL_AGE_KEY_FILE", Messages.text("ManualPages.ageKeyFile"),
-            "SUIL_AGE_RECIPIENT",
-                    Messages.text("ManualPages.ageRecipient"),
+            "SUIL_AGE_RECIPIENT", Messages.text("ManualPages.ageRecipient"),
             "SUIL_SUDO_PASSWORD", Messages.text("ManualPages.sudoPassword"),
             "VISUAL, EDITOR", Messages.text("ManualPages.editor"),
             "SUIL_PAGER, PAGER", Messages.text("ManualPages.pager"),
@@ -48,8 +47,7 @@ public final class ManualPages {
                 .paragraph("suil [-C DIR] COMMAND [OPTION ...]")
                 .paragraph("suil")
                 .section("DESCRIPTION")
-                .paragraph(
-                        Messages.text("ManualPages.description"))
+                .paragraph(Messages.text("ManualPages.description"))
                 .section("COMMANDS");
         for (String name : Commands.NAMES) {
             Definition definition = Commands.named(name).orElseThrow().definition();

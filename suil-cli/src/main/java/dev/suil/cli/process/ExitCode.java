@@ -36,7 +36,9 @@ public final class ExitCode {
             return OK;
         } else if (codes.equals(Set.of(ProblemCode.SELECTOR_NOTHING))) {
             return USAGE;
-        } else if (codes.equals(Set.of(ProblemCode.NIXOS_BUILD))) { return FAILED; }
+        } else if (codes.equals(Set.of(ProblemCode.NIXOS_BUILD))) {
+            return FAILED;
+        }
         // The data is correct. Without records on this machine, the host detects this problem, and the node fails.
         return codes.equals(Set.of(ProblemCode.LOOKUP_NARROWED)) ? FAILED : DATA;
     }

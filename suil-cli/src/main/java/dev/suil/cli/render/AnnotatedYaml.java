@@ -109,7 +109,8 @@ final class AnnotatedYaml {
             if (gone.value() == null && !contributions.isEmpty()) {
                 Contribution last = contributions.get(contributions.size() - 1);
                 lines.add(new Line(
-                        Messages.text("AnnotatedYaml.deleted", " ".repeat(indent), YamlScalars.text(last(gone))), place(last)));
+                        Messages.text("AnnotatedYaml.deleted", " ".repeat(indent), YamlScalars.text(last(gone))),
+                        place(last)));
             }
         }
     }
@@ -152,7 +153,8 @@ final class AnnotatedYaml {
             return holds ? "" : Harmless.inLine(value.origin().toString());
         }
         if (part == null) {
-            return Harmless.inLine(Messages.text("AnnotatedYaml.lookedUp", value.origin())); // the whole list comes from one lookup
+            return Harmless.inLine(
+                    Messages.text("AnnotatedYaml.lookedUp", value.origin())); // the whole list comes from one lookup
         }
         List<Contribution> parts = part.contributions().stream()
                 .filter(one -> one.effect() != Effect.NOTHING)

@@ -69,7 +69,10 @@ public final class Annotations {
                 err.flush();
             } else if (event instanceof RunEvent.OperationEnded e && e.status() != 0) {
                 @Nullable Origin place = places.get(e.node() + " " + e.resource());
-                err.print(one("error", place, Messages.text("Annotations.operationFailed", e.node(), e.summary(), e.output())));
+                err.print(one(
+                        "error",
+                        place,
+                        Messages.text("Annotations.operationFailed", e.node(), e.summary(), e.output())));
                 err.flush();
             }
         };

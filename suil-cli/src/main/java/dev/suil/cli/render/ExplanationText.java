@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExplanationText {
 
-    private static final List<String> HEADER = List.of(Messages.text("ExplanationText.layerHeading"), "effect", Messages.text("ExplanationText.valueHeading"));
+    private static final List<String> HEADER = List.of(
+            Messages.text("ExplanationText.layerHeading"), "effect", Messages.text("ExplanationText.valueHeading"));
 
     private final Colours colours;
     private final int width;
@@ -94,7 +95,11 @@ public final class ExplanationText {
         List<List<String>> wider = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             List<String> row = rows.get(i);
-            wider.add(List.of(row.get(0), i == 0 ? Messages.text("ExplanationText.patternHeading") : finder(layers.get(i - 1)), row.get(1), row.get(2)));
+            wider.add(List.of(
+                    row.get(0),
+                    i == 0 ? Messages.text("ExplanationText.patternHeading") : finder(layers.get(i - 1)),
+                    row.get(1),
+                    row.get(2)));
         }
         return wider;
     }
@@ -103,7 +108,9 @@ public final class ExplanationText {
         String module = layer.module() == null
                 ? ""
                 : "module " + layer.module()
-                        + (layer.requiredBy() == null ? "" : Messages.text("ExplanationText.requiredBy", layer.requiredBy()));
+                        + (layer.requiredBy() == null
+                                ? ""
+                                : Messages.text("ExplanationText.requiredBy", layer.requiredBy()));
         if (layer.pattern() != null) {
             return layer.pattern() + (layer.requiredBy() == null ? "" : " (" + module + ")");
         }
@@ -131,7 +138,10 @@ public final class ExplanationText {
             case REPLACED -> "replaced";
             case DELETED -> "deleted";
             case LOOKED_UP -> Messages.text("ExplanationText.lookedUp");
-            case NOTHING -> part.tag() == null ? Messages.text("ExplanationText.addsNothing") : Messages.text("ExplanationText.nothingToDelete");
+            case NOTHING ->
+                part.tag() == null
+                        ? Messages.text("ExplanationText.addsNothing")
+                        : Messages.text("ExplanationText.nothingToDelete");
         };
         return part.tag() == null ? word : Messages.text("ExplanationText.effectOfTag", word, part.tag());
     }

@@ -52,7 +52,8 @@ final class LookupText {
             }
         }
         StringBuilder text = new StringBuilder("  ")
-                .append(Messages.text("LookupText.heading", 
+                .append(Messages.text(
+                        "LookupText.heading",
                         Harmless.inLine(question(lookup.marker())),
                         Harmless.inLine(lookup.marker().origin().toString())))
                 .append('\n');
@@ -64,7 +65,9 @@ final class LookupText {
                 .lines()
                 .forEach(line -> text.append("    ").append(line).append('\n'));
         if (shown < rows.size()) {
-            text.append("    ").append(Messages.text("LookupText.more", rows.size() - shown)).append("\n");
+            text.append("    ")
+                    .append(Messages.text("LookupText.more", rows.size() - shown))
+                    .append("\n");
         }
         others.forEach((reason, nodes) -> text.append("    skipped: ")
                 .append(why(reason, lookup.marker()))
@@ -84,8 +87,11 @@ final class LookupText {
         return switch (reason) {
             case NAME -> Messages.text("LookupText.otherName");
             case ROLE -> Messages.text("LookupText.otherRole");
-            case SELF -> marker.self() == Self.ONLY ? Messages.text("LookupText.notSelf") : Messages.text("LookupText.self");
-            case NOT_SET -> Messages.text("LookupText.noValue", Harmless.inLine(marker.field().toString()));
+            case SELF ->
+                marker.self() == Self.ONLY ? Messages.text("LookupText.notSelf") : Messages.text("LookupText.self");
+            case NOT_SET ->
+                Messages.text(
+                        "LookupText.noValue", Harmless.inLine(marker.field().toString()));
             case EMPTY -> "empty";
             case IP -> marker.ip() == Ip.V4 ? Messages.text("LookupText.noIpv4") : Messages.text("LookupText.noIpv6");
         };

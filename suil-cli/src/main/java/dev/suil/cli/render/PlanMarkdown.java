@@ -48,9 +48,14 @@ public final class PlanMarkdown {
         long changes = plan.nodes().stream()
                 .filter(node -> node.message() == null && !node.isEmpty())
                 .count();
-        text.append(Messages.text("PlanMarkdown.heading", RunText.run(plan.selected()))).append(": ");
-        text.append(changes == 0 ? Messages.text("PlanMarkdown.noChanges") : Messages.text("PlanMarkdown.changes", RunText.count((int) changes, "node")));
-        text.append(failed.isEmpty() ? "" : Messages.text("PlanMarkdown.failed", failed.size())).append("\n\n");
+        text.append(Messages.text("PlanMarkdown.heading", RunText.run(plan.selected())))
+                .append(": ");
+        text.append(
+                changes == 0
+                        ? Messages.text("PlanMarkdown.noChanges")
+                        : Messages.text("PlanMarkdown.changes", RunText.count((int) changes, "node")));
+        text.append(failed.isEmpty() ? "" : Messages.text("PlanMarkdown.failed", failed.size()))
+                .append("\n\n");
         if (plan.commit() != null) {
             text.append("Commit ").append(code(plan.commit()));
             text.append(plan.dirty() ? " " + Messages.text("PlanMarkdown.localChanges") + "\n\n" : "\n\n");
@@ -64,7 +69,8 @@ public final class PlanMarkdown {
         });
         changed.values().forEach(this::add);
         if (!unchanged.isEmpty() && changes + failed.size() > 0) {
-            text.append(Messages.text("PlanMarkdown.unchanged", names(unchanged))).append("\n");
+            text.append(Messages.text("PlanMarkdown.unchanged", names(unchanged)))
+                    .append("\n");
         }
     }
 

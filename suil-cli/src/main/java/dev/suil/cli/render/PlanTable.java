@@ -40,7 +40,8 @@ final class PlanTable {
      *     {@link RunEvent.CommandPlanned}
      */
     String of(String node, List<RunEvent> planned) {
-        String heading = colours.heading(node) + ": " + (dryRun ? Messages.text("PlanTable.wouldChange") : Messages.text("PlanTable.toChange")) + "\n";
+        String heading = colours.heading(node) + ": "
+                + (dryRun ? Messages.text("PlanTable.wouldChange") : Messages.text("PlanTable.toChange")) + "\n";
         Table withPlaces = table(planned, true);
         return heading + (verbose || withPlaces.fits() ? withPlaces : table(planned, false));
     }
@@ -68,7 +69,9 @@ final class PlanTable {
                 cells.addAll(List.of(
                         e.module(),
                         "handler " + e.handler(),
-                        e.undecided() ? UNDECIDED : dryRun ? Messages.text("PlanTable.wouldRun") : Messages.text("PlanTable.toRun")));
+                        e.undecided()
+                                ? UNDECIDED
+                                : dryRun ? Messages.text("PlanTable.wouldRun") : Messages.text("PlanTable.toRun")));
             } else if (event instanceof RunEvent.CommandPlanned e) {
                 cells.addAll(List.of(e.when(), "on " + String.join(", ", e.on()), e.command()));
             }

@@ -68,17 +68,23 @@ public final class ProblemText {
         }
         Origin other = problem.other();
         if (other != null) {
-            text.append("  " + Messages.text("Problem.seeAlso") + " ").append(Harmless.inLine(other.toString())).append('\n');
+            text.append("  " + Messages.text("Problem.seeAlso") + " ")
+                    .append(Harmless.inLine(other.toString()))
+                    .append('\n');
             if (shown) {
                 text.append(lines.excerpt(other, colours));
             }
         }
         if (problem.node() != null) {
-            text.append("  ").append(Messages.text("ProblemText.forNode", Harmless.inLine(problem.nodes()))).append('\n');
+            text.append("  ")
+                    .append(Messages.text("ProblemText.forNode", Harmless.inLine(problem.nodes())))
+                    .append('\n');
         }
         if (problem.hint() != null) {
             // The hint can be the output of a program, such as the log of a build.
-for (String line : problem.hint().split("\n {0,2}")) { text.append("  ").append(Harmless.inLine(line)).append('\n'); }
+            for (String line : problem.hint().split("\n {0,2}")) {
+                text.append("  ").append(Harmless.inLine(line)).append('\n');
+            }
         }
     }
 

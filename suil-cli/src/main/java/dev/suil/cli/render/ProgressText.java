@@ -104,7 +104,10 @@ public final class ProgressText implements RunListener {
         List<String> lines = text.lines().toList();
         return lines.size() <= MAX_NOTICE_LINES + 1
                 ? text
-                : Messages.text("ProgressText.moreLines", String.join("\n", lines.subList(0, MAX_NOTICE_LINES)), lines.size() - MAX_NOTICE_LINES);
+                : Messages.text(
+                        "ProgressText.moreLines",
+                        String.join("\n", lines.subList(0, MAX_NOTICE_LINES)),
+                        lines.size() - MAX_NOTICE_LINES);
     }
 
     /** Prints the planned changes of a node. They are complete when its next step begins. */

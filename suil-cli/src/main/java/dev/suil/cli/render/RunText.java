@@ -44,8 +44,7 @@ public final class RunText {
         }
         if (!provisional.isEmpty()) {
             String facts = provisional.size() == 1 ? "--node " + provisional.get(0) : flags(directory.run());
-            String note =
-                    Messages.text("RunText.provisional", facts);
+            String note = Messages.text("RunText.provisional", facts);
             text.append('\n')
                     .append(String.join("\n", Wrapping.wrap(note, width)))
                     .append('\n');
@@ -124,7 +123,9 @@ public final class RunText {
         text.append(node.labels().isEmpty() ? "" : ", " + labels(node, ", "));
         text.append('\n').append("    modules: ").append(modules(node)).append('\n');
         if (node.provisional()) {
-            text.append("    ").append(Messages.text("RunText.provisionalNode", node.name())).append('\n');
+            text.append("    ")
+                    .append(Messages.text("RunText.provisionalNode", node.name()))
+                    .append('\n');
         }
         return text.toString();
     }
@@ -150,7 +151,8 @@ public final class RunText {
             String name = modules.get(i).name();
             String by = modules.get(i).requiredBy();
             group = by == null ? 0 : group + 1;
-            if (by == null || (i + 1 < modules.size() && by.equals(modules.get(i + 1).requiredBy()))) {
+            if (by == null
+                    || (i + 1 < modules.size() && by.equals(modules.get(i + 1).requiredBy()))) {
                 names.add(name);
             } else {
                 names.add(

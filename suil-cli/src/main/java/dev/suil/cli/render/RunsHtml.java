@@ -118,7 +118,8 @@ public final class RunsHtml {
             page.append("<p class=\"dim\">").append(escaped(record.hint())).append("</p>\n");
         }
         if (!record.planned().isEmpty()) {
-            page.append("<h3>" + Messages.text("RunsHtml.changes") + "</h3>\n").append(ChangesHtml.of(record.planned()));
+            page.append("<h3>" + Messages.text("RunsHtml.changes") + "</h3>\n")
+                    .append(ChangesHtml.of(record.planned()));
         }
         operations(record);
         remaining(record);
@@ -155,7 +156,8 @@ public final class RunsHtml {
             if (!operation.output().isBlank()) {
                 page.append("<tr><td></td><td colspan=\"4\">")
                         .append(done ? "<details>" : "<details open>")
-                        .append("<summary class=\"dim\">" + Messages.text("RunsHtml.output") + "</summary><pre class=\"output\">")
+                        .append("<summary class=\"dim\">" + Messages.text("RunsHtml.output")
+                                + "</summary><pre class=\"output\">")
                         .append(escaped(operation.output()))
                         .append("</pre></details></td></tr>\n");
             }
@@ -168,7 +170,11 @@ public final class RunsHtml {
             page.append("<h3>" + Messages.text("RunsHtml.remaining") + "</h3>\n");
             record.remaining()
                     .forEach(left -> page.append("<p class=\"message\">")
-                            .append(escaped(Messages.text("RunsHtml.stillDiffers", left.module(), left.resource(), String.join(", ", left.differs()))))
+                            .append(escaped(Messages.text(
+                                    "RunsHtml.stillDiffers",
+                                    left.module(),
+                                    left.resource(),
+                                    String.join(", ", left.differs()))))
                             .append("</p>\n"));
             record.problems()
                     .forEach(problem ->
@@ -193,7 +199,8 @@ public final class RunsHtml {
     private void config(String name) {
         @Nullable String config = run.config(name);
         if (config != null) {
-            page.append("<details><summary class=\"dim\">" + Messages.text("RunsHtml.configuration") + "</summary><pre>")
+            page.append("<details><summary class=\"dim\">" + Messages.text("RunsHtml.configuration")
+                            + "</summary><pre>")
                     .append(escaped(config))
                     .append("</pre></details>\n");
         }

@@ -98,7 +98,8 @@ public final class RunsText {
         }
         node.remaining()
                 .forEach(left -> text.append("  ")
-                        .append(Messages.text("RunsText.stillDiffers", left.resource(), String.join(", ", left.differs())))
+                        .append(Messages.text(
+                                "RunsText.stillDiffers", left.resource(), String.join(", ", left.differs())))
                         .append('\n'));
     }
 
@@ -138,8 +139,7 @@ public final class RunsText {
             text.append(words(node.before())).append(" -> ").append(words(node.after()));
         }
         text.append('\n');
-        node.code()
-                .forEach(module -> text.append("  " + Messages.text("RunsText.codeChanged", module) + "\n"));
+        node.code().forEach(module -> text.append("  " + Messages.text("RunsText.codeChanged", module) + "\n"));
         node.removed()
                 .forEach(id ->
                         text.append("  ").append(colours.removed("- " + id)).append('\n'));

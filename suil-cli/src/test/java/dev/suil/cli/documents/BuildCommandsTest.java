@@ -32,7 +32,8 @@ final class BuildCommandsTest {
 
     @Test
     void commandsAreValidShell() throws Exception {
-        assertThat(new ProcessBuilder("sh", "-nc", commands()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("sh", "-nc", commands()).start().waitFor())
+                .isZero();
     }
 
     @Test
@@ -40,7 +41,8 @@ final class BuildCommandsTest {
         List<Path> sources = Pages.testSources();
 
         assertThat(named("([*\\w]+(?:Test|Benchmark)\\b|(?<=dev\\.suil\\.bench\\.)\\w+)"))
-                .allMatch(name -> sources.stream().anyMatch(file -> file.toString().endsWith(("/" + name + ".java").replace("/*", ""))));
+                .allMatch(name -> sources.stream()
+                        .anyMatch(file -> file.toString().endsWith(("/" + name + ".java").replace("/*", ""))));
     }
 
     @Test
@@ -52,7 +54,9 @@ final class BuildCommandsTest {
 
     @Test
     void profilesExist() throws IOException {
-        String poms = Stream.of("../pom.xml", "../suil-core/pom.xml", "pom.xml").map(pom -> Pages.text(Path.of(pom))).collect(Collectors.joining());
+        String poms = Stream.of("../pom.xml", "../suil-core/pom.xml", "pom.xml")
+                .map(pom -> Pages.text(Path.of(pom)))
+                .collect(Collectors.joining());
 
         assertThat(named(" -P(\\w+)")).allMatch(profile -> poms.contains("<id>" + profile + "</id>"));
     }
@@ -71,7 +75,11 @@ final class BuildCommandsTest {
     }
 
     private static List<String> named(String pattern) throws IOException {
-        List<String> names = Pattern.compile(pattern).matcher(commands()).results().map(name -> name.group(1)).toList();
+        List<String> names = Pattern.compile(pattern)
+                .matcher(commands())
+                .results()
+                .map(name -> name.group(1))
+                .toList();
         assertThat(names).isNotEmpty();
         return names;
     }

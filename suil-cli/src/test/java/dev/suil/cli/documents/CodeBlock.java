@@ -14,8 +14,8 @@ record CodeBlock(String language, String argument, String code) {
 
     static final String INDENTED = "indented";
 
-    private static final Pattern BLOCK = Pattern.compile("(?m)^( *)(```+|~~~+)(\\S*) ?(.*)\n((?s:.*?))^\\1\\2$"
-            + "|(?<=\n\n)((?: {4}(?! *```).*\n|\n(?= {4}))++)");
+    private static final Pattern BLOCK = Pattern.compile(
+            "(?m)^( *)(```+|~~~+)(\\S*) ?(.*)\n((?s:.*?))^\\1\\2$" + "|(?<=\n\n)((?: {4}(?! *```).*\n|\n(?= {4}))++)");
 
     /** The blocks of a page, in order. */
     static List<CodeBlock> in(String page) {
@@ -23,7 +23,10 @@ record CodeBlock(String language, String argument, String code) {
                 .results()
                 .map(block -> block.group(6) != null
                         ? new CodeBlock(INDENTED, "", block.group(6).indent(-4))
-                        : new CodeBlock(block.group(3), block.group(4), block.group(5).indent(-block.group(1).length())))
+                        : new CodeBlock(
+                                block.group(3),
+                                block.group(4),
+                                block.group(5).indent(-block.group(1).length())))
                 .toList();
     }
 

@@ -26,7 +26,8 @@ final class CommandsInDocumentsTest {
 
     private static final Pattern INDENTED = Pattern.compile("(?m)^    (suil [^\\[\n][^\n]*?)(?:  [^\n]*)?$");
     private static final Pattern INLINE = Pattern.compile("`(?:[^` ,.)\n][^`\n]*[( ])?(suil [a-z][^`\n]*)`");
-    private static final Predicate<String> CONNECTS = Pattern.compile("--dry-run|--confirm").asPredicate();
+    private static final Predicate<String> CONNECTS =
+            Pattern.compile("--dry-run|--confirm").asPredicate();
 
     @TempDir
     Path scratch;
@@ -72,7 +73,8 @@ final class CommandsInDocumentsTest {
     @ParameterizedTest
     @MethodSource("example")
     void commandOfTheExampleWorks(String line) throws IOException {
-        SuilCommand.Result result = SuilCommand.in(Pages.DOCS.resolve("example"), scratch).line(line);
+        SuilCommand.Result result =
+                SuilCommand.in(Pages.DOCS.resolve("example"), scratch).line(line);
         assertThat(result.exit()).as(result.all()).isZero();
     }
 

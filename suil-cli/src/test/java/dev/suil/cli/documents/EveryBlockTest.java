@@ -52,7 +52,8 @@ final class EveryBlockTest {
 
     private record Row(String page, String test, String count, Pattern start) {
         boolean has(CodeBlock block) {
-            return start.matcher((block.language() + " " + block.argument()).strip() + "\n" + block.code()).lookingAt();
+            return start.matcher((block.language() + " " + block.argument()).strip() + "\n" + block.code())
+                    .lookingAt();
         }
     }
 
@@ -70,15 +71,20 @@ final class EveryBlockTest {
                 left.removeAll(tested);
             }
         }
-        left.removeIf(block -> BuildCommandsTest.checks(block) || block.language().equals("diagram"));
+        left.removeIf(
+                block -> BuildCommandsTest.checks(block) || block.language().equals("diagram"));
 
-        assertThat(left).as("blocks of %s without a test: write one, and add it to EveryBlockTest.TESTS", page).isEmpty();
+        assertThat(left)
+                .as("blocks of %s without a test: write one, and add it to EveryBlockTest.TESTS", page)
+                .isEmpty();
     }
 
     @Test
     void everyListedTestNamesItsPage() throws IOException {
         for (Row row : rows()) {
-            assertThat(source(row.test()).contains(row.page().replaceFirst(".*/", ""))).as("%s", row).isTrue();
+            assertThat(source(row.test()).contains(row.page().replaceFirst(".*/", "")))
+                    .as("%s", row)
+                    .isTrue();
         }
     }
 
@@ -94,9 +100,19 @@ final class EveryBlockTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"    ls\n", "```\nls\n```\n", "- item\n\n  ```sh\n  ls\n  ```\n", "~~~sh\nls\n~~~\n", "```sh unused.sh\nls\n```\n", "```console hosts\nls\n```\n"})
+    @ValueSource(
+            strings = {
+                "    ls\n",
+                "```\nls\n```\n",
+                "- item\n\n  ```sh\n  ls\n  ```\n",
+                "~~~sh\nls\n~~~\n",
+                "```sh unused.sh\nls\n```\n",
+                "```console hosts\nls\n```\n"
+            })
     void blockThatIsNotFollowedIsFound(String block) {
-        assertThat(notFollowed("```console\n$ suil init\n```\n\n" + block)).map(CodeBlock::code).containsExactly("ls\n");
+        assertThat(notFollowed("```console\n$ suil init\n```\n\n" + block))
+                .map(CodeBlock::code)
+                .containsExactly("ls\n");
     }
 
     /** All blocks except the commands that need no host, and the files before the last such command. */
@@ -120,7 +136,9 @@ final class EveryBlockTest {
     }
 
     private static String source(String test) throws IOException {
-        List<Path> found = Pages.testSources().stream().filter(file -> file.endsWith(test + ".java")).toList();
+        List<Path> found = Pages.testSources().stream()
+                .filter(file -> file.endsWith(test + ".java"))
+                .toList();
         assertThat(found).as(test).hasSize(1);
         return Pages.text(found.get(0));
     }

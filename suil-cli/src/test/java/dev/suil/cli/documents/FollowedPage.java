@@ -44,21 +44,25 @@ public record FollowedPage(String text) {
 
     /** The part from a heading to the next one, of any level. */
     public FollowedPage section(String heading) {
-        Matcher section = Pattern.compile("(?ms)^#+ " + Pattern.quote(heading) + "$.*?(?=^\n##+ |\\z)").matcher(text);
+        Matcher section = Pattern.compile("(?ms)^#+ " + Pattern.quote(heading) + "$.*?(?=^\n##+ |\\z)")
+                .matcher(text);
         assertThat(section.find()).as("the page has the heading '%s'", heading).isTrue();
         return new FollowedPage(section.group());
     }
 
     /** The code of the only block in a language. */
     public String code(String language) {
-        List<CodeBlock> blocks = CodeBlock.in(text).stream().filter(block -> block.language().equals(language)).toList();
+        List<CodeBlock> blocks = CodeBlock.in(text).stream()
+                .filter(block -> block.language().equals(language))
+                .toList();
         assertThat(blocks).hasSize(1);
         return blocks.get(0).code();
     }
 
     /** Whether the page has commands that need no hosts. */
     public boolean hasCommands() {
-        return CodeBlock.in(text).stream().anyMatch(block -> block.isConsole() && block.argument().isEmpty());
+        return CodeBlock.in(text).stream()
+                .anyMatch(block -> block.isConsole() && block.argument().isEmpty());
     }
 
     /**
@@ -69,7 +73,8 @@ public record FollowedPage(String text) {
      */
     public String follow(SuilCommand suil, boolean hosts) throws IOException {
         List<CodeBlock> steps = CodeBlock.in(text).stream()
-                .filter(block -> block.isFile() || (block.isConsole() && (hosts || block.argument().isEmpty())))
+                .filter(block -> block.isFile()
+                        || (block.isConsole() && (hosts || block.argument().isEmpty())))
                 .toList();
         assertThat(steps).isNotEmpty();
         StringBuilder printed = new StringBuilder();

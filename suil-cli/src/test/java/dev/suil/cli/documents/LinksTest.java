@@ -46,7 +46,9 @@ final class LinksTest {
         return LINK.matcher(Pages.text(page))
                 .results()
                 .map(link -> new Link(
-                        link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)).normalize(),
+                        link.group(1).isEmpty()
+                                ? page
+                                : page.resolveSibling(link.group(1)).normalize(),
                         link.group(2) == null ? "" : link.group(2)))
                 .toList();
     }
@@ -54,7 +56,10 @@ final class LinksTest {
     private static List<String> headings(Path page) {
         return HEADING.matcher(Pages.text(page))
                 .results()
-                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
+                .map(heading -> heading.group(1)
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\w -]", "")
+                        .replace(' ', '-'))
                 .toList();
     }
 }

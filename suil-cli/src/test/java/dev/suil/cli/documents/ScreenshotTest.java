@@ -38,7 +38,8 @@ final class ScreenshotTest {
         Files.writeString(root.resolve("shop.conf"), "port = 8080\nworkers = 2\n");
         String screen;
         try (EmbeddedNode host = EmbeddedNode.builder().root(root).start()) {
-            List<String> node = new ArrayList<>(List.of("role: web", "shop: {workers: 8}", "deployment:", "  ssh_config_file: /dev/null"));
+            List<String> node = new ArrayList<>(
+                    List.of("role: web", "shop: {workers: 8}", "deployment:", "  ssh_config_file: /dev/null"));
             host.deployment().forEach((key, value) -> node.add("  " + key + ": " + value));
             Path workspace = TestWorkspace.empty()
                     .role("web", "modules: [shop]", "shop: {workers: 2}")
@@ -55,7 +56,8 @@ final class ScreenshotTest {
         }
 
         // The folder of the host and the times differ from run to run.
-        String picture = svg(screen.replace(root.toString(), "/etc").replaceAll(" *(\u001B\\[2m)? *\\(?(\\d+ min )?\\d[\\d.]* m?s\\b\\)?", "$1"));
+        String picture = svg(screen.replace(root.toString(), "/etc")
+                .replaceAll(" *(\u001B\\[2m)? *\\(?(\\d+ min )?\\d[\\d.]* m?s\\b\\)?", "$1"));
 
         if ("write".equals(System.getProperty("suil.screens"))) {
             Files.writeString(PICTURE, picture);
@@ -64,7 +66,8 @@ final class ScreenshotTest {
     }
 
     private String typed(Path workspace, String... arguments) {
-        Map<String, String> env = new HashMap<>(SuilCommand.in(workspace, scratch).env());
+        Map<String, String> env =
+                new HashMap<>(SuilCommand.in(workspace, scratch).env());
         env.remove("NO_COLOR");
         env.putAll(Map.of("COLUMNS", "300", "SUIL_PAGER", "cat"));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -78,7 +81,8 @@ final class ScreenshotTest {
     private static String svg(String screen) {
         StringBuilder rows = new StringBuilder();
         int y = LINE_HEIGHT / 2;
-        for (String line : screen.replace("&", "&amp;").replace("<", "&lt;").lines().toList()) {
+        for (String line :
+                screen.replace("&", "&amp;").replace("<", "&lt;").lines().toList()) {
             y += line.isEmpty() ? LINE_HEIGHT / 2 : LINE_HEIGHT;
             String spans = COLOURED.matcher(line).replaceAll("<tspan class=\"c$1\">$2</tspan>");
             rows.append("<text x=\"16\" y=\"" + y + "\" xml:space=\"preserve\">" + spans + "</text>\n");

@@ -53,7 +53,8 @@ final class SettingsInDocumentsTest {
 
     @Test
     void inventoryScriptPrintsWhatAnsibleTakes() throws Exception {
-        List<String> words = started(fence(Pages.text(Pages.DOCS.resolve("reference/cli.md")), "sh inventory.sh"), Map.of());
+        List<String> words =
+                started(fence(Pages.text(Pages.DOCS.resolve("reference/cli.md")), "sh inventory.sh"), Map.of());
         assertThat(words).startsWith("-C", "/path/to/workspace");
 
         SuilCommand.Result result = SuilCommand.in(Pages.DOCS.resolve("example"), scratch)

@@ -23,19 +23,22 @@ final class SnippetsTest {
 
     @Test
     void requirementsDependOnTheOs() throws IOException {
-        TestWorkspace workspace = shop().module("shop", "requires.yaml", Pages.block("reference/modules.md", "all: [base]"));
+        TestWorkspace workspace =
+                shop().module("shop", "requires.yaml", Pages.block("reference/modules.md", "all: [base]"));
         for (String module : List.of("shop", "base", "apt", "backports")) {
             workspace = workspace.module(module, "module.yaml", "resources: []");
         }
 
-        assertThat(printed(in(workspace), "suil config --all")).containsSubsequence("modules: base", "apt", "backports");
+        assertThat(printed(in(workspace), "suil config --all"))
+                .containsSubsequence("modules: base", "apt", "backports");
     }
 
     @Test
     void groupGivesItsModeToItemsWithoutOne() throws IOException {
         String module = Pages.block("reference/modules.md", "when: tls.enabled");
 
-        assertThat(planned(module, "tls.conf", "{tls: {enabled: yes, certificates: [{name: a, certificate: b, key: c}]}}"))
+        assertThat(planned(
+                        module, "tls.conf", "{tls: {enabled: yes, certificates: [{name: a, certificate: b, key: c}]}}"))
                 .containsSubsequence("/etc/ssl/a.crt", "0640", "/etc/ssl/a.key", "0600", "reload nginx");
     }
 
@@ -73,7 +76,8 @@ final class SnippetsTest {
         // the header of age, which is the same for every secret
         String start = Pages.block("reference/secrets.md", "!ENC").replaceFirst("(?s).*(password: .{45}).*", "$1");
         assertThat(suil.folder().resolve("data/modules/shop.yaml")).content().startsWith(start);
-        assertThat(printed(suil, "suil decrypt data/modules/shop.yaml:key")).startsWith("-----BEGIN PRIVATE KEY-----\n");
+        assertThat(printed(suil, "suil decrypt data/modules/shop.yaml:key"))
+                .startsWith("-----BEGIN PRIVATE KEY-----\n");
     }
 
     @Test
@@ -83,21 +87,25 @@ final class SnippetsTest {
         printed(suil, Pages.block("reference/cli.md", "suil schema $name"));
 
         JsonNode settings = new ObjectMapper().readTree(Pages.block("reference/cli.md", "yaml.schemas"));
-        settings.path("yaml.schemas").fieldNames()
-                .forEachRemaining(file -> assertThat(suil.folder().resolve(file)).content().contains("$schema"));
+        settings.path("yaml.schemas")
+                .fieldNames()
+                .forEachRemaining(file ->
+                        assertThat(suil.folder().resolve(file)).content().contains("$schema"));
     }
 
     @Test
     void shellFindsAndCompletesSuil() throws IOException {
         // The launcher of the clone would start a build, so a function calls the one of the tests.
-        String script = "suil() { ~/bin/suil \"$@\"; }\n" + Pages.block("install.md", "PATH=") + "type -P suil; complete -p suil";
+        String script = "suil() { ~/bin/suil \"$@\"; }\n" + Pages.block("install.md", "PATH=")
+                + "type -P suil; complete -p suil";
 
         assertThat(printed(SuilCommand.in(Path.of(".."), scratch), script)).contains("/suil-cli/bin/suil\ncomplete ");
     }
 
     @Test
     void usageIsThatOfTheHelp() throws IOException {
-        assertThat(printed(in(shop()), "suil --help")).contains(Pages.block("reference/cli.md", "[-C DIR]").strip());
+        assertThat(printed(in(shop()), "suil --help"))
+                .contains(Pages.block("reference/cli.md", "[-C DIR]").strip());
     }
 
     @Test
@@ -124,7 +132,9 @@ final class SnippetsTest {
         return TestWorkspace.empty()
                 .role("web", "modules: [shop]")
                 .node("web-01", "role: web")
-                .file("facts/web-01/suil.yaml", Pages.text(Pages.DOCS.resolve("example/facts/web-02.example.com/suil.yaml")));
+                .file(
+                        "facts/web-01/suil.yaml",
+                        Pages.text(Pages.DOCS.resolve("example/facts/web-02.example.com/suil.yaml")));
     }
 
     private SuilCommand in(TestWorkspace workspace) throws IOException {

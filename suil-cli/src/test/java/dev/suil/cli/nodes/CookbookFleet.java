@@ -19,7 +19,8 @@ record CookbookFleet(RealNodes nodes, FollowedPage page, SuilCommand suil) {
         Path knownHosts = Files.copy(Path.of(nodes.host(LB).knownHosts()), home.resolve("known_hosts"));
         Path config = Files.writeString(
                 home.resolve("ssh_config"),
-                "UserKnownHostsFile %s\nUser deploy\nIdentityFile %s\n".formatted(knownHosts, nodes.host(LB).identityFile()));
+                "UserKnownHostsFile %s\nUser deploy\nIdentityFile %s\n"
+                        .formatted(knownHosts, nodes.host(LB).identityFile()));
         Files.writeString(home.resolve(".gitconfig"), "[user]\nname = Bob\nemail = bob@example.com\n");
         String common = "```yaml data/common.yaml\n";
         FollowedPage page = FollowedPage.of(Path.of("../docs/cookbook.md"))

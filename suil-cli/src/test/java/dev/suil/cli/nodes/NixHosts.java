@@ -3,15 +3,16 @@ package dev.suil.cli.nodes;
 import static dev.suil.cli.nodes.NixSite.ONE;
 import static dev.suil.cli.nodes.NixSite.TWO;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Real hosts that look like NixOS. Before each test, they run version 1 of the system of {@link NixSite}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class NixHosts {
@@ -54,13 +55,17 @@ abstract class NixHosts {
     /** The login needs a password for sudo, and Nix on the host does not trust it. */
     void node(String name, String system) throws IOException {
         RealNodes.Host host = nodes.host(name);
-        site.node(name, "ssh_host: %s, ssh_user: admin, sudo_password: '%s', ssh_key: %s, ssh_known_hosts_file: %s"
-                .formatted(host.address(), host.password(), host.identityFile(), host.knownHosts()), system);
+        site.node(
+                name,
+                "ssh_host: %s, ssh_user: admin, sudo_password: '%s', ssh_key: %s, ssh_known_hosts_file: %s"
+                        .formatted(host.address(), host.password(), host.identityFile(), host.knownHosts()),
+                system);
     }
 
     /** The versions of the running system, of the generation, and of the next boot. */
     String versions(String host) {
-        return nodes.shell(host, "echo $(cat /run/current-system/shop /nix/var/nix/profiles/system/shop /boot/default/shop)");
+        return nodes.shell(
+                host, "echo $(cat /run/current-system/shop /nix/var/nix/profiles/system/shop /boot/default/shop)");
     }
 
     /** The arguments of switch-to-configuration during this test; {@code test} is a start of the host. */

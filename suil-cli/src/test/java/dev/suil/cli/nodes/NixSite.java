@@ -3,13 +3,14 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
 import dev.suil.cli.SuilCommand;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+
 /** A workspace whose module {@code system} builds a stand-in for NixOS from the data of each node. */
 final class NixSite {
 
@@ -34,16 +35,21 @@ final class NixSite {
 
     static void assumeNix() {
         assumeTrue(
-                local("command -v nix >/dev/null && { [ -w /nix/store ] || [ -w / ]; } && echo yes || true").equals("yes"),
+                local("command -v nix >/dev/null && { [ -w /nix/store ] || [ -w / ]; } && echo yes || true")
+                        .equals("yes"),
                 "needs nix, and the right to write to its store");
     }
 
     /** Runs a line of shell on this machine. It must succeed. */
     static String local(String line) {
         try {
-            Process shell = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).start();
+            Process shell = new ProcessBuilder("sh", "-c", line)
+                    .redirectErrorStream(true)
+                    .start();
             String printed = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(shell.onExit().join().exitValue()).as("%s: %s", line, printed).isZero();
+            assertThat(shell.onExit().join().exitValue())
+                    .as("%s: %s", line, printed)
+                    .isZero();
             return printed.strip();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -4,22 +4,22 @@ import static dev.suil.cli.nodes.NixSite.ONE;
 import static dev.suil.cli.nodes.NixSite.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import java.nio.file.Files;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What suil does with a real Nix before it connects. The hosts are a port at which no connection may arrive. */
 @Tag("slow")
@@ -91,11 +91,14 @@ class NixosTest {
         node("web-03", "fault: eval");
         node(TWO, "fault: build");
         for (String program : List.of("nix", "nix-store")) {
-            Files.writeString(bin.resolve(program), "#!/bin/sh\necho \"$1 $3 $SUIL_NIX_NODE$SUIL_SUDO_PASSWORD\" >>%s/calls\nexec %s \"$@\"\n"
-                    .formatted(bin, NixSite.local("command -v " + program)));
+            Files.writeString(
+                    bin.resolve(program),
+                    "#!/bin/sh\necho \"$1 $3 $SUIL_NIX_NODE$SUIL_SUDO_PASSWORD\" >>%s/calls\nexec %s \"$@\"\n"
+                            .formatted(bin, NixSite.local("command -v " + program)));
         }
         NixSite.local("chmod +x " + bin + "/*");
-        Process suil = site.suil.with("PATH", bin + ":" + System.getenv("PATH"))
+        Process suil = site.suil
+                .with("PATH", bin + ":" + System.getenv("PATH"))
                 .with("NIX_USER_CONF_FILES", NixSite.FIXTURE + "/nix.conf")
                 .with("SUIL_SUDO_PASSWORD", "hidden")
                 .start(bin.resolve("out"), "apply", "--all", "--limit", "!web-03", "--confirm");
@@ -108,24 +111,28 @@ class NixosTest {
     }
 
     @Test
-void hookOfNixCanPushWhatWasBuilt(@TempDir Path folder) throws Exception {
-node(ONE, "notes: " + folder);
-Files.writeString(folder.resolve("hook"), "#!/bin/sh\necho $OUT_PATHS >>" + folder + "/pushed\n");
-NixSite.local("chmod +x " + folder + "/hook");
-Process suil = site.suil.with("NIX_USER_CONF_FILES", NixSite.FIXTURE + "/nix.conf").with("NIX_CONFIG", "post-build-hook = " + folder + "/hook").start(folder.resolve("out"), "test");
-assertThat(suil.waitFor()).isZero();
-assertThat(Files.readString(folder.resolve("pushed"))).contains("nixos-system-" + ONE);
-}
+    void hookOfNixCanPushWhatWasBuilt(@TempDir Path folder) throws Exception {
+        node(ONE, "notes: " + folder);
+        Files.writeString(folder.resolve("hook"), "#!/bin/sh\necho $OUT_PATHS >>" + folder + "/pushed\n");
+        NixSite.local("chmod +x " + folder + "/hook");
+        Process suil = site.suil
+                .with("NIX_USER_CONF_FILES", NixSite.FIXTURE + "/nix.conf")
+                .with("NIX_CONFIG", "post-build-hook = " + folder + "/hook")
+                .start(folder.resolve("out"), "test");
+        assertThat(suil.waitFor()).isZero();
+        assertThat(Files.readString(folder.resolve("pushed"))).contains("nixos-system-" + ONE);
+    }
 
-@Test
-void testsOfTheModuleItselfNeedNoBuild() throws IOException {
-site.write("modules/system/tests/main.yaml", "applied: {state: applied, want: nothing}");
-assertThat(site.run(0, "test")).contains("3 tests passed");
-}
+    @Test
+    void testsOfTheModuleItselfNeedNoBuild() throws IOException {
+        site.write("modules/system/tests/main.yaml", "applied: {state: applied, want: nothing}");
+        assertThat(site.run(0, "test")).contains("3 tests passed");
+    }
 
-@Test
+    @Test
     void machineWithoutNixGetsAHint(@TempDir Path empty) throws Exception {
-        Process suil = site.suil.with("PATH", empty.toString()).start(empty.resolve("out"), "apply", "--all", "--confirm");
+        Process suil =
+                site.suil.with("PATH", empty.toString()).start(empty.resolve("out"), "apply", "--all", "--confirm");
         assertThat(suil.waitFor()).isEqualTo(3);
         assertThat(Files.readString(empty.resolve("out"))).containsOnlyOnce("install Nix");
     }
@@ -134,15 +141,17 @@ assertThat(site.run(0, "test")).contains("3 tests passed");
     void testsOfTheSystemsRunAloneAndBeforeAnApply() throws IOException {
         assertThat(site.run(0, "test")).contains("2 tests passed");
         node(TWO, "fault: test");
-        assertThat(site.run(1, "test")).contains("FAILED  system: " + TWO + ": shop", "the shop does not answer").containsOnlyOnce("FAILED");
+        assertThat(site.run(1, "test"))
+                .contains("FAILED  system: " + TWO + ": shop", "the shop does not answer")
+                .containsOnlyOnce("FAILED");
         assertThat(site.run(1, "apply --all --confirm --tests")).contains("the shop does not answer");
     }
 
     @Test
     void nodeWithWrongDataFailsTheTestsInsteadOfBeingLeftOut() throws IOException {
         node(TWO, "goal: tomorrow");
-assertThat(site.run(3, "validate")).contains("must be auto, switch or boot");
-Files.delete(site.suil.folder().resolve("facts/" + TWO + "/suil.yaml"));
+        assertThat(site.run(3, "validate")).contains("must be auto, switch or boot");
+        Files.delete(site.suil.folder().resolve("facts/" + TWO + "/suil.yaml"));
         assertThat(site.run(3, "test")).contains("must be auto, switch or boot");
     }
 
@@ -152,8 +161,12 @@ Files.delete(site.suil.folder().resolve("facts/" + TWO + "/suil.yaml"));
         site.write("data/nodes/desk.yaml", "role: desktop");
         site.write("modules/system/desktop/default.nix", "_: throw \"the other nixpkgs\"");
         site.write("modules/system/desktop/Tool.java", "not the code of the module");
-        site.write("modules/system/system.nix", "{ name, node }: (import (if node.role == \"web\" then ./nixpkgs else ./desktop) { inherit name; }).toplevel");
-        assertThat(site.run(3, "test")).contains("node desk", "the other nixpkgs").containsOnlyOnce("nixos.evaluate");
+        site.write(
+                "modules/system/system.nix",
+                "{ name, node }: (import (if node.role == \"web\" then ./nixpkgs else ./desktop) { inherit name; }).toplevel");
+        assertThat(site.run(3, "test"))
+                .contains("node desk", "the other nixpkgs")
+                .containsOnlyOnce("nixos.evaluate");
     }
 
     @Test
@@ -170,8 +183,17 @@ Files.delete(site.suil.folder().resolve("facts/" + TWO + "/suil.yaml"));
 
     @Test
     void exportSeesNodesWithoutAHostAndOnlyDigestsOfSecrets() throws IOException {
-        String recipient = Pattern.compile("age1\\w+").matcher(site.run(0, "keygen")).results().findFirst().orElseThrow().group();
-        String secret = site.suil.with("SUIL_AGE_RECIPIENT", recipient).run("encrypt", "swordfish").out().strip();
+        String recipient = Pattern.compile("age1\\w+")
+                .matcher(site.run(0, "keygen"))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group();
+        String secret = site.suil
+                .with("SUIL_AGE_RECIPIENT", recipient)
+                .run("encrypt", "swordfish")
+                .out()
+                .strip();
         site.node("vm", "connector: none", "password: " + secret);
         site.write("data/common.yaml", "exports: {infra: {nix: infra.nix}, count: .nodes | length}");
         site.write("infra.nix", "{ nodes }: { inherit (nodes) vm; }");

@@ -121,7 +121,9 @@ final class RealNodesCookbookTest {
 
         fleet.follow("Upgrade and reboot");
 
-        assertThat(nodes.shell(ONE, "tree --version; ls /run")).contains("tree v").doesNotContain("same-boot");
+        assertThat(nodes.shell(ONE, "tree --version; ls /run"))
+                .contains("tree v")
+                .doesNotContain("same-boot");
         assertThat(nodes.shell(TWO, "ls /run")).contains("same-boot");
         fleet.awaitServers(ONE + " UP", TWO + " UP");
     }
@@ -154,7 +156,8 @@ final class RealNodesCookbookTest {
 
         String login = " psql -h 127.0.0.1 -U shop -tAc 'SELECT current_user' postgres || true";
         assertThat(nodes.shell(SPARE, old + login)).contains("password authentication failed");
-        assertThat(nodes.shell(SPARE, nodes.shell(TWO, "cat /etc/shop.env") + login)).isEqualTo("shop");
+        assertThat(nodes.shell(SPARE, nodes.shell(TWO, "cat /etc/shop.env") + login))
+                .isEqualTo("shop");
     }
 
     @Test
@@ -164,7 +167,8 @@ final class RealNodesCookbookTest {
         fleet.follow("Rotate an age key");
 
         sh("suil apply --all --dry-run --detailed-exit-code");
-        assertThat(sh("! SUIL_AGE_KEY_FILE=~/.config/suil/old.txt suil secrets check")).contains("secret.wrong-key");
+        assertThat(sh("! SUIL_AGE_KEY_FILE=~/.config/suil/old.txt suil secrets check"))
+                .contains("secret.wrong-key");
     }
 
     @Test
@@ -192,7 +196,8 @@ final class RealNodesCookbookTest {
         sh("git add . && git commit -m Drift && git -C ~/hosts pull");
         String crontab = fleet.page().section("Report drift at night").code("crontab");
         nodes.shell(LB, "echo '" + crontab + "' | crontab -n -");
-        String job = crontab.split(" ", 6)[5].replace("/srv/hosts", night.folder().toString());
+        String job =
+                crontab.split(" ", 6)[5].replace("/srv/hosts", night.folder().toString());
         assertThat(sh(job)).isEmpty();
 
         nodes.shell(TWO, "echo '# by hand' >>/etc/nginx/sites-available/default");
@@ -221,7 +226,8 @@ final class RealNodesCookbookTest {
 
         fleet.follow("Give each person their own keys");
 
-        SuilCommand ann = cloned("ann").with("SUIL_AGE_KEY_FILE", home.resolve("ann.age").toString());
+        SuilCommand ann =
+                cloned("ann").with("SUIL_AGE_KEY_FILE", home.resolve("ann.age").toString());
         nodes.shell(ONE, "rm /etc/nginx/sites-available/default; systemctl stop nginx");
         sh(ann, "suil apply --confirm" + asAnn);
         assertThat(greeting(ONE)).isEqualTo("Classified");
@@ -262,7 +268,9 @@ final class RealNodesCookbookTest {
                 jobs.at("/plan/artifacts/paths"),
                 jobs.at("/apply/script"));
 
-        assertThat(home.resolve("plan").resolve(jobs.at("/plan/artifacts/reports/codequality").asText())).isRegularFile();
+        assertThat(home.resolve("plan")
+                        .resolve(jobs.at("/plan/artifacts/reports/codequality").asText()))
+                .isRegularFile();
     }
 
     @Test
@@ -275,7 +283,10 @@ final class RealNodesCookbookTest {
         sh("suil exec --role web true");
 
         allowOnly("games");
-        assertThat(nodes.shell(ONE, "set -e\n" + fleet.page().section("Use the console").code("sh"))).contains("not listed in AllowUsers");
+        assertThat(nodes.shell(
+                        ONE,
+                        "set -e\n" + fleet.page().section("Use the console").code("sh")))
+                .contains("not listed in AllowUsers");
         sh("suil exec --role web true");
     }
 
@@ -298,12 +309,16 @@ final class RealNodesCookbookTest {
         String line = FollowedPage.of(Path.of("../docs/reference/operations.md"))
                 .with(Map.of("by ann", "by " + sh("id -un"), "3f1c9a7", sh("git rev-parse --short=7 HEAD")))
                 .code("text");
-        assertThat(nodes.shell(ONE, "journalctl --sync; journalctl -t suil").replaceAll("\\[\\d+]", "")).contains(line.strip());
+        assertThat(nodes.shell(ONE, "journalctl --sync; journalctl -t suil").replaceAll("\\[\\d+]", ""))
+                .contains(line.strip());
     }
 
     private void allowOnly(String user) throws IOException {
         // reset-failed, because systemd refuses many restarts in a few seconds
-        nodes.shell(ONE, "echo AllowUsers " + user + " >/etc/ssh/sshd_config.d/users.conf; systemctl reset-failed ssh; systemctl restart ssh");
+        nodes.shell(
+                ONE,
+                "echo AllowUsers " + user
+                        + " >/etc/ssh/sshd_config.d/users.conf; systemctl reset-failed ssh; systemctl restart ssh");
         assertThat(fleet.suil().shell("suil exec --role web true").exit()).isEqualTo(1);
     }
 
@@ -314,7 +329,10 @@ final class RealNodesCookbookTest {
 
     /** Runs the steps of two jobs, each in its own clone. They share only the artifacts. */
     private void planAndApply(
-            Map<String, String> variables, Iterable<JsonNode> plan, Iterable<JsonNode> artifacts, Iterable<JsonNode> apply)
+            Map<String, String> variables,
+            Iterable<JsonNode> plan,
+            Iterable<JsonNode> artifacts,
+            Iterable<JsonNode> apply)
             throws IOException {
         commitWelcome();
         SuilCommand first = cloned("plan").with(variables);

@@ -84,7 +84,9 @@ final class RealNodesExamplesTest {
         Matcher sections =
                 Pattern.compile("(?ms)^## (\\w+)\n.*?```yaml\n(.*?)```").matcher(Files.readString(PAGE));
         // NixOS needs other hosts: see RealNodesNixosTest.
-return sections.results().filter(section -> !section.group(1).equals("nixos")).map(section -> List.of(section.group(1), section.group(2)));
+        return sections.results()
+                .filter(section -> !section.group(1).equals("nixos"))
+                .map(section -> List.of(section.group(1), section.group(2)));
     }
 
     @ParameterizedTest

@@ -4,11 +4,12 @@ import static dev.suil.cli.nodes.NixSite.ONE;
 import static dev.suil.cli.nodes.NixSite.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class RealNodesNixosFaultsTest extends NixHosts {
 
     @Test
@@ -21,7 +22,9 @@ class RealNodesNixosFaultsTest extends NixHosts {
                 .containsPattern("the host undid this apply by itself at [0-9-]+ [0-9:]+ UTC.* 10 s")
                 .contains("1 not reached")
                 .doesNotContain("except");
-        RealNodes.await("the end of the undo", () -> !nodes.shell(ONE, "ls /var/lib/suil").contains("undo."));
+        RealNodes.await(
+                "the end of the undo",
+                () -> !nodes.shell(ONE, "ls /var/lib/suil").contains("undo."));
         assertThat(versions(ONE)).isEqualTo("1 1 1");
         assertThat(generations(ONE)).isEqualTo(generations);
         assertThat(versions(TWO)).isEqualTo("1 1 1");
@@ -35,7 +38,9 @@ class RealNodesNixosFaultsTest extends NixHosts {
         node(ONE, "version: 2, fault: network");
         site.run(0, APPLY + " --handlers later");
         site.run(1, APPLY);
-        RealNodes.await("the end of the undo", () -> !nodes.shell(ONE, "ls /var/lib/suil").contains("undo."));
+        RealNodes.await(
+                "the end of the undo",
+                () -> !nodes.shell(ONE, "ls /var/lib/suil").contains("undo."));
         assertThat(versions(ONE)).isEqualTo("1 2 1");
     }
 
@@ -80,7 +85,9 @@ class RealNodesNixosFaultsTest extends NixHosts {
         RealNodes.orSkip(small);
         install(small);
         node(small, "ballast: 300");
-        assertThat(site.run(1, APPLY)).contains("not enough free space", "needs 317 MiB").doesNotContain("copying");
+        assertThat(site.run(1, APPLY))
+                .contains("not enough free space", "needs 317 MiB")
+                .doesNotContain("copying");
         assertThat(nodes.shell(small, "ls /nix/store 2>/dev/null || true")).isEmpty();
     }
 
@@ -91,14 +98,17 @@ class RealNodesNixosFaultsTest extends NixHosts {
         nodes.script("slow", ONE, "1ms", "--rate", "4000");
         try {
             CompletableFuture<String> first = CompletableFuture.supplyAsync(() -> site.run(1, APPLY));
-            RealNodes.await("a part of the copy", () -> !nodes.shell(ONE, partial).isEmpty());
-            assertThat(site.run(1, APPLY + " --timeout 10")).contains("waiting for another copy", "no progress for 10 s");
+            RealNodes.await(
+                    "a part of the copy", () -> !nodes.shell(ONE, partial).isEmpty());
+            assertThat(site.run(1, APPLY + " --timeout 10"))
+                    .contains("waiting for another copy", "no progress for 10 s");
             nodes.script("cut", ONE, "reset");
             assertThat(first.join()).contains("cannot copy the system", "connection");
         } finally {
             nodes.script("heal", ONE);
         }
-        RealNodes.await("the removal of the part", () -> nodes.shell(ONE, partial).isEmpty());
+        RealNodes.await(
+                "the removal of the part", () -> nodes.shell(ONE, partial).isEmpty());
         assertThat(versions(ONE)).isEqualTo("1 1 1");
         site.run(0, APPLY);
         assertThat(versions(ONE)).isEqualTo("2 2 2");
@@ -121,7 +131,8 @@ class RealNodesNixosFaultsTest extends NixHosts {
         site.module("{nixos: system.nix, substitute: " + substitute + "}");
         node(ONE, "version: " + version);
         site.run(0, APPLY);
-        String signatures = nodes.shell(ONE, "nix --extra-experimental-features nix-command path-info --sigs /run/current-system");
+        String signatures =
+                nodes.shell(ONE, "nix --extra-experimental-features nix-command path-info --sigs /run/current-system");
         assertThat(signatures.contains("cache:")).as(signatures).isEqualTo(substitute.equals("yes"));
     }
 }

@@ -4,15 +4,16 @@ import static dev.suil.cli.nodes.NixSite.ONE;
 import static dev.suil.cli.nodes.NixSite.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.cli.SuilCommand;
 import dev.suil.cli.documents.FollowedPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.suil.cli.SuilCommand;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 class RealNodesNixosTest extends NixHosts {
 
     @Test
@@ -42,9 +43,11 @@ class RealNodesNixosTest extends NixHosts {
         assertThat(nodes.shell(ONE, "ls /nix/store")).isEqualTo(store);
 
         site.run(0, "apply --plan plan.json --confirm");
-        assertThat(NixSite.local("nix store diff-closures " + old + " " + running(ONE)).lines())
+        assertThat(NixSite.local("nix store diff-closures " + old + " " + running(ONE))
+                        .lines())
                 .hasSize(2)
-                .allSatisfy(line -> assertThat(shown).contains(line.replace("→", "->").replaceFirst(",.*", "")));
+                .allSatisfy(line ->
+                        assertThat(shown).contains(line.replace("→", "->").replaceFirst(",.*", "")));
     }
 
     @Test
@@ -116,7 +119,9 @@ class RealNodesNixosTest extends NixHosts {
         site.write("data/common.yaml", "phases: [{name: main, before: {on: {role: web}, command: nix-store --gc}}]");
         site.write("data/roles/web.yaml", "modules: [health]");
         site.write("modules/health/requires.yaml", "[system]");
-        site.write("modules/health/module.yaml", "resources: [{wait_for: the shop, command: grep -x 1 /run/shop, timeout: 1}]");
+        site.write(
+                "modules/health/module.yaml",
+                "resources: [{wait_for: the shop, command: grep -x 1 /run/shop, timeout: 1}]");
         node(ONE, "version: 6");
         SuilCommand.Result result = site.suil.with("GITHUB_ACTIONS", "true").line("suil " + APPLY);
         assertThat(result.all()).contains("::group::", "wait_for the shop", "1 failed", "1 not reached");
@@ -124,33 +129,39 @@ class RealNodesNixosTest extends NixHosts {
     }
 
     @Test
-void everyStepOfThePageWorks(@TempDir Path folder) throws IOException {
-RealNodes.Host one = nodes.host(ONE);
-FollowedPage page = FollowedPage.of(Path.of("../docs/nixos.md")).with(Map.of(
-"192.0.2.11", one.address(),
-"192.0.2.12", nodes.host(TWO).address(),
-"github:NixOS/nixpkgs/nixos-25.11", "path:" + NixSite.FIXTURE + "/nixpkgs",
-"ssh_user: deploy", "ssh_user: deploy\n  ssh_key: %s\n  ssh_known_hosts_file: %s".formatted(one.identityFile(), one.knownHosts())));
-for (String host : List.of("web-01", "web-02", "vm-01")) {
-Files.writeString(Files.createDirectories(folder.resolve("modules/system/hosts/" + host)).resolve("configuration.nix"), "{ }");
-}
-Files.createSymbolicLink(folder.resolve("modules/system/nixpkgs"), NixSite.FIXTURE.resolve("nixpkgs"));
-SuilCommand suil = SuilCommand.in(folder, folder).with("NIX_USER_CONF_FILES", NixSite.FIXTURE + "/nix.conf");
-String notes = "cat /run/current-system/notes.json";
+    void everyStepOfThePageWorks(@TempDir Path folder) throws IOException {
+        RealNodes.Host one = nodes.host(ONE);
+        FollowedPage page = FollowedPage.of(Path.of("../docs/nixos.md"))
+                .with(Map.of(
+                        "192.0.2.11", one.address(),
+                        "192.0.2.12", nodes.host(TWO).address(),
+                        "github:NixOS/nixpkgs/nixos-25.11", "path:" + NixSite.FIXTURE + "/nixpkgs",
+                        "ssh_user: deploy",
+                                "ssh_user: deploy\n  ssh_key: %s\n  ssh_known_hosts_file: %s"
+                                        .formatted(one.identityFile(), one.knownHosts())));
+        for (String host : List.of("web-01", "web-02", "vm-01")) {
+            Files.writeString(
+                    Files.createDirectories(folder.resolve("modules/system/hosts/" + host))
+                            .resolve("configuration.nix"),
+                    "{ }");
+        }
+        Files.createSymbolicLink(folder.resolve("modules/system/nixpkgs"), NixSite.FIXTURE.resolve("nixpkgs"));
+        SuilCommand suil = SuilCommand.in(folder, folder).with("NIX_USER_CONF_FILES", NixSite.FIXTURE + "/nix.conf");
+        String notes = "cat /run/current-system/notes.json";
 
-page.section("Deploy two hosts").follow(suil, true);
-assertThat(nodes.shell(TWO, notes)).contains("Authorised use only.", "web-01 web-02");
-page.section("Test before you deploy").follow(suil, true);
-assertThat(page.section("From a flake").follow(suil, true)).contains("2 unchanged");
-page.section("MicroVMs and exports").follow(suil, true);
-page.section("Switch later, or at the next boot").follow(suil, true);
-assertThat(nodes.shell(TWO, "cat /boot/default/notes.json")).contains("vm-01");
-assertThat(nodes.shell(TWO, notes)).doesNotContain("vm-01");
-page.section("From a plans.nix").follow(suil, true);
-assertThat(nodes.shell(TWO, notes)).contains("web-02").doesNotContain("Authorised");
-}
+        page.section("Deploy two hosts").follow(suil, true);
+        assertThat(nodes.shell(TWO, notes)).contains("Authorised use only.", "web-01 web-02");
+        page.section("Test before you deploy").follow(suil, true);
+        assertThat(page.section("From a flake").follow(suil, true)).contains("2 unchanged");
+        page.section("MicroVMs and exports").follow(suil, true);
+        page.section("Switch later, or at the next boot").follow(suil, true);
+        assertThat(nodes.shell(TWO, "cat /boot/default/notes.json")).contains("vm-01");
+        assertThat(nodes.shell(TWO, notes)).doesNotContain("vm-01");
+        page.section("From a plans.nix").follow(suil, true);
+        assertThat(nodes.shell(TWO, notes)).contains("web-02").doesNotContain("Authorised");
+    }
 
-@Test
+    @Test
     void hostWithoutNixIsFoundBeforeAnyHostIsChanged() throws IOException {
         node(ONE, "version: 2");
         nodes.shell(TWO, "mv /usr/bin/nix-store /usr/bin/hidden");

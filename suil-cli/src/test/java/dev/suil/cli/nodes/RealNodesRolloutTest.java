@@ -100,8 +100,7 @@ final class RealNodesRolloutTest {
         }
         SuilCommand.Result stopped = fleet.suil().run("apply", "--role", "web", "--confirm");
         assertThat(stopped.out()).contains("1 failed, 1 not reached");
-        SuilCommand.Result on =
-                fleet.suil().run("apply", "--role", "web", "--confirm", "--keep-going");
+        SuilCommand.Result on = fleet.suil().run("apply", "--role", "web", "--confirm", "--keep-going");
         assertThat(on.exit()).isEqualTo(1);
         assertThat(on.out()).contains("1 changed, 1 failed");
     }

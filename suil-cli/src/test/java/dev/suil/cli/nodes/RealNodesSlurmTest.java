@@ -46,7 +46,9 @@ final class RealNodesSlurmTest {
 
         inSite(fromPage("^    (sh rollout .*?)$"));
 
-        assertThat(finishedJobs("web")).as(output()).containsExactlyInAnyOrder("COMPLETED 0", "FAILED 0", "COMPLETED 0");
+        assertThat(finishedJobs("web"))
+                .as(output())
+                .containsExactlyInAnyOrder("COMPLETED 0", "FAILED 0", "COMPLETED 0");
         assertThat(finishedJobs("rest")).containsOnly("CANCELLED 0");
         assertThat(nodes.traffic(DB).logins()).isZero();
     }
@@ -62,7 +64,9 @@ final class RealNodesSlurmTest {
         assertThat(finishedJobs("web")).as(output()).containsOnlyOnce("COMPLETED 1");
         long next = Long.parseLong(nodes.shell(DB, "cat /run/started"));
         for (String node : WEB) {
-            assertThat(Long.parseLong(nodes.shell(node, "cat /run/done"))).as(node).isLessThan(next);
+            assertThat(Long.parseLong(nodes.shell(node, "cat /run/done")))
+                    .as(node)
+                    .isLessThan(next);
         }
     }
 
@@ -99,7 +103,8 @@ final class RealNodesSlurmTest {
     }
 
     private String inSite(String script) {
-        return nodes.script("exec", CONTROLLER, "--", "runuser", "-u", "deploy", "--", "sh", "-ec", "cd /srv/site\n" + script);
+        return nodes.script(
+                "exec", CONTROLLER, "--", "runuser", "-u", "deploy", "--", "sh", "-ec", "cd /srv/site\n" + script);
     }
 
     private static String fromPage(String pattern) throws IOException {

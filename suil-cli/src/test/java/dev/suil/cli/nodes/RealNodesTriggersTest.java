@@ -42,8 +42,8 @@ final class RealNodesTriggersTest {
     }
 
     private static String recipe() throws Exception {
-        Matcher fences =
-                Pattern.compile("(?s)```yaml\n(.*?)```").matcher(Files.readString(Path.of("../docs/reference/resources.md")));
+        Matcher fences = Pattern.compile("(?s)```yaml\n(.*?)```")
+                .matcher(Files.readString(Path.of("../docs/reference/resources.md")));
         return fences.results()
                 .map(fence -> fence.group(1))
                 .filter(yaml -> yaml.contains("ALTER ROLE shop"))

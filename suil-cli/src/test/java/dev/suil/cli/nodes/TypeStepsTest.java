@@ -14,11 +14,15 @@ class TypeStepsTest {
     void everyFieldOfEveryTypeIsTestedOnRealHosts() {
         Map<String, TypeSteps> tested = TypeSteps.all();
         // NixOS needs other hosts: see RealNodesNixosTest.
-assertThat(TypeRecord.installed()).filteredOn(type -> !type.name().equals("nixos")).allSatisfy(type -> {
-            assertThat(tested).containsKey(type.name());
-            assertThat(Objects.requireNonNull(tested.get(type.name())).fields())
-                    .as("nodes/types/%s.yaml", type.name())
-                    .containsAll(type.fields().stream().map(RecordField::name).toList());
-        });
+        assertThat(TypeRecord.installed())
+                .filteredOn(type -> !type.name().equals("nixos"))
+                .allSatisfy(type -> {
+                    assertThat(tested).containsKey(type.name());
+                    assertThat(Objects.requireNonNull(tested.get(type.name())).fields())
+                            .as("nodes/types/%s.yaml", type.name())
+                            .containsAll(type.fields().stream()
+                                    .map(RecordField::name)
+                                    .toList());
+                });
     }
 }

@@ -44,7 +44,8 @@ final class ReportInBrowserTest {
                         "--blink-settings=preferredColorScheme=" + number,
                         "--enable-logging=stderr",
                         "--window-size=1500,2000",
-                        "--screenshot=" + Path.of("target/report-" + scheme + ".png").toAbsolutePath(),
+                        "--screenshot="
+                                + Path.of("target/report-" + scheme + ".png").toAbsolutePath(),
                         "--dump-dom",
                         page.toUri().toString()))
                 .redirectError(errors.toFile())

@@ -125,7 +125,8 @@ final class Screen implements AutoCloseable {
 
     /** The lines that were too long, so that the terminal broke them at its edge. */
     List<String> overflowing() {
-        int columns = Integer.parseInt(tmux("display-message", "-p", "#{pane_width}").strip());
+        int columns =
+                Integer.parseInt(tmux("display-message", "-p", "#{pane_width}").strip());
         return text().lines().filter(line -> line.length() > columns).toList();
     }
 

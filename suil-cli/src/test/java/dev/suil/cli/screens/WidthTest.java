@@ -41,7 +41,11 @@ final class WidthTest {
                 .common("deployment: {}")
                 .role("web", "modules: [site]")
                 .node("web-01.example.com", "role: web")
-                .module("site", "module.yaml", "resources:", "  - {file: /a, content: " + "ab ".repeat(40) + ", zzz: 1}");
+                .module(
+                        "site",
+                        "module.yaml",
+                        "resources:",
+                        "  - {file: /a, content: " + "ab ".repeat(40) + ", zzz: 1}");
     }
 
     static Stream<String> commands() {
@@ -112,7 +116,10 @@ final class WidthTest {
     }
 
     private String run(String command, int columns) {
-        return world.suil().with("COLUMNS", "" + columns).line("suil " + command).all();
+        return world.suil()
+                .with("COLUMNS", "" + columns)
+                .line("suil " + command)
+                .all();
     }
 
     /** Sorted, because wrapped cells of a table mix their words. Without the signs of a continued line. */

@@ -18,8 +18,7 @@ final class InventoryReader {
 
     private static final Pattern YAML = Pattern.compile(".*\\.(ya?ml|json)");
     private static final Pattern LOOKS_LIKE_YAML = Pattern.compile("---.*|\\{.*|[\\w.-]+:\\s*(#.*)?");
-    private static final String HOW_TO_EXPORT =
-            Messages.text("InventoryReader.exportHint");
+    private static final String HOW_TO_EXPORT = Messages.text("InventoryReader.exportHint");
 
     private final Inventory inventory = new Inventory();
     private final SourceFiles files;

@@ -15,19 +15,11 @@ public record Note(Kind kind, Origin place, KeyPath path, String file) {
 
     /** What is different. */
     public enum Kind {
-        VAULT(
-                Messages.text("Note.vault"),
-                Messages.text("Note.vaultHint")),
-        PASSWORD(
-                Messages.text("Note.passwords"),
-                Messages.text("Note.passwordsHint")),
+        VAULT(Messages.text("Note.vault"), Messages.text("Note.vaultHint")),
+        PASSWORD(Messages.text("Note.passwords"), Messages.text("Note.passwordsHint")),
         CONNECTION(Messages.text("Note.unknownSettings"), Messages.text("Note.unknownSettingsHint")),
-        CONNECTION_EXPRESSION(
-                Messages.text("Note.dynamicSettings"),
-                Messages.text("Note.dynamicSettingsHint")),
-        EXPRESSION(
-                Messages.text("Note.expressions"),
-                Messages.text("Note.expressionsHint")),
+        CONNECTION_EXPRESSION(Messages.text("Note.dynamicSettings"), Messages.text("Note.dynamicSettingsHint")),
+        EXPRESSION(Messages.text("Note.expressions"), Messages.text("Note.expressionsHint")),
         NUMBER(Messages.text("Note.numbers"), Messages.text("Note.numbersHint")),
         NAME(Messages.text("Note.renamed"), Messages.text("Note.renamedHint")),
         UNUSED(Messages.text("Note.unused"), Messages.text("Note.unusedHint"));

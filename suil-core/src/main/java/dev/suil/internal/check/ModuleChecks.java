@@ -1,6 +1,5 @@
 package dev.suil.internal.check;
 
-import dev.suil.internal.types.NixosType;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Node.NodeModule;
@@ -21,6 +20,7 @@ import dev.suil.internal.problem.ProblemCollector;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.types.NixosType;
 import dev.suil.problem.Problem;
 import dev.suil.resource.NodeContext;
 import java.util.ArrayList;
@@ -81,9 +81,11 @@ public final class ModuleChecks {
     }
 
     /** Whether a module declares a NixOS system. */
-boolean hasNix() { return modules.values().stream().anyMatch(module -> module.usedTypes().contains(NixosType.NAME)); }
+    boolean hasNix() {
+        return modules.values().stream().anyMatch(module -> module.usedTypes().contains(NixosType.NAME));
+    }
 
-/** The modules that have code, including those with problems. */
+    /** The modules that have code, including those with problems. */
     Set<String> withCode() {
         Set<String> names = new TreeSet<>(modules.keySet());
         names.addAll(broken);

@@ -1,7 +1,5 @@
 package dev.suil.internal.check;
 
-import dev.suil.internal.workspace.CommonFile;
-import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
@@ -15,6 +13,8 @@ import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.problem.ProblemCollector;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.workspace.CommonFile;
+import dev.suil.internal.workspace.DeploymentReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,8 +44,10 @@ public final class WholeWorkspace {
         ModuleChecks modules = ModuleChecks.of(workspace, names, true);
         problems.addAll(modules.check(directory).problems());
         attempt(() -> Exports.evaluate(ModuleSchemas.typed(workspace, directory), workspace.exports()));
-        boolean nix = modules.hasNix() || workspace.exports().values().stream().anyMatch(export -> CommonFile.nixFile(export).isPresent());
-ProblemCollector warnings = new ProblemCollector();
+        boolean nix = modules.hasNix()
+                || workspace.exports().values().stream()
+                        .anyMatch(export -> CommonFile.nixFile(export).isPresent());
+        ProblemCollector warnings = new ProblemCollector();
         if (directory.problems().isEmpty()) {
             Set<String> withCode = new TreeSet<>(modules.withCode());
             withCode.addAll(new ModuleLoader(workspace).withJars(names));
@@ -63,7 +65,10 @@ ProblemCollector warnings = new ProblemCollector();
 
     private static List<String> unchecked(Directory directory, ModuleChecks modules, boolean nix) {
         List<String> unchecked = new ArrayList<>();
-        long unknown = directory.nodes().stream().filter(Node::provisional).filter(DeploymentReader::hasHost).count();
+        long unknown = directory.nodes().stream()
+                .filter(Node::provisional)
+                .filter(DeploymentReader::hasHost)
+                .count();
         if (unknown > 0) {
             unchecked.add(Messages.text(
                     "WholeWorkspace.resourcesNotCheckedUnknown", unknown, unknown == 1 ? " node" : " nodes"));
@@ -73,8 +78,10 @@ ProblemCollector warnings = new ProblemCollector();
         if (!probing.isEmpty()) {
             unchecked.add(Messages.text("WholeWorkspace.resourcesNotCheckedThey", String.join(", ", probing)));
         }
-        if (nix) { unchecked.add(Messages.text("WholeWorkspace.nixNotChecked")); }
-return unchecked;
+        if (nix) {
+            unchecked.add(Messages.text("WholeWorkspace.nixNotChecked"));
+        }
+        return unchecked;
     }
 
     private <T> Optional<T> attempt(Supplier<T> step) {

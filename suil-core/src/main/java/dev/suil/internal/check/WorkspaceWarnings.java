@@ -53,9 +53,11 @@ final class WorkspaceWarnings {
      * @param withCode the modules that have code, not only data
      * @param nix whether Nix gets the data; it may use any key
      */
-List<Problem> find(Set<String> withCode, boolean nix) {
+    List<Problem> find(Set<String> withCode, boolean nix) {
         dataOnly(withCode);
-        if (!nix) { unusedKeys(); }
+        if (!nix) {
+            unusedKeys();
+        }
         DataFiles files = DataFiles.of(data.layers().files());
         unusedPatterns(files);
         unusedFiles(files);

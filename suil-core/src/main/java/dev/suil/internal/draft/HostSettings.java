@@ -170,11 +170,19 @@ final class HostSettings {
             }
             if (simple) {
                 files.skip(file);
-                settings.forEach((name, value) ->
-                        add(Messages.text("HostSettings.kernelHeading"), "sysctl", name, "value", number(value), "file", file.path()));
+                settings.forEach((name, value) -> add(
+                        Messages.text("HostSettings.kernelHeading"),
+                        "sysctl",
+                        name,
+                        "value",
+                        number(value),
+                        "file",
+                        file.path()));
             }
         }
-        files.draft(Messages.text("HostSettings.kernelHeading"), entry -> entry.path().matches("/etc/(sysctl|modules-load|modprobe)[.].*"));
+        files.draft(
+                Messages.text("HostSettings.kernelHeading"),
+                entry -> entry.path().matches("/etc/(sysctl|modules-load|modprobe)[.].*"));
     }
 
     /** {@code value} without quotes in YAML, if it is a usual number. */

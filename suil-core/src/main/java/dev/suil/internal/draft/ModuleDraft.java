@@ -165,8 +165,7 @@ public final class ModuleDraft {
     }
 
     private String data() {
-        StringBuilder text = new StringBuilder(
-                        Messages.text("ModuleDraft.secretsHeader", Recipients.FILE, name))
+        StringBuilder text = new StringBuilder(Messages.text("ModuleDraft.secretsHeader", Recipients.FILE, name))
                 .append("\n")
                 .append(YamlScalars.text(name))
                 .append(":\n  secrets:\n");

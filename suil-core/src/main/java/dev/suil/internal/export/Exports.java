@@ -1,6 +1,5 @@
 package dev.suil.internal.export;
 
-import dev.suil.data.Value;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -11,6 +10,7 @@ import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
+import dev.suil.data.Value;
 import dev.suil.internal.export.JqExpression.JqException;
 import dev.suil.internal.json.DirectoryJson;
 import dev.suil.internal.json.JsonOutput;
@@ -53,7 +53,9 @@ public final class Exports {
         Problems problems = new Problems();
         List<Compiled> compiled = new ArrayList<>();
         expressions.forEach((name, export) -> {
-if (!(export instanceof Scalar written)) { return; }
+            if (!(export instanceof Scalar written)) {
+                return;
+            }
             try {
                 compiled.add(new Compiled(name, written, JqExpression.compile(written.text())));
             } catch (JqException e) {

@@ -101,7 +101,9 @@ public final class Alternatives implements FactSource<String, Alternatives.Group
         }
         if (mode.group(1).equals(AUTO)) {
             // Debian's also says so if the link itself was changed by hand.
-            current = best.isEmpty() || best.equals(current) ? AUTO : Messages.text("Alternatives.changedByHand", current);
+            current = best.isEmpty() || best.equals(current)
+                    ? AUTO
+                    : Messages.text("Alternatives.changedByHand", current);
         }
         return new Group(current, List.copyOf(paths));
     }

@@ -1,15 +1,16 @@
 package dev.suil.internal.facts;
 
-import java.util.ArrayList;
 import dev.suil.resource.Change;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A NixOS system in the store of this machine.
  *
@@ -60,7 +61,8 @@ public record BuiltSystem(String path, List<String> boot, Map<String, Long> clos
     }
 
     private static @Nullable String without(Set<String> versions, Set<String> others) {
-        List<String> left = versions.stream().filter(version -> !others.contains(version)).toList();
+        List<String> left =
+                versions.stream().filter(version -> !others.contains(version)).toList();
         return left.isEmpty() ? null : String.join(", ", left);
     }
 

@@ -81,6 +81,7 @@ public record DatabaseServer(String product, String port) {
     /** As in messages: {@code PostgreSQL on port 5433}. */
     @Override
     public String toString() {
-        return (isMariadb() ? "MariaDB" : "PostgreSQL") + (port.isEmpty() ? "" : " " + Messages.text("DatabaseServer.onPort", port));
+        return (isMariadb() ? "MariaDB" : "PostgreSQL")
+                + (port.isEmpty() ? "" : " " + Messages.text("DatabaseServer.onPort", port));
     }
 }

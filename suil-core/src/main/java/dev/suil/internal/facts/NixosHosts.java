@@ -1,15 +1,16 @@
 package dev.suil.internal.facts;
 
-import java.util.ArrayList;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
+import dev.suil.resource.Sh;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.suil.resource.Sh;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+
 /** The systems of a NixOS host, and what it lacks of another one. The key is that other system. */
 public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Systems> {
 
@@ -86,7 +87,8 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
             List<String> missing) {
 
         /** A NixOS host without any system. */
-        public static final Systems NONE = new Systems(true, true, "", "", List.of(), false, false, 0, List.of(), List.of());
+        public static final Systems NONE =
+                new Systems(true, true, "", "", List.of(), false, false, 0, List.of(), List.of());
 
         /** This host after {@code system} became its generation. */
         public Systems selected(String system) {
@@ -121,17 +123,19 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
         AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Map<BuiltSystem, Systems> hosts = new LinkedHashMap<>();
         for (BuiltSystem key : keys) {
-            hosts.put(key, new Systems(
-                    isYes(answer),
-                    isYes(answer),
-                    answer.next(),
-                    answer.next(),
-                    BOOT_PARTS.stream().map(part -> answer.next()).toList(),
-                    isYes(answer),
-                    isYes(answer),
-                    1024 * Long.parseLong(line(answer, "[0-9]{1,15}")),
-                    paths(answer),
-                    paths(answer)));
+            hosts.put(
+                    key,
+                    new Systems(
+                            isYes(answer),
+                            isYes(answer),
+                            answer.next(),
+                            answer.next(),
+                            BOOT_PARTS.stream().map(part -> answer.next()).toList(),
+                            isYes(answer),
+                            isYes(answer),
+                            1024 * Long.parseLong(line(answer, "[0-9]{1,15}")),
+                            paths(answer),
+                            paths(answer)));
         }
         answer.end();
         return hosts;
@@ -142,7 +146,9 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
     }
 
     private static List<String> paths(AnswerReader answer) {
-        return Stream.generate(() -> line(answer, "end|/nix/store/[^/]+")).takeWhile(line -> !line.equals("end")).toList();
+        return Stream.generate(() -> line(answer, "end|/nix/store/[^/]+"))
+                .takeWhile(line -> !line.equals("end"))
+                .toList();
     }
 
     private static String line(AnswerReader answer, String pattern) {

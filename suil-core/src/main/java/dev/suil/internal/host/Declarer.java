@@ -1,7 +1,5 @@
 package dev.suil.internal.host;
 
-import dev.suil.internal.types.NixosResource;
-import java.util.function.UnaryOperator;
 import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
@@ -14,6 +12,7 @@ import dev.suil.internal.plan.DeclarationChecks;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.secret.Secrets;
+import dev.suil.internal.types.NixosResource;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ public final class Declarer {
     private final Map<String, LoadedModule> modules;
     private final Set<String> only;
     private final Consumer<List<Problem>> refuse;
-private final UnaryOperator<NixosResource> building;
+    private final UnaryOperator<NixosResource> building;
 
     /**
      * @param modules the code of the modules, by its name; some modules have none
@@ -48,20 +48,33 @@ private final UnaryOperator<NixosResource> building;
         this(modules, only, SuilException::throwIfAny, system -> system);
     }
 
-    private Declarer(Map<String, LoadedModule> modules, Set<String> only, Consumer<List<Problem>> refuse, UnaryOperator<NixosResource> building) {
+    private Declarer(
+            Map<String, LoadedModule> modules,
+            Set<String> only,
+            Consumer<List<Problem>> refuse,
+            UnaryOperator<NixosResource> building) {
         this.modules = modules;
         this.only = only;
-        this.refuse = refuse; this.building = building;
+        this.refuse = refuse;
+        this.building = building;
     }
 
     /** A copy that leaves out modules with problems and passes the problems to {@code report}. */
     public Declarer reporting(Consumer<List<Problem>> report) {
-        return new Declarer(modules, only, report, building); }
+        return new Declarer(modules, only, report, building);
+    }
 
-/** A copy that declares {@code built} in place of the same NixOS system that is not built yet. */
-public Declarer with(NixosResource built) {
-return new Declarer(modules, only, refuse, system -> system.fields().equals(built.fields()) && system.source().equals(built.source()) ? built : system);
-}
+    /** A copy that declares {@code built} in place of the same NixOS system that is not built yet. */
+    public Declarer with(NixosResource built) {
+        return new Declarer(
+                modules,
+                only,
+                refuse,
+                system -> system.fields().equals(built.fields())
+                                && system.source().equals(built.source())
+                        ? built
+                        : system);
+    }
 
     /** A copy in which each module assumes its {@code facts}, to declare before the node is read. */
     public Declarer assuming(Map<String, Map<String, @Nullable Object>> facts) {
@@ -99,7 +112,9 @@ return new Declarer(modules, only, refuse, system -> system.fields().equals(buil
     public List<Secrets.Use> secrets(Node node) {
         List<Secrets.Use> uses = new ArrayList<>();
         for (LoadedModule module : touched(node)) {
-            if (!module.isOnlyNix()) { uses.addAll(Secrets.find(node.name(), config(node, module.name()), KeyPath.of(module.name()))); }
+            if (!module.isOnlyNix()) {
+                uses.addAll(Secrets.find(node.name(), config(node, module.name()), KeyPath.of(module.name())));
+            }
         }
         return uses;
     }
@@ -165,13 +180,17 @@ return new Declarer(modules, only, refuse, system -> system.fields().equals(buil
             @Nullable Function<Secret, String> reveal,
             boolean force) {
         Mapping config = config(node, module.name());
-        
-Declarations shown = module.declare(config, Secret::digest, context, force).withSystem(building);
+
+        Declarations shown =
+                module.declare(config, Secret::digest, context, force).withSystem(building);
         boolean touched = isTouched(module.name());
-        boolean secrets =
-                touched && !module.isOnlyNix() && !Secrets.find(node.name(), config, KeyPath.ROOT).isEmpty();
-        Declarations applied =
-                secrets ? module.declare(config, reveal == null ? Declarer::standIn : reveal, context, force).withSystem(building) : shown;
+        boolean secrets = touched
+                && !module.isOnlyNix()
+                && !Secrets.find(node.name(), config, KeyPath.ROOT).isEmpty();
+        Declarations applied = secrets
+                ? module.declare(config, reveal == null ? Declarer::standIn : reveal, context, force)
+                        .withSystem(building)
+                : shown;
         return Desired.of(module.name(), shown, applied).with(touched, force);
     }
 

@@ -31,8 +31,9 @@ public final class AnsibleInventory {
 
     /** Writes {@code directory} and flushes {@code out}, which stays open. */
     public static void write(Directory directory, OutputStream out) throws IOException {
-        List<Node> hosts = directory.nodes().stream().filter(DeploymentReader::hasHost).toList();
-Map<String, Set<String>> groups = groups(hosts);
+        List<Node> hosts =
+                directory.nodes().stream().filter(DeploymentReader::hasHost).toList();
+        Map<String, Set<String>> groups = groups(hosts);
         JsonOutput.document(out, json -> {
             json.writeStartObject();
             json.writeObjectFieldStart("_meta");

@@ -75,9 +75,10 @@ record ItemReader(
         }
         if (entries.get("block") instanceof Sequence tasks
                 && tasks.items().stream().anyMatch(Mapping.class::isInstance)) {
-            problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, tasks.origin(), Messages.text("ItemReader.blockOfItems"))
-                    .withPath(RESOURCES.child("block"))
-                    .withHint(Messages.text("ItemReader.groupItems")));
+            problems.add(
+                    Problem.of(ProblemCode.MODULE_RESOURCE, tasks.origin(), Messages.text("ItemReader.blockOfItems"))
+                            .withPath(RESOURCES.child("block"))
+                            .withHint(Messages.text("ItemReader.groupItems")));
             return Optional.empty();
         }
         if (entries.get(type.name()) instanceof Mapping below) {

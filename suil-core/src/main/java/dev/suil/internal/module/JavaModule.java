@@ -85,10 +85,11 @@ record JavaModule(
     public Declarations declare(
             Mapping configuration, Function<Secret, String> reveal, NodeContext node, boolean force) {
         return ask(configuration, reveal, node, (code, bound, variables, problems) -> {
-            JavaResources resources = new JavaResources(this, node, force, configuration, variables, problems);
-            code.declare(bound, resources);
-            return resources.declarations();
-        }).withSystem(system -> system.configured(configuration));
+                    JavaResources resources = new JavaResources(this, node, force, configuration, variables, problems);
+                    code.declare(bound, resources);
+                    return resources.declarations();
+                })
+                .withSystem(system -> system.configured(configuration));
     }
 
     private <T> T ask(Mapping configuration, Function<Secret, String> reveal, NodeContext node, Question<T> question) {

@@ -1,6 +1,5 @@
 package dev.suil.internal.module;
 
-import java.nio.file.Path;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -21,6 +20,7 @@ import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -91,9 +91,11 @@ final class JavaResources implements Resources {
     }
 
     @Override
-public Path location(String name) { return content.location(name); }
+    public Path location(String name) {
+        return content.location(name);
+    }
 
-@Override
+    @Override
     public String template(String name) {
         return content.template(name);
     }
@@ -224,10 +226,7 @@ public Path location(String name) { return content.location(name); }
         void declare(Map<String, TypeRecord> types, ResourceList list) {
             TypeRecord known = types.get(type);
             if (known == null) {
-                refuse(
-                        list,
-                        Messages.text("ItemReader.unknownResourceType", type),
-                        Suggest.hint(type, types.keySet()));
+                refuse(list, Messages.text("ItemReader.unknownResourceType", type), Suggest.hint(type, types.keySet()));
             } else if (!withoutValue.isEmpty()) {
                 withoutValue.forEach(field -> refuse(
                         list,

@@ -1,9 +1,9 @@
 package dev.suil.internal.module;
 
-import dev.suil.internal.types.NixosType;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.types.NixosType;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
@@ -21,11 +21,15 @@ public interface LoadedModule {
     /** {@code sha256:...} of the module's code: everything in its folder except data, tests, Markdown and VCS files. */
     String digest();
 
-/** The names of the resource types that the module uses; empty if they are unknown, as for a module in Java. */
-default Set<String> usedTypes() { return Set.of(); }
+    /** The names of the resource types that the module uses; empty if they are unknown, as for a module in Java. */
+    default Set<String> usedTypes() {
+        return Set.of();
+    }
 
-/** Whether only Nix reads the configuration. Nix gets no secrets, and its lookups search the whole workspace. */
-default boolean isOnlyNix() { return usedTypes().equals(Set.of(NixosType.NAME)); }
+    /** Whether only Nix reads the configuration. Nix gets no secrets, and its lookups search the whole workspace. */
+    default boolean isOnlyNix() {
+        return usedTypes().equals(Set.of(NixosType.NAME));
+    }
 
     /**
      * The problems of the module with {@code configuration} on every host: values that its schema does not allow,

@@ -1,6 +1,5 @@
 package dev.suil.internal.module;
 
-import java.nio.file.Path;
 import dev.suil.data.Origin;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.template.TemplateException;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -89,20 +89,23 @@ record ModuleContent(ModuleFolder folder, Templates templates, Variables variabl
     }
 
     @Override
-public Path location(String name) {
-try {
-if (!name.isEmpty() && folder.read(".", name).isEmpty()) {
-Problem missing = Problem.of(ProblemCode.MODULE_RESOURCE, null, Messages.text("ModuleContent.noSuchFile", shown(name)))
-.withHint(Suggest.hint(name, folder.code()));
-throw new BadResource(missing.message(), List.of(missing));
-}
-return folder.root().resolve(name).toAbsolutePath();
-} catch (IOException e) {
-throw new BadResource(Messages.text("ModuleContent.cannotRead", folder.shown(), name));
-}
-}
+    public Path location(String name) {
+        try {
+            if (!name.isEmpty() && folder.read(".", name).isEmpty()) {
+                Problem missing = Problem.of(
+                                ProblemCode.MODULE_RESOURCE,
+                                null,
+                                Messages.text("ModuleContent.noSuchFile", shown(name)))
+                        .withHint(Suggest.hint(name, folder.code()));
+                throw new BadResource(missing.message(), List.of(missing));
+            }
+            return folder.root().resolve(name).toAbsolutePath();
+        } catch (IOException e) {
+            throw new BadResource(Messages.text("ModuleContent.cannotRead", folder.shown(), name));
+        }
+    }
 
-private byte[] read(String kind, String name) {
+    private byte[] read(String kind, String name) {
         if (!Names.isFilePath(name)) {
             throw new BadResource(Messages.text("ModuleContent.cannotNameFileModule", shown(name), kind));
         }
@@ -131,7 +134,9 @@ private byte[] read(String kind, String name) {
     }
 
     private String shown(String name) {
-        return variables.confidential() ? Messages.text("ModuleContent.hiddenName") : "'" + name.replace("\0", "\\0") + "'";
+        return variables.confidential()
+                ? Messages.text("ModuleContent.hiddenName")
+                : "'" + name.replace("\0", "\\0") + "'";
     }
 
     /** Adds {@code place} to a problem: as its place if it has none, otherwise as the other place. */

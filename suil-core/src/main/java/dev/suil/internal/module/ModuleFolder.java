@@ -71,14 +71,16 @@ record ModuleFolder(String name, Path root, String shown, ReadOnce files) {
     /** The files that are the module's code, sorted: all except data, tests, Markdown and version control. */
     List<String> code() throws IOException {
         return files.list(root, () -> list(root, path -> isCode(path) && !isNixTree(path)));
-}
+    }
 
-/** Whether only Nix reads this folder or link. A copy of nixpkgs is large, and has links and Java files. */
-private boolean isNixTree(String path) {
-if (path.startsWith("files/") || path.startsWith("templates/")) { return false; }
-Path tree = root.resolve(path);
-return path.equals("result") && Files.isSymbolicLink(tree) || Files.exists(tree.resolve("default.nix"));
-}
+    /** Whether only Nix reads this folder or link. A copy of nixpkgs is large, and has links and Java files. */
+    private boolean isNixTree(String path) {
+        if (path.startsWith("files/") || path.startsWith("templates/")) {
+            return false;
+        }
+        Path tree = root.resolve(path);
+        return path.equals("result") && Files.isSymbolicLink(tree) || Files.exists(tree.resolve("default.nix"));
+    }
 
     /** Those of {@code paths} that are links to something outside of the module, or to nothing. */
     List<String> leadingOut(List<String> paths) throws IOException {

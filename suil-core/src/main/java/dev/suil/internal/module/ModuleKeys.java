@@ -28,9 +28,7 @@ public final class ModuleKeys {
         facts.put("package", Messages.text("ModuleKeys.packageFact"));
         facts.put("service", Messages.text("ModuleKeys.serviceFact"));
         facts.put("command", Messages.text("ModuleKeys.commandFact"));
-        facts.put(
-                "users",
-                Messages.text("ModuleKeys.usersFact"));
+        facts.put("users", Messages.text("ModuleKeys.usersFact"));
         return Collections.unmodifiableMap(facts);
     }
 

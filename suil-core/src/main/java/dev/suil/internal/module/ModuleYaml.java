@@ -80,9 +80,9 @@ record ModuleYaml(
         if (!(root instanceof Mapping mapping)) {
             if (root instanceof Value value) {
                 problems.add(Problem.of(
-                        ProblemCode.MODULE_RESOURCE,
-                        value.origin(),
-                        Messages.text("ModuleYaml.moduleYamlMustMapping", Kinds.one(value)))
+                                ProblemCode.MODULE_RESOURCE,
+                                value.origin(),
+                                Messages.text("ModuleYaml.moduleYamlMustMapping", Kinds.one(value)))
                         .withHint(Messages.text("ModuleYaml.startWithResources")));
             }
             return new ModuleYaml(List.of(), List.of(), List.of(), Map.of());

@@ -31,7 +31,8 @@ record Notifications(Set<String> own) {
         String word = space < 0 ? name : name.substring(0, space);
         Optional<String> near = Suggest.nearest(word, WITH_SERVICE);
         if (near.isPresent() && !own.contains(word)) {
-            return Optional.of(Messages.text("Suggest.didYouMean", near.get() + (space < 0 ? " SERVICE" : name.substring(space))));
+            return Optional.of(
+                    Messages.text("Suggest.didYouMean", near.get() + (space < 0 ? " SERVICE" : name.substring(space))));
         }
         List<String> known = new ArrayList<>(own);
         known.sort(null);

@@ -1,6 +1,5 @@
 package dev.suil.internal.module;
 
-import java.util.HashSet;
 import dev.suil.SuilException;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
@@ -22,6 +21,7 @@ import dev.suil.resource.NodeContext;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,19 +46,22 @@ record YamlModule(
         return folder.name();
     }
 
-@Override
-public Set<String> usedTypes() {
-Set<String> types = new HashSet<>(yaml.handlers().isEmpty() ? Set.of() : Set.of("command"));
-addTypes(yaml.items(), types);
-return types;
-}
+    @Override
+    public Set<String> usedTypes() {
+        Set<String> types = new HashSet<>(yaml.handlers().isEmpty() ? Set.of() : Set.of("command"));
+        addTypes(yaml.items(), types);
+        return types;
+    }
 
-private static void addTypes(List<YamlItem> items, Set<String> types) {
-for (YamlItem item : items) {
-if (item instanceof YamlItem.Typed typed) { types.add(typed.type().name()); }
-else if (item instanceof YamlItem.Group group) { addTypes(group.items(), types); }
-}
-}
+    private static void addTypes(List<YamlItem> items, Set<String> types) {
+        for (YamlItem item : items) {
+            if (item instanceof YamlItem.Typed typed) {
+                types.add(typed.type().name());
+            } else if (item instanceof YamlItem.Group group) {
+                addTypes(group.items(), types);
+            }
+        }
+    }
 
     @Override
     public List<Problem> check(Mapping configuration) {

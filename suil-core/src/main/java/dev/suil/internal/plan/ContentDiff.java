@@ -84,7 +84,10 @@ public final class ContentDiff {
         }
         return end == diff.length()
                 ? diff
-                : Messages.text("ContentDiff.moreLines", diff.substring(0, end), diff.substring(end).lines().count()) + "\n";
+                : Messages.text(
+                                "ContentDiff.moreLines",
+                                diff.substring(0, end),
+                                diff.substring(end).lines().count()) + "\n";
     }
 
     /** The lines without newlines; null if binary. Only a last line that has no newline ends with one here. */
@@ -117,6 +120,7 @@ public final class ContentDiff {
         if (content == null) {
             return "nothing";
         }
-        return Messages.text("ContentDiff.size", content.length, Bytes.of(content).sha256());
+        return Messages.text(
+                "ContentDiff.size", content.length, Bytes.of(content).sha256());
     }
 }

@@ -1,15 +1,15 @@
 package dev.suil.internal.plan;
 
-import java.util.ArrayList;
 import dev.suil.internal.facts.NixosHosts;
 import dev.suil.internal.types.NixosResource;
-import java.util.function.UnaryOperator;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Operation;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * All that a module declares for one node.
@@ -22,23 +22,27 @@ public record Declarations(List<DeclaredResource> resources, Map<String, Operati
     public Declarations {
         resources = List.copyOf(resources);
         Map<String, Operation> all = new LinkedHashMap<>();
-for (DeclaredResource declared : resources) {
-if (declared.resource() instanceof NixosResource system) { all.put(NixosHosts.ACTIVATE, system.activation()); }
-}
-handlers.forEach(all::putIfAbsent);
-handlers = Collections.unmodifiableMap(all);
-}
+        for (DeclaredResource declared : resources) {
+            if (declared.resource() instanceof NixosResource system) {
+                all.put(NixosHosts.ACTIVATE, system.activation());
+            }
+        }
+        handlers.forEach(all::putIfAbsent);
+        handlers = Collections.unmodifiableMap(all);
+    }
 
-/** These declarations after {@code change} has completed their NixOS system, if they have one. */
-public Declarations withSystem(UnaryOperator<NixosResource> change) {
-List<DeclaredResource> all = new ArrayList<>();
-for (DeclaredResource declared : resources) {
-if (declared.resource() instanceof NixosResource before) {
-NixosResource system = change.apply(before);
-all.add(new DeclaredResource(system, declared.notifies(), declared.optional(), declared.place()));
-system.kernel().ifPresent(kernel -> all.add(new DeclaredResource(kernel, List.of(), declared.place())));
-} else { all.add(declared); }
-}
-return new Declarations(all, handlers);
-}
+    /** These declarations after {@code change} has completed their NixOS system, if they have one. */
+    public Declarations withSystem(UnaryOperator<NixosResource> change) {
+        List<DeclaredResource> all = new ArrayList<>();
+        for (DeclaredResource declared : resources) {
+            if (declared.resource() instanceof NixosResource before) {
+                NixosResource system = change.apply(before);
+                all.add(new DeclaredResource(system, declared.notifies(), declared.optional(), declared.place()));
+                system.kernel().ifPresent(kernel -> all.add(new DeclaredResource(kernel, List.of(), declared.place())));
+            } else {
+                all.add(declared);
+            }
+        }
+        return new Declarations(all, handlers);
+    }
 }

@@ -263,6 +263,8 @@ public final class ResolvedRun implements Directory {
     private static String names(Set<String> lost) {
         List<String> first = lost.stream().limit(NAMED).toList();
         return String.join(", ", first)
-                + (lost.size() > first.size() ? " " + Messages.text("ResolvedRun.andMore", lost.size() - first.size()) : "");
+                + (lost.size() > first.size()
+                        ? " " + Messages.text("ResolvedRun.andMore", lost.size() - first.size())
+                        : "");
     }
 }

@@ -89,7 +89,8 @@ final class Selection {
 
     private List<LoadedNode> one(String name) {
         if (!Names.isNode(name) || !data.layers().files().isLayer(data.nodeFile(name))) {
-            reportNothing(Messages.text("Selection.noNodeName", name), 
+            reportNothing(
+                    Messages.text("Selection.noNodeName", name),
                     data.roles().contains(name)
                             ? Messages.text("Selection.isRole", name)
                             : Suggest.hint(name, namesLeniently()));
@@ -105,7 +106,8 @@ final class Selection {
         if (ofRole.stream().noneMatch(Selection::isKnown)) {
             boolean exists = Names.isName(role) && data.layers().files().isLayer(data.roleFile(role));
             if (!exists) {
-                reportNothing(Messages.text("Selection.noRoleName", role), 
+                reportNothing(
+                        Messages.text("Selection.noRoleName", role),
                         namesLeniently().contains(role)
                                 ? Messages.text("Selection.isNode", role)
                                 : Suggest.hint(role, data.roles()));
@@ -205,7 +207,8 @@ final class Selection {
         @Nullable String label = limit.label();
         if (label == null && value.contains(",")) {
             return Messages.text("Selection.onePatternPerLimit", limit.text().replace(",", "' --limit '"));
-        } else if (limit.text().equals(value) && nodes.stream().anyMatch(node -> node.role().equals(value))) {
+        } else if (limit.text().equals(value)
+                && nodes.stream().anyMatch(node -> node.role().equals(value))) {
             return Messages.text("Selection.isRole", value);
         } else if (label == null) {
             return Suggest.nearest(value, nodes.stream().map(LoadedNode::name).toList())

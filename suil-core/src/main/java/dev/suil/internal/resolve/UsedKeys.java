@@ -43,7 +43,10 @@ public final class UsedKeys {
             names.addAll(Phases.names(phase));
         }
         exports = String.join(
-                "\n", common.exports().values().stream().map(export -> export instanceof Scalar jq ? jq.text() : "").toList());
+                "\n",
+                common.exports().values().stream()
+                        .map(export -> export instanceof Scalar jq ? jq.text() : "")
+                        .toList());
     }
 
     public boolean has(String key) {

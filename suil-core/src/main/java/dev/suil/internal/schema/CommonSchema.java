@@ -31,8 +31,9 @@ final class CommonSchema {
                             described(
                                     Messages.text("CommonSchema.exports"),
                                     Json.of(
-                                            "{'type': ['object', 'null'], 'additionalProperties': {'anyOf': ['?', '?']}}", SchemaParts.scalar(),
-Json.of("{'type': 'object', 'required': ['nix'], 'maxProperties': 1}")));
+                                            "{'type': ['object', 'null'], 'additionalProperties': {'anyOf': ['?', '?']}}",
+                                            SchemaParts.scalar(),
+                                            Json.of("{'type': 'object', 'required': ['nix'], 'maxProperties': 1}")));
                         case "lookups" ->
                             described(
                                     Messages.text("CommonSchema.lookups"),
@@ -63,13 +64,9 @@ Json.of("{'type': 'object', 'required': ['nix'], 'maxProperties': 1}")));
                         case "name" -> SchemaParts.scalar();
                         case "when" -> condition(known);
                         case "parallel" ->
-                            described(
-                                    Messages.text("CommonSchema.parallel"),
-                                    numberFrom(1, "^[0-9]{1,6}%?$"));
+                            described(Messages.text("CommonSchema.parallel"), numberFrom(1, "^[0-9]{1,6}%?$"));
                         case "max_failures" ->
-                            described(
-                                    Messages.text("CommonSchema.maxFailures"),
-                                    numberFrom(0, "^[0-9]{1,6}$"));
+                            described(Messages.text("CommonSchema.maxFailures"), numberFrom(0, "^[0-9]{1,6}$"));
                         case "before" -> command(Messages.text("CommonSchema.before"), known);
                         case "after" -> command(Messages.text("CommonSchema.after"), known);
                         default -> throw new IllegalStateException(key);

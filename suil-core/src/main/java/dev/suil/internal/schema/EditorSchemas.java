@@ -13,14 +13,22 @@ public final class EditorSchemas {
 
     /** The names of the schemas, and the files that each is for. */
     private static final Map<String, String> FILES = Map.of(
-            "common", "data/common.yaml",
-            "node", Messages.text("EditorSchemas.node"),
-            "role", Messages.text("EditorSchemas.role"),
-            "layer", Messages.text("EditorSchemas.layer"),
-            "defaults", Messages.text("EditorSchemas.moduleData"),
-            "module", "modules/NAME/module.yaml",
-            "requires", "modules/NAME/requires.yaml",
-            "modules", "modules.yaml");
+            "common",
+            "data/common.yaml",
+            "node",
+            Messages.text("EditorSchemas.node"),
+            "role",
+            Messages.text("EditorSchemas.role"),
+            "layer",
+            Messages.text("EditorSchemas.layer"),
+            "defaults",
+            Messages.text("EditorSchemas.moduleData"),
+            "module",
+            "modules/NAME/module.yaml",
+            "requires",
+            "modules/NAME/requires.yaml",
+            "modules",
+            "modules.yaml");
 
     /** The names of the schemas, in the order of the help. */
     public static final List<String> NAMES =
@@ -76,13 +84,16 @@ public final class EditorSchemas {
         entry.set(
                 "dependentRequired",
                 Json.of("{'git': ['version'], 'version': ['git'], 'path': ['git'], 'commit': ['git']}"));
-        ObjectNode modules = Json.of("""
+        ObjectNode modules = Json.of(
+                """
                 {
                   'description': '?',
                   'type': ['object', 'null'],
                   'patternProperties': '?',
                   'additionalProperties': false
-                }""", Messages.text("EditorSchemas.modules"), Json.object(SchemaParts.modulePattern(), unlessNull(entry)));
+                }""",
+                Messages.text("EditorSchemas.modules"),
+                Json.object(SchemaParts.modulePattern(), unlessNull(entry)));
         return SchemaParts.closed(Json.object("modules", modules));
     }
 

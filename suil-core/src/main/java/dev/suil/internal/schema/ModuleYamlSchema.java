@@ -120,15 +120,12 @@ final class ModuleYamlSchema {
             fields.set(
                     key,
                     switch (key) {
-                        case "each" ->
-                            expression(Messages.text("ModuleYamlSchema.each"));
+                        case "each" -> expression(Messages.text("ModuleYamlSchema.each"));
                         case "when" -> expression(Messages.text("ModuleYamlSchema.when"));
                         case "notify" -> described(Messages.text("ModuleYamlSchema.notify"), SchemaParts.scalars());
                         case "as" -> described(Messages.text("ModuleYamlSchema.as"), SchemaParts.scalar());
                         case "optional" ->
-                            described(
-                                    Messages.text("ModuleYamlSchema.optional"),
-                                    orTemplate(SchemaParts.yesOrNo()));
+                            described(Messages.text("ModuleYamlSchema.optional"), orTemplate(SchemaParts.yesOrNo()));
                         default -> throw new IllegalStateException(key);
                     });
         }

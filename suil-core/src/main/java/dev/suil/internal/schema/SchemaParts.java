@@ -154,7 +154,9 @@ final class SchemaParts {
         ObjectNode keys = Json.object();
         for (DeploymentKey key : DeploymentKey.values()) {
             ObjectNode schema = value(deployment(key.takes()));
-            schema.put("description", Messages.text("SchemaParts.takes", key.takes().words()));
+            schema.put(
+                    "description",
+                    Messages.text("SchemaParts.takes", key.takes().words()));
             keys.set(key.key(), schema);
         }
         ObjectNode schema = value(closed(keys));

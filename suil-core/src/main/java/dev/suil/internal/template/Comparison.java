@@ -77,8 +77,7 @@ final class Comparison {
         } else if (container instanceof String text) {
             return item != null && !isGroup(item) && text.contains(item.toString());
         }
-        throw new IllegalArgumentException(
-                Messages.text("Comparison.notContainer", PlainValues.kind(container)));
+        throw new IllegalArgumentException(Messages.text("Comparison.notContainer", PlainValues.kind(container)));
     }
 
     /** {@code 1.9}, {@code 1.10~rc1}, {@code 1.10} (equal to {@code 1.10.0}) and {@code 2:1.11-3} are in order. */
@@ -141,7 +140,8 @@ final class Comparison {
     }
 
     private static IllegalArgumentException incomparable(Object a, Object b) {
-        return new IllegalArgumentException(Messages.text("Comparison.notComparable", PlainValues.kind(a), PlainValues.kind(b)));
+        return new IllegalArgumentException(
+                Messages.text("Comparison.notComparable", PlainValues.kind(a), PlainValues.kind(b)));
     }
 
     /** The order for sorting. Values that cannot be compared are compared as strings. */

@@ -47,7 +47,10 @@ final class DataAttributes implements AttributeResolver {
         }
         if (args != null && Filters.all().containsKey(key)) {
             throw new MistakeException(
-                    Messages.text("DataAttributes.noMethods", key), Messages.text("Jinja.write", "| " + key), line, file);
+                    Messages.text("DataAttributes.noMethods", key),
+                    Messages.text("Jinja.write", "| " + key),
+                    line,
+                    file);
         }
         throw new UnknownPart(key, args == null ? keys(instance) : Set.of(), line, file);
     }

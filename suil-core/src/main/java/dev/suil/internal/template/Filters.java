@@ -73,29 +73,17 @@ final class Filters {
         on("first", Messages.text("Filters.first"), x -> items(x).get(0));
         on("last", Messages.text("Filters.last"), x -> items(x).get(items(x).size() - 1));
         on("keys", Messages.text("Filters.keys"), x -> List.copyOf(map(x).keySet()));
-        on(
-                "merge",
-                List.of("other"),
-                Messages.text("Filters.merge"),
-                (x, args) -> merged(x, args.get(0)));
+        on("merge", List.of("other"), Messages.text("Filters.merge"), (x, args) -> merged(x, args.get(0)));
         on(
                 "without",
                 List.of("other"),
                 Messages.text("Filters.without"),
                 (x, args) -> args.has(0) ? without(x, args.get(0)) : x);
-        on(
-                "lines",
-                List.of("format"),
-                Messages.text("Filters.lines"),
-                Filters::lines);
+        on("lines", List.of("format"), Messages.text("Filters.lines"), Filters::lines);
         on("lower", Messages.text("Filters.lower"), x -> text(x).toLowerCase(Locale.ROOT));
         on("upper", Messages.text("Filters.upper"), x -> text(x).toUpperCase(Locale.ROOT));
         on("trim", Messages.text("Filters.trim"), x -> text(x).strip());
-        on(
-                "replace",
-                List.of("old", "new"),
-                Messages.text("Filters.replace"),
-                Filters::replaced);
+        on("replace", List.of("old", "new"), Messages.text("Filters.replace"), Filters::replaced);
         on(
                 "split",
                 List.of("separator"),
@@ -116,12 +104,11 @@ final class Filters {
         on("quote", Messages.text("Filters.quote"), Filters::quoted);
         on("json", Messages.text("Filters.json"), Filters::json);
         on("yaml", Messages.text("Filters.yaml"), YamlWriter::fragment);
-        on("b64encode", Messages.text("Filters.base64"), x -> Base64.getEncoder().encodeToString(text(x).getBytes(StandardCharsets.UTF_8)));
         on(
-                "hash",
-                List.of("algorithm"),
-                Messages.text("Filters.hash"),
-                Filters::hash);
+                "b64encode",
+                Messages.text("Filters.base64"),
+                x -> Base64.getEncoder().encodeToString(text(x).getBytes(StandardCharsets.UTF_8)));
+        on("hash", List.of("algorithm"), Messages.text("Filters.hash"), Filters::hash);
     }
 
     /** All filters by name. */

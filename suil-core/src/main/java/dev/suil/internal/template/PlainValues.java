@@ -117,7 +117,9 @@ public final class PlainValues {
                                 ? Messages.text("Kinds.list")
                                 : value instanceof Number
                                         ? Messages.text("Kinds.number")
-                                        : value instanceof Boolean ? Messages.text("Kinds.boolean") : Messages.text("Kinds.string");
+                                        : value instanceof Boolean
+                                                ? Messages.text("Kinds.boolean")
+                                                : Messages.text("Kinds.string");
     }
 
     private static @Nullable Object of(Scalar scalar) {

@@ -91,9 +91,7 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
     /** The error if a known name has no value. */
     TemplateException noValue(Origin place, String name) {
         return problem(
-                place,
-                Messages.text("ItemReader.noValue", name),
-                Messages.text("TemplateErrors.giveOneWriteDefault"));
+                place, Messages.text("ItemReader.noValue", name), Messages.text("TemplateErrors.giveOneWriteDefault"));
     }
 
     /** The error if a path has no value; {@code known} are the names that exist there. */

@@ -37,8 +37,7 @@ final class Tests {
 
     /** The descriptions of the functions, by how a function is written. */
     static Map<String, String> functions() {
-        return Map.of(
-                "range(first, last)", Messages.text("Tests.range"));
+        return Map.of("range(first, last)", Messages.text("Tests.range"));
     }
 
     static Map<String, Test> all() {

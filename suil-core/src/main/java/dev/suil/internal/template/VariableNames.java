@@ -47,9 +47,7 @@ public record VariableNames(Map<String, Set<String>> parts) {
             return use.optional()
                     ? Optional.empty()
                     : Optional.of(new Wrong(
-                            Messages.text("VariableNames.unknownVariable", use.name()),
-                            use.name(),
-                            hint(use)));
+                            Messages.text("VariableNames.unknownVariable", use.name()), use.name(), hint(use)));
         }
         return use.part() == null || below == ANYTHING || below.contains(use.part())
                 ? Optional.empty()

@@ -109,7 +109,10 @@ public record ArchiveResource(
         if (changes.isEmpty() && !force) {
             return Plan.nothing();
         }
-        Operation operation = Operation.of(Messages.text("ArchiveResource.unpack", url == null ? Messages.text("ArchiveResource.unnamed") : url, path), script());
+        Operation operation = Operation.of(
+                Messages.text(
+                        "ArchiveResource.unpack", url == null ? Messages.text("ArchiveResource.unnamed") : url, path),
+                script());
         return new Plan(
                 changes,
                 List.of(source == null ? operation : operation.withInput(source.toArray())),

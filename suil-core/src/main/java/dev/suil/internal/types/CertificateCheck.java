@@ -54,9 +54,13 @@ public record CertificateCheck(String path, long days) implements Resource {
         String expires = is.expires().isEmpty() ? null : is.expires();
         String script = valid
                 ? ":\n"
-                : "echo " + Sh.quote(Messages.text("CertificateCheck.mustValidMoreDays", days) + found(is)) + " >&2\nexit 1\n";
+                : "echo " + Sh.quote(Messages.text("CertificateCheck.mustValidMoreDays", days) + found(is))
+                        + " >&2\nexit 1\n";
         return new Plan(
-                valid ? List.of() : List.of(new Change.Attribute("expires", expires, Messages.text("CertificateCheck.validLongEnough", days))),
+                valid
+                        ? List.of()
+                        : List.of(new Change.Attribute(
+                                "expires", expires, Messages.text("CertificateCheck.validLongEnough", days))),
                 List.of(Operation.of(Messages.text("CertificateCheck.check", path), script)),
                 Map.of(fact(), new Certificate("later", days, is.names(), is.hasKey())));
     }

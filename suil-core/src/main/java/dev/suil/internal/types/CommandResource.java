@@ -145,7 +145,10 @@ public record CommandResource(
             operation = operation.withTrigger(trigger);
         }
         boolean again = isDone && !recorded.equals(Triggers.Recorded.NONE);
-        Change change = new Change.Attribute("command", again ? Messages.text("CommandResource.otherTriggers") : Messages.text("CommandResource.notDone"), "done");
+        Change change = new Change.Attribute(
+                "command",
+                again ? Messages.text("CommandResource.otherTriggers") : Messages.text("CommandResource.notDone"),
+                "done");
         return new Plan(due ? List.of(change) : List.of(), List.of(operation), predicted, true);
     }
 

@@ -100,7 +100,11 @@ final class DatabaseEdit {
     /** Stores the hash of another password. */
     void password(String hash, String statement) {
         String is = before.get("digest").isEmpty() ? null : "another";
-        step(true, new Change.Attribute("password", is, Messages.text("Change.asDeclared")), statement, DatabasePassword.stored(then, hash));
+        step(
+                true,
+                new Change.Attribute("password", is, Messages.text("Change.asDeclared")),
+                statement,
+                DatabasePassword.stored(then, hash));
     }
 
     private void step(boolean differs, Change change, String statement, Entry changed) {

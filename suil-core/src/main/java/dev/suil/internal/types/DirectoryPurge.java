@@ -69,7 +69,8 @@ final class DirectoryPurge {
         } else if (!force) {
             return;
         }
-        operations.add(Operation.of(Messages.text("DirectoryPurge.purge", directory.path()), script(directory.path(), mounted, kept)));
+        operations.add(Operation.of(
+                Messages.text("DirectoryPurge.purge", directory.path()), script(directory.path(), mounted, kept)));
         List<String> left =
                 is.paths().stream().filter(path -> !unwanted.contains(path)).toList();
         predicted.put(all(directory.path()), new Trees.Entries(left, true));

@@ -56,13 +56,16 @@ final class DirectoryRecurse {
         }
         differing.removeIf(path -> MountedBelow.holds(mounted, path));
         if (!differing.isEmpty() || !settled) {
-            String what = differing.isEmpty() ? Messages.text("Change.unknown") : DirectoryPurge.shown(directory.path(), differing);
+            String what = differing.isEmpty()
+                    ? Messages.text("Change.unknown")
+                    : DirectoryPurge.shown(directory.path(), differing);
             changes.add(new Change.Attribute("in it", what, Messages.text("Change.asDeclared")));
         } else if (!force) {
             return;
         }
         operations.add(Operation.of(
-                Messages.text("DirectoryRecurse.setAttributes", directory.path()), script(directory.path(), attributes, mounted)));
+                Messages.text("DirectoryRecurse.setAttributes", directory.path()),
+                script(directory.path(), attributes, mounted)));
         predicted.put(others(directory.path(), attributes), Trees.Entries.NONE);
     }
 

@@ -172,7 +172,9 @@ public record DirectoryResource(
         changes.addAll(wanted.changes(before));
         List<Operation> operations = new ArrayList<>();
         if (!changes.isEmpty() || force) {
-            operations.add(Operation.of(there ? Messages.text("Operation.setAttributes", path) : Messages.text("Operation.create", path), createScript(wanted)));
+            operations.add(Operation.of(
+                    there ? Messages.text("Operation.setAttributes", path) : Messages.text("Operation.create", path),
+                    createScript(wanted)));
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>();
         if (recurse) {

@@ -59,7 +59,8 @@ public record EditedFile(
         FileState is = facts.get(FilesSource.content(path, null));
         Operation operation = operation(edit);
         if (is.type() == Type.UNKNOWN) {
-            Change change = new Change.Attribute(edit.type(), Messages.text("Change.unknown"), Check.presence(!edit.removes()));
+            Change change =
+                    new Change.Attribute(edit.type(), Messages.text("Change.unknown"), Check.presence(!edit.removes()));
             return new Plan(List.of(change), List.of(operation), Map.of());
         }
         Bytes old = content(is);

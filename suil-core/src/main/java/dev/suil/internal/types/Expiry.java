@@ -56,8 +56,9 @@ public record Expiry(@Nullable Boolean locked, Map<Days, Long> days) {
                 password = locked ? Password.LOCKED : Password.OPEN;
             }
             if (differs || force) {
-                operations.add(
-                        Operation.of(locked ? Messages.text("Expiry.lock", user) : Messages.text("Expiry.unlock", user), lock(user, locked)));
+                operations.add(Operation.of(
+                        locked ? Messages.text("Expiry.lock", user) : Messages.text("Expiry.unlock", user),
+                        lock(user, locked)));
             }
         }
         Map<Days, Long> then = new HashMap<>(is.days());

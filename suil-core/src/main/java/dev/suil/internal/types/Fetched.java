@@ -164,7 +164,8 @@ record Fetched(String url, String checksum) implements FileContent {
 
     @Override
     public Operation write(String path, Attributes attributes, Attributes fresh, @Nullable Command validate) {
-        return Operation.of(Messages.text("Operation.fetch", path), FileScripts.fetch(path, attributes, fresh, validate, this));
+        return Operation.of(
+                Messages.text("Operation.fetch", path), FileScripts.fetch(path, attributes, fresh, validate, this));
     }
 
     @Override

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 interface FileEdit {
 
     /** Why a change is refused whose result it would change again. */
-    String AGAIN =
-            Messages.text("FileEdit.neverSettles");
+    String AGAIN = Messages.text("FileEdit.neverSettles");
 
     /**
      * The new content for {@code old}; the same bytes if there is nothing to do.

@@ -202,7 +202,9 @@ public record FileResource(
         Operation operation = content != null && (rewrite.isPresent() || force)
                 ? content.write(at, there, fresh, Validators.of(at, Validators.of(path, validate)))
                 : Operation.of(
-                        before.exists() ? Messages.text("Operation.setAttributes", at) : Messages.text("Operation.create", at),
+                        before.exists()
+                                ? Messages.text("Operation.setAttributes", at)
+                                : Messages.text("Operation.create", at),
                         FileScripts.attributes(at, there, fresh));
         FileState then = there.predict(Type.FILE, before, newMode);
         then = content != null ? content.in(then, facts) : before.exists() ? then : then.withContent(Bytes.of(""));

@@ -75,7 +75,9 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
             parts.add("", FirewallDefault.load(true));
         }
         return AllOrNothing.of(
-                rules == null ? Messages.text("FirewallRules.remove", name) : Messages.text("FirewallRules.write", name),
+                rules == null
+                        ? Messages.text("FirewallRules.remove", name)
+                        : Messages.text("FirewallRules.write", name),
                 parts.plan(),
                 List.of(file().path()),
                 "");

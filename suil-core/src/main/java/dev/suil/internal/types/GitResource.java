@@ -113,7 +113,8 @@ public record GitResource(
             Map<Fact<?, ?>, Object> gone = new HashMap<>();
             FilesSource.below(path, facts).forEach(fact -> gone.put(fact, FileState.ABSENT));
             gone.put(fact(), Tree.ABSENT);
-            return new Plan(changes, List.of(Operation.of(Messages.text("Operation.remove", path), removeScript())), gone);
+            return new Plan(
+                    changes, List.of(Operation.of(Messages.text("Operation.remove", path), removeScript())), gone);
         }
         String commit = wanted(is).isEmpty() ? version : wanted(is);
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(FilesSource.unsettled(path, facts));
@@ -141,7 +142,8 @@ public record GitResource(
                     "commit", is.head().isEmpty() ? null : is.head(), wanted.isEmpty() ? version : wanted));
         }
         if (force && !byHand(is).isEmpty()) {
-            changes.add(new Change.Attribute("files", DirectoryPurge.shown(path, byHand(is)), Messages.text("GitResource.clean")));
+            changes.add(new Change.Attribute(
+                    "files", DirectoryPurge.shown(path, byHand(is)), Messages.text("GitResource.clean")));
         }
         return changes;
     }

@@ -29,7 +29,8 @@ record GivenContent(Bytes bytes) implements FileContent {
 
     @Override
     public Operation write(String path, Attributes attributes, Attributes fresh, @Nullable Command validate) {
-        Operation alone = Operation.of(Messages.text("Operation.write", path), FileScripts.write(path, attributes, fresh, validate))
+        Operation alone = Operation.of(
+                        Messages.text("Operation.write", path), FileScripts.write(path, attributes, fresh, validate))
                 .withInput(bytes.toArray());
         return validate != null
                 ? alone

@@ -44,14 +44,11 @@ public record HostnameResource(@Description(single = true) String hostname) impl
         Hostnames.Names is = facts.get(Hostnames.FACT);
         Map<Fact<?, ?>, Object> then = Map.of(Hostnames.FACT, new Hostnames.Names(hostname, hostname));
         Operation write = Operation.of(
-                        Messages.text("Operation.write", FILE), FileScripts.write(FILE, Attributes.ANY, Attributes.ANY.or("0644"), null))
+                        Messages.text("Operation.write", FILE),
+                        FileScripts.write(FILE, Attributes.ANY, Attributes.ANY.or("0644"), null))
                 .withInput(Bytes.of(hostname + "\n").toArray());
         Plan plan = new Parts(facts, force)
-                .step(
-                        !is.file().equals(hostname),
-                        new Change.Attribute("at boot", is.file(), hostname),
-                        write,
-                        then)
+                .step(!is.file().equals(hostname), new Change.Attribute("at boot", is.file(), hostname), write, then)
                 .step(
                         !is.kernel().equals(hostname),
                         new Change.Attribute("current", is.kernel(), hostname),

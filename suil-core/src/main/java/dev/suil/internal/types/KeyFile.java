@@ -82,7 +82,8 @@ public record KeyFile(String user, String path) {
                 .add("", known ? new Plan(edit.changes(content), plan.operations(), plan.predicted()) : plan);
         if (is.type() == Type.FILE && isOpen(is)) {
             FileState then = SAFE.predict(Type.FILE, is, "0644").withContent(edit.apply(content));
-            Operation safe = Operation.of(Messages.text("Operation.setAttributes", path), FileScripts.attributes(path, SAFE, SAFE));
+            Operation safe = Operation.of(
+                    Messages.text("Operation.setAttributes", path), FileScripts.attributes(path, SAFE, SAFE));
             parts.add("", new Plan(SAFE.changes(is), List.of(safe), FilesSource.predict(path, then)));
         }
         return parts.plan();

@@ -115,7 +115,9 @@ public record LocaleResource(
             parts.add("LANG", lang(facts));
         }
         return AllOrNothing.of(
-                absent ? Messages.text("LocaleResource.remove", locale) : Messages.text("LocaleResource.generate", locale),
+                absent
+                        ? Messages.text("LocaleResource.remove", locale)
+                        : Messages.text("LocaleResource.generate", locale),
                 parts.plan(),
                 List.of(LIST, DEBIAN_DEFAULT, DEFAULT),
                 "");
@@ -133,7 +135,9 @@ public record LocaleResource(
         parts.add("list", entry());
         Change change = new Change.Attribute("locale", Check.presence(usable), Check.presence(!absent));
         Operation generate = Operation.of(
-                absent ? Messages.text("LocaleResource.remove", locale) : Messages.text("LocaleResource.generate", locale),
+                absent
+                        ? Messages.text("LocaleResource.remove", locale)
+                        : Messages.text("LocaleResource.generate", locale),
                 absent ? "locale-gen\n" : MAKE.formatted(Sh.quote(locale)));
         parts.step(usable == absent, change, generate, Map.of(Locales.of(locale), !absent));
     }

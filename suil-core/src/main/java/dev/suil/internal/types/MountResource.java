@@ -136,7 +136,10 @@ public record MountResource(
             boolean there = is != State.NOTHING && !another;
             parts.step(
                     is != State.AS_DECLARED || changed,
-                    new Change.Attribute("mounted", there ? Messages.text("MountResource.asBefore") : "false", there ? Messages.text("Change.asDeclared") : "true"),
+                    new Change.Attribute(
+                            "mounted",
+                            there ? Messages.text("MountResource.asBefore") : "false",
+                            there ? Messages.text("Change.asDeclared") : "true"),
                     Operation.of(Messages.text("MountResource.mount", path), mountScript()),
                     there ? Map.of(fact(), State.AS_DECLARED) : mountedThen(facts));
         }
@@ -215,7 +218,9 @@ public record MountResource(
             parts.step(
                     is,
                     new Change.Attribute("mounted", "true", "false"),
-                    Operation.of(Messages.text("MountResource.unmount", path), variables() + "while suil_mounted; do umount \"$path\"; done\n"),
+                    Operation.of(
+                            Messages.text("MountResource.unmount", path),
+                            variables() + "while suil_mounted; do umount \"$path\"; done\n"),
                     Map.of(fact(), State.NOTHING));
         }
     }

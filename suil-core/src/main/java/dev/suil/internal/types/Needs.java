@@ -33,10 +33,7 @@ public final class Needs {
     /** The folder of {@code path} must exist. */
     public static Need folderOf(String path) {
         String folder = Check.parent(path);
-        return at(
-                folder,
-                state -> !FILES.contains(state.type()),
-                Messages.text("Needs.missingDirectory", folder));
+        return at(folder, state -> !FILES.contains(state.type()), Messages.text("Needs.missingDirectory", folder));
     }
 
     /** {@code path} must exist. */

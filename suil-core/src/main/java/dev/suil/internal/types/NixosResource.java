@@ -1,33 +1,33 @@
 package dev.suil.internal.types;
 
-import java.util.ArrayList;
+import dev.suil.SuilException;
+import dev.suil.data.Mapping;
+import dev.suil.data.Scalar;
+import dev.suil.data.Value;
 import dev.suil.internal.facts.BuiltSystem;
+import dev.suil.internal.facts.NixosHosts;
+import dev.suil.internal.facts.NixosHosts.Systems;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.NixosType.Goal;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import java.util.stream.IntStream;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.Sh;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import dev.suil.data.Mapping;
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.facts.NixosHosts;
-import dev.suil.resource.Operation;
 import java.util.Optional;
-import java.nio.file.Path;
-import dev.suil.resource.Plan;
-import dev.suil.resource.PlanException;
-import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
-import dev.suil.resource.Resource;
-import dev.suil.resource.ResourceId;
-import dev.suil.data.Scalar;
 import java.util.Set;
-import dev.suil.resource.Sh;
-import dev.suil.SuilException;
-import dev.suil.data.Value;
-import dev.suil.internal.facts.NixosHosts.Systems;
-import dev.suil.internal.types.NixosType.Goal;
+import java.util.stream.IntStream;
 
 /**
  * The generation of a NixOS host. A handler activates it, so a failed activation stays pending. A run builds the system
@@ -36,7 +36,8 @@ import dev.suil.internal.types.NixosType.Goal;
  * @param source the Nix file, or for a flake the folder of the module
  * @param staged whether handlers run later; then the operation itself selects the system for the next boot
  */
-public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSystem system, boolean staged) implements Resource {
+public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSystem system, boolean staged)
+        implements Resource {
 
     /** Room for the database of Nix and the state of suil, beside the files of the system. */
     private static final long RESERVE = 16L << 20;
@@ -62,7 +63,8 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
                 return new NixosResource(fields, source, other, system, staged);
             }
         }
-        throw new SuilException(List.of(Problem.of(ProblemCode.MODULE_CONFIG, value.origin(), Messages.text("NixosResource.badGoal"))));
+        throw new SuilException(
+                List.of(Problem.of(ProblemCode.MODULE_CONFIG, value.origin(), Messages.text("NixosResource.badGoal"))));
     }
 
     public Fact<BuiltSystem, Systems> host() {
@@ -125,7 +127,10 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
     private boolean canSwitch(Systems host) {
         int skipped = goal == Goal.SWITCH ? NixosHosts.BOOT_PARTS.size() - 1 : 0;
         return goal != Goal.BOOT
-                && host.booted().stream().skip(skipped).toList().equals(system.boot().stream().skip(skipped).toList());
+                && host.booted().stream()
+                        .skip(skipped)
+                        .toList()
+                        .equals(system.boot().stream().skip(skipped).toList());
     }
 
     private Operation selection() {
@@ -137,7 +142,9 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
 
     /** The handler. Status 100 means that the boot loader has the system, and only a reboot can activate it. */
     public Operation activation() {
-        return Operation.of(NixosHosts.ACTIVATE, NixosHosts.BOOT + """
+        return Operation.of(
+                NixosHosts.ACTIVATE,
+                NixosHosts.BOOT + """
                 system=$(readlink -f %s) goal=%s
                 if [ "$goal" = auto ]; then
                   goal=switch
@@ -149,7 +156,9 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
 
     /** The resource that reboots the host for another kernel; empty if it must not, or if the kernel is unknown. */
     public Optional<Resource> kernel() {
-        return fields.reboot().orElse(true) && !system.equals(BuiltSystem.UNKNOWN) ? Optional.of(new Kernel(system)) : Optional.empty();
+        return fields.reboot().orElse(true) && !system.equals(BuiltSystem.UNKNOWN)
+                ? Optional.of(new Kernel(system))
+                : Optional.empty();
     }
 
     private static Change change(String what, String from, String to) {
@@ -178,14 +187,20 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
         @Override
         public Plan plan(Facts facts, boolean force) {
             Systems host = facts.get(NixosHosts.of(system));
-            if (host.willReboot() || !host.profile().equals(system.path()) || host.booted().equals(system.boot())) {
+            if (host.willReboot()
+                    || !host.profile().equals(system.path())
+                    || host.booted().equals(system.boot())) {
                 return Plan.nothing();
             }
             List<Change> changes = IntStream.range(0, NixosHosts.BOOT_PARTS.size())
                     .filter(i -> !host.booted().get(i).equals(system.boot().get(i)))
-                    .mapToObj(i -> change(NixosHosts.BOOT_PARTS.get(i), host.booted().get(i), system.boot().get(i)))
+                    .mapToObj(i -> change(
+                            NixosHosts.BOOT_PARTS.get(i),
+                            host.booted().get(i),
+                            system.boot().get(i)))
                     .toList();
-            return new Plan(changes, List.of(Operation.of(Messages.text("NixosResource.requestReboot"), ":")), Map.of());
+            return new Plan(
+                    changes, List.of(Operation.of(Messages.text("NixosResource.requestReboot"), ":")), Map.of());
         }
     }
 }

@@ -1,26 +1,38 @@
 package dev.suil.internal.types;
 
 import dev.suil.internal.facts.BuiltSystem;
-import dev.suil.resource.Description;
-import java.util.List;
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
-import java.util.Optional;
-import java.nio.file.Path;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
 @Description("The whole system of a NixOS host, from a Nix file of the module or from a flake.")
 public record NixosType(
         @Description(single = true) String file,
-        @Description("A flake instead of the file: `.` for the folder of the module, or `REFERENCE#OUTPUT`. The value of"
-                + " `nixos` is then only a name. Default output: the node in `nixosConfigurations`.") Optional<String> flake,
+
+        @Description(
+                "A flake instead of the file: `.` for the folder of the module, or `REFERENCE#OUTPUT`. The value of"
+                        + " `nixos` is then only a name. Default output: the node in `nixosConfigurations`.")
+        Optional<String> flake,
+
         @Description("`switch` activates the system now, `boot` at the next boot. `auto` switches unless the system has"
-                + " another kernel. A key `goal` in the data of the module overrides it. Default: `auto`.") Optional<Goal> goal,
-        @Description("Whether the host reboots for another kernel. Default: yes.") Optional<Boolean> reboot,
+                + " another kernel. A key `goal` in the data of the module overrides it. Default: `auto`.")
+        Optional<Goal> goal,
+
+        @Description("Whether the host reboots for another kernel. Default: yes.")
+        Optional<Boolean> reboot,
+
         @Description("The seconds after which a host that suil cannot reach returns to its old system; 0 for never."
-                + " Default: `confirm` of `deployment`.") Optional<Long> confirm,
-        @Description("Whether the host first downloads what its own binary caches have. Default: yes.") Optional<Boolean> substitute)
+                + " Default: `confirm` of `deployment`.")
+        Optional<Long> confirm,
+
+        @Description("Whether the host first downloads what its own binary caches have. Default: yes.")
+        Optional<Boolean> substitute)
         implements ResourceType {
 
     /** The key of this type. */

@@ -153,13 +153,17 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
                 add(kind(), name, work);
                 then.put(name, this::predict);
             } else if (is.automatic()) {
-                changes.add(new Change.Attribute(name, Messages.text("PackageResource.automatic"), Messages.text("PackageResource.manual")));
+                changes.add(new Change.Attribute(
+                        name, Messages.text("PackageResource.automatic"), Messages.text("PackageResource.manual")));
                 add(Kind.KEEP, name, work);
                 then.put(name, this::marked);
             }
             boolean hold = options.hold().orElse(is.held());
             if (hold != is.held() && (differs || is.installed())) {
-                changes.add(new Change.Attribute(name, hold ? Messages.text("PackageResource.notHeld") : "held", hold ? "held" : Messages.text("PackageResource.notHeld")));
+                changes.add(new Change.Attribute(
+                        name,
+                        hold ? Messages.text("PackageResource.notHeld") : "held",
+                        hold ? "held" : Messages.text("PackageResource.notHeld")));
                 add(hold ? Kind.HOLD : Kind.RELEASE, name, work);
                 then.putIfAbsent(name, this::marked);
             }
@@ -206,7 +210,8 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
             Set<String> others, String why, List<Change> changes, Map<String, UnaryOperator<PackageStatus>> then) {
         for (String other : new TreeSet<>(others)) {
             if (!names.contains(other) && then.putIfAbsent(other, this::predict) == null) {
-                changes.add(new Change.Attribute(other, INSTALLED, Messages.text("PackageResource.removedBecause", gone(), why)));
+                changes.add(new Change.Attribute(
+                        other, INSTALLED, Messages.text("PackageResource.removedBecause", gone(), why)));
             }
         }
     }

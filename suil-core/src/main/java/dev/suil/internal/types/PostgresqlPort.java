@@ -25,6 +25,10 @@ public record PostgresqlPort(
     }
 
     ResourceId id(String type, String name) {
-        return new ResourceId(type, name + port.map(one -> " " + Messages.text("DatabaseServer.onPort", one)).orElse(""));
+        return new ResourceId(
+                type,
+                name
+                        + port.map(one -> " " + Messages.text("DatabaseServer.onPort", one))
+                                .orElse(""));
     }
 }

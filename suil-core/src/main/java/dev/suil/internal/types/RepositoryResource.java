@@ -63,7 +63,9 @@ public record RepositoryResource(String name, @Nullable Resource key, FileResour
             parts.add("key", key);
         }
         Plan plan = AllOrNothing.of(
-                sources.absent() ? Messages.text("RepositoryResource.remove", name) : Messages.text("RepositoryResource.setUp", name),
+                sources.absent()
+                        ? Messages.text("RepositoryResource.remove", name)
+                        : Messages.text("RepositoryResource.setUp", name),
                 parts.plan(),
                 key == null ? List.of() : List.of(sources.path(), path(key)),
                 "");

@@ -108,7 +108,8 @@ public record SelfSignedCertificate(
             changes.add(new Change.Attribute("names", exists ? shown(is.names()) : null, shown(names)));
         }
         if (!is.hasKey() || !hasKeyFile) {
-            changes.add(new Change.Attribute("key", hasKeyFile ? "another" : null, Messages.text("SelfSignedCertificate.matchingKey")));
+            changes.add(new Change.Attribute(
+                    "key", hasKeyFile ? "another" : null, Messages.text("SelfSignedCertificate.matchingKey")));
         }
         return changes;
     }

@@ -67,7 +67,11 @@ public record SwapResource(
             parts.step(
                     is != mounted,
                     new Change.Attribute("mounted", Boolean.toString(is), mounted.toString()),
-                    Operation.of(mounted ? Messages.text("SwapResource.use", path) : Messages.text("SwapResource.stop", path), script(mounted)),
+                    Operation.of(
+                            mounted
+                                    ? Messages.text("SwapResource.use", path)
+                                    : Messages.text("SwapResource.stop", path),
+                            script(mounted)),
                     Map.of(fact(), mounted ? State.AS_DECLARED : State.NOTHING));
         }
         if (entry != null && (force || !MountResource.isListed(entry, match(), facts))) {

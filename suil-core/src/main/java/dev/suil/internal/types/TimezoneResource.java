@@ -65,7 +65,8 @@ public record TimezoneResource(@Description(single = true) String zone) implemen
         if (facts.get(FilesSource.content(name().path(), null)).type() == Type.FILE) {
             parts.add("/etc/timezone", name());
         }
-        return AllOrNothing.of(Messages.text("TimezoneResource.set", zone), parts.plan(), List.of(LOCALTIME, name().path()), "");
+        return AllOrNothing.of(
+                Messages.text("TimezoneResource.set", zone), parts.plan(), List.of(LOCALTIME, name().path()), "");
     }
 
     private FileResource name() {

@@ -1,6 +1,5 @@
 package dev.suil.internal.types;
 
-import dev.suil.internal.facts.NixosHosts;
 import dev.suil.internal.facts.Alternatives;
 import dev.suil.internal.facts.AptKey;
 import dev.suil.internal.facts.FileKey;
@@ -8,6 +7,7 @@ import dev.suil.internal.facts.GitTrees;
 import dev.suil.internal.facts.Hostnames;
 import dev.suil.internal.facts.Locales;
 import dev.suil.internal.facts.Mounts;
+import dev.suil.internal.facts.NixosHosts;
 import dev.suil.internal.facts.OpenRcServices;
 import dev.suil.internal.facts.OtherUsers;
 import dev.suil.internal.facts.PackageKey;
@@ -15,14 +15,11 @@ import dev.suil.internal.facts.SshFiles;
 import dev.suil.internal.facts.Sysctls;
 import dev.suil.internal.facts.SystemdUnits;
 import dev.suil.internal.facts.Trees;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,17 +35,7 @@ public final class Undo {
 
     /** The script for the host that saves and undoes changes. */
     public static String script() {
-        try (InputStream in = Undo.class.getResourceAsStream("undo.sh")) {
-            if (in == null) {
-                throw new AssertionError("undo.sh is part of the program");
-            }
-            return FolderScripts.MAKE
-                    + FolderScripts.REMOVE
-                    + OtherUsers.FOLLOW
-                    + new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return FolderScripts.MAKE + FolderScripts.REMOVE + OtherUsers.FOLLOW + Bundled.text(Undo.class, "undo.sh");
     }
 
     /** Calls of the script's functions that save what {@code resource} may change. Each call is one line. */
@@ -68,12 +55,13 @@ public final class Undo {
         } else if (resource instanceof DirectoryResource directory) {
             boolean removes = directory.purge() || directory.absent() && directory.recurse();
             return Set.of(call(removes ? "tree" : directory.recurse() ? "owners" : "file", directory.path()));
-        } else if (resource instanceof NixosResource) { return Set.of("nixos");
-} else if (resource instanceof UpgradeResource) {
+        } else if (resource instanceof NixosResource) {
+            return Set.of("nixos");
+        } else if (resource instanceof UpgradeResource) {
             return Set.of("packages");
         } else if (resource instanceof RunHandlers
                 || resource instanceof NixosResource.Kernel
-|| resource instanceof WaitForResource
+                || resource instanceof WaitForResource
                 || resource instanceof CertificateCheck
                 || resource instanceof RestartResource) {
             return Set.of();
@@ -119,7 +107,9 @@ public final class Undo {
 
     /** The same for a handler; {@code service} is the one that it reloads or restarts, or empty. */
     public static String savingHandler(String name, String service) {
-if (name.equals(NixosHosts.ACTIVATE)) { return "nixos"; }
+        if (name.equals(NixosHosts.ACTIVATE)) {
+            return "nixos";
+        }
         return service.isEmpty() ? "handler" : service(service);
     }
 

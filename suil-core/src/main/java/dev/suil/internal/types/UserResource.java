@@ -150,12 +150,14 @@ public record UserResource(
         List<Change> changes = changes(is);
         List<Operation> operations = new ArrayList<>();
         if (!changes.isEmpty() || force) {
-            operations.add(
-                    Operation.of(is.exists() ? Messages.text("UserResource.change", name) : Messages.text("UserResource.add", name), UserScripts.addOrChange(this)));
+            operations.add(Operation.of(
+                    is.exists() ? Messages.text("UserResource.change", name) : Messages.text("UserResource.add", name),
+                    UserScripts.addOrChange(this)));
         }
         boolean otherPassword = password != null && !password.sha256().equals(is.passwordDigest());
         if (otherPassword) {
-            changes.add(new Change.Attribute("password", is.exists() ? "another" : null, Messages.text("Change.asDeclared")));
+            changes.add(new Change.Attribute(
+                    "password", is.exists() ? "another" : null, Messages.text("Change.asDeclared")));
         }
         Bytes toSet = password != null && (otherPassword || force) ? password : is.exists() ? null : create.password();
         if (toSet != null) {

@@ -63,8 +63,8 @@ public record WaitForResource(ResourceId id, Command probe, long seconds, List<S
             return Plan.nothing();
         }
         List<Change> changes = is ? List.of() : List.of(new Change.Attribute("there", "no", "yes"));
-        Operation operation =
-                Operation.of(Messages.text("WaitForResource.wait", id.name()), script()).withTimeout(Duration.ofSeconds(seconds + 30));
+        Operation operation = Operation.of(Messages.text("WaitForResource.wait", id.name()), script())
+                .withTimeout(Duration.ofSeconds(seconds + 30));
         return new Plan(changes, List.of(operation), Map.of(fact(), true), true);
     }
 

@@ -1,6 +1,5 @@
 package dev.suil.internal.workspace;
 
-import java.util.Optional;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.data.Entries;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,12 +142,17 @@ public record CommonFile(
     }
 
     /** The file of an export that Nix evaluates, relative to the workspace; empty for any other export. */
-public static Optional<Scalar> nixFile(Value export) {
-return export instanceof Mapping mapping && mapping.entries().size() == 1 && mapping.entries().get("nix") instanceof Scalar file && !file.isNull() && Names.isFilePath(file.text())
-? Optional.of(file) : Optional.empty();
-}
+    public static Optional<Scalar> nixFile(Value export) {
+        return export instanceof Mapping mapping
+                        && mapping.entries().size() == 1
+                        && mapping.entries().get("nix") instanceof Scalar file
+                        && !file.isNull()
+                        && Names.isFilePath(file.text())
+                ? Optional.of(file)
+                : Optional.empty();
+    }
 
-private static Map<String, Value> exports(@Nullable Written value, Problems problems) {
+    private static Map<String, Value> exports(@Nullable Written value, Problems problems) {
         if (value == null || value instanceof Scalar scalar && scalar.isNull()) {
             return Map.of();
         }
@@ -162,7 +167,8 @@ private static Map<String, Value> exports(@Nullable Written value, Problems prob
         }
         for (int i = 0; i < mapping.entries().size(); i++) {
             Value expression = mapping.entries().value(i);
-            if (expression instanceof Scalar scalar && !scalar.isNull() || nixFile(expression).isPresent()) {
+            if (expression instanceof Scalar scalar && !scalar.isNull()
+                    || nixFile(expression).isPresent()) {
                 exports.put(mapping.entries().key(i), expression);
             } else {
                 problems.add(Problem.of(

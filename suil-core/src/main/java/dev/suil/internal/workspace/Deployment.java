@@ -47,9 +47,10 @@ public record Deployment(
 
     /** How commands reach a node. */
     public enum Connector {
-        SSH, LOCAL,
-/** The node is only data, such as a microVM that its host deploys. */
-NONE
+        SSH,
+        LOCAL,
+        /** The node is only data, such as a microVM that its host deploys. */
+        NONE
     }
 
     /** Whether commands run through sudo. */

@@ -238,11 +238,15 @@ public final class DeploymentReader {
         return Boolean.TRUE.equals(Truth.ofWord(word)) ? Sudo.ALWAYS : Sudo.NEVER;
     }
 
-/** Whether a node has a host. Runs leave out the other nodes, but lookups and exports see them. */
-public static boolean hasHost(Node node) { return connector(node.deployment()) != Connector.NONE; }
+    /** Whether a node has a host. Runs leave out the other nodes, but lookups and exports see them. */
+    public static boolean hasHost(Node node) {
+        return connector(node.deployment()) != Connector.NONE;
+    }
 
-private static Connector connector(Mapping deployment) {
-String word = deployment.entries().get("connector") instanceof Scalar scalar ? scalar.text() : "";
-return word.equalsIgnoreCase("none") ? Connector.NONE : word.equalsIgnoreCase("local") ? Connector.LOCAL : Connector.SSH;
-}
+    private static Connector connector(Mapping deployment) {
+        String word = deployment.entries().get("connector") instanceof Scalar scalar ? scalar.text() : "";
+        return word.equalsIgnoreCase("none")
+                ? Connector.NONE
+                : word.equalsIgnoreCase("local") ? Connector.LOCAL : Connector.SSH;
+    }
 }

@@ -83,8 +83,7 @@ public final class ReadyModules {
     /** How to use the module {@code name} that comes with suil; empty if there is none. */
     public static Optional<String> hint(String name) {
         return Names.isModule(name) && ReadyModules.class.getResource("/" + PACKAGE + name + "/module.yaml") != null
-                ? Optional.of(
-                        Messages.text("ReadyModules.builtinHint", name))
+                ? Optional.of(Messages.text("ReadyModules.builtinHint", name))
                 : Optional.empty();
     }
 

@@ -355,7 +355,10 @@ final class TreeBuilder {
                 return new Key(scalar.text(), place);
             }
             if (event.getEventId() == Event.ID.MappingStart && events.inFlow()) {
-                refuse(place, Messages.text("TreeBuilder.bracesWithoutQuotes"), Messages.text("TreeBuilder.quoteBraces"));
+                refuse(
+                        place,
+                        Messages.text("TreeBuilder.bracesWithoutQuotes"),
+                        Messages.text("TreeBuilder.quoteBraces"));
                 return null;
             }
             refuse(

@@ -164,7 +164,8 @@ final class HostDraftTest {
         NewFiles.writeFolder(folder, draft.files());
 
         assertThat(folder.resolve("files/etc/x")).hasContent("x");
-        assertThatExceptionOfType(FileAlreadyExistsException.class).isThrownBy(() -> NewFiles.writeFolder(folder, draft.files()));
+        assertThatExceptionOfType(FileAlreadyExistsException.class)
+                .isThrownBy(() -> NewFiles.writeFolder(folder, draft.files()));
         try (Stream<Path> all = Files.list(scratch.resolve("modules"))) {
             assertThat(all).containsExactly(folder);
         }

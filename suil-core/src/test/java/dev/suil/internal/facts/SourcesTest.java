@@ -51,9 +51,23 @@ class SourcesTest {
         FileKey link = FileKey.attributes("/link");
         Command command = new Command(List.of("true"), true);
         return Stream.of(
-new Sample<>(NixosHosts.INSTANCE, List.of(BuiltSystem.UNKNOWN),
-"yes\nyes\n/nix/store/a\n/nix/store/b\nk\ni\nm\n\n2\nyes\nno\n3\n/nix/store/b\nend\n/nix/store/c\nend\n",
-Map.of(BuiltSystem.UNKNOWN, new NixosHosts.Systems(true, true, "/nix/store/a", "/nix/store/b", List.of("k", "i", "m", "", "2"), true, false, 3072, List.of("/nix/store/b"), List.of("/nix/store/c")))),
+                new Sample<>(
+                        NixosHosts.INSTANCE,
+                        List.of(BuiltSystem.UNKNOWN),
+                        "yes\nyes\n/nix/store/a\n/nix/store/b\nk\ni\nm\n\n2\nyes\nno\n3\n/nix/store/b\nend\n/nix/store/c\nend\n",
+                        Map.of(
+                                BuiltSystem.UNKNOWN,
+                                new NixosHosts.Systems(
+                                        true,
+                                        true,
+                                        "/nix/store/a",
+                                        "/nix/store/b",
+                                        List.of("k", "i", "m", "", "2"),
+                                        true,
+                                        false,
+                                        3072,
+                                        List.of("/nix/store/b"),
+                                        List.of("/nix/store/c")))),
                 new Sample<>(
                         FilesSource.INSTANCE,
                         List.of(motd, missing, link),

@@ -38,8 +38,12 @@ class ResourcesPageTest {
         write("data/common.yaml", "");
         write("modules/m/module.yaml", "resources:\n- package: curl\n" + example.get(1));
         write("modules/m/data/main.yaml", "m: {passwords: {app: x, shop: x, backup: x, report: x, monitor: x}}\n");
-        for (String file :
-                List.of("files/errors/en/404.html", "files/example.asc", "files/www.tar.gz", "templates/nginx.conf", "system.nix")) {
+        for (String file : List.of(
+                "files/errors/en/404.html",
+                "files/example.asc",
+                "files/www.tar.gz",
+                "templates/nginx.conf",
+                "system.nix")) {
             write("modules/m/" + file, "x");
         }
         write("modules/m/tests/main.yaml", "an applied host:\n  state: applied\n  want: nothing\n");

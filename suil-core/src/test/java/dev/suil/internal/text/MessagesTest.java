@@ -38,7 +38,8 @@ class MessagesTest {
             "suil-ssh/src/main/resources/dev/suil/ssh/messages.properties",
             "suil-cli/src/main/resources/dev/suil/cli/messages.properties");
 
-    private static final String COMMON = "(?i:the|an?|is|are|was|be|has|no|not|nothing|cannot|must|would|of|to|and|or|it)";
+    private static final String COMMON =
+            "(?i:the|an?|is|are|was|be|has|no|not|nothing|cannot|must|would|of|to|and|or|it)";
 
     /** A common English word next to another word. */
     private static final Pattern PROSE =
@@ -139,7 +140,8 @@ class MessagesTest {
                         && !SCRIPT.matcher(text).find()) {
                     found.add(text.strip());
                 }
-                boolean skipped = tree instanceof AnnotationTree || NOT_FOR_USERS.matcher(user).matches();
+                boolean skipped = tree instanceof AnnotationTree
+                        || NOT_FOR_USERS.matcher(user).matches();
                 return skipped ? unused : super.scan(tree, unused);
             }
         });
@@ -156,7 +158,8 @@ class MessagesTest {
                 if (call.getMethodSelect().toString().equals("Messages.text")
                         && call.getArguments().get(0) instanceof LiteralTree key) {
                     // -1 if two calls differ
-                    used.merge(key.getValue().toString(), call.getArguments().size() - 1, (a, b) -> a.equals(b) ? a : -1);
+                    used.merge(
+                            key.getValue().toString(), call.getArguments().size() - 1, (a, b) -> a.equals(b) ? a : -1);
                 }
                 return super.visitMethodInvocation(call, unused);
             }

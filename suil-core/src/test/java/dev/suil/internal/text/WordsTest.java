@@ -36,7 +36,8 @@ class WordsTest {
                         /** Mend {@code owed}. */
                         @Description("This is no name.")
                         void errorIsSaid() { run("somebody"); } // there is no name
-                        """)).containsExactly("A.java:1: Mend", "A.java:2: is no name", "A.java:3: Is Said");
+                        """))
+                .containsExactly("A.java:1: Mend", "A.java:2: is no name", "A.java:3: Is Said");
         assertThat(unclear("run", "mend # anew")).containsExactly("run:1: anew");
         assertThat(unclear("pom.xml", "<mend/><!-- anew -->")).containsExactly("pom.xml:1: anew");
     }
@@ -56,7 +57,8 @@ class WordsTest {
         try (Stream<Path> entries = Files.list(folder)) {
             for (Path entry : entries.sorted().toList()) {
                 if (!entry.getName(1).toString().matches("suil-\\w+|docs|\\.ci|\\.github|pom\\.xml|README\\.md")
-                        || Stream.of("target", "test/resources", "WordsTest.java").anyMatch(entry::endsWith)) {
+                        || Stream.of("target", "test/resources", "WordsTest.java")
+                                .anyMatch(entry::endsWith)) {
                     continue;
                 }
                 files.addAll(Files.isDirectory(entry) ? files(entry) : List.of(entry));

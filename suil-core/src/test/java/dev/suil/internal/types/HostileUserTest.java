@@ -61,7 +61,9 @@ class HostileUserTest {
             "upgrade", "only runs the package manager",
             "wait_for", "only waits"));
 
-static { NO_FILES.put("nixos", "only runs Nix and the activation of the system"); }
+    static {
+        NO_FILES.put("nixos", "only runs Nix and the activation of the system");
+    }
 
     static {
         for (String type : List.of("mariadb_database", "mariadb_user", "postgresql_database", "postgresql_user")) {

@@ -2,7 +2,6 @@ package dev.suil.internal.types;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.nio.file.Path;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
@@ -15,6 +14,7 @@ import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.ResourceType.BadResource;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,6 +85,9 @@ final class Items {
             return "template " + name;
         }
 
-@Override public Path location(String name) { return Path.of("/module", name); }
+        @Override
+        public Path location(String name) {
+            return Path.of("/module", name);
+        }
     }
 }

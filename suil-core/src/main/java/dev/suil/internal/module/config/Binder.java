@@ -122,9 +122,13 @@ public final class Binder {
                     ? new RecordBinding(this, raw, mapping, path).bind()
                     : wrong(value, path, raw, Messages.text("Kinds.mapping"));
         } else if (raw == Map.class) {
-            return value instanceof Mapping mapping ? map(mapping, type, path) : wrong(value, path, raw, Messages.text("Kinds.mapping"));
+            return value instanceof Mapping mapping
+                    ? map(mapping, type, path)
+                    : wrong(value, path, raw, Messages.text("Kinds.mapping"));
         } else if (raw == List.class || raw == Set.class || raw == Collection.class) {
-            return value instanceof Sequence sequence ? list(sequence, type, path) : wrong(value, path, raw, Messages.text("Kinds.list"));
+            return value instanceof Sequence sequence
+                    ? list(sequence, type, path)
+                    : wrong(value, path, raw, Messages.text("Kinds.list"));
         } else if (scalars.takes(raw)) {
             return scalar(value, raw, path);
         }
@@ -310,7 +314,9 @@ public final class Binder {
     /** The problem that a field of {@code type} does not accept a value. */
     private static Problem notRendered(Value value, KeyPath path, Class<?> type, boolean confidential) {
         String field = path.segments().get(path.segments().size() - 1);
-        String not = value instanceof Scalar scalar && !confidential ? Messages.text("Binder.actualValue", scalar.text()) : "";
+        String not = value instanceof Scalar scalar && !confidential
+                ? Messages.text("Binder.actualValue", scalar.text())
+                : "";
         return Problem.of(
                         ProblemCode.MODULE_RESOURCE,
                         value.origin(),

@@ -133,7 +133,8 @@ public final class TypeRecord {
             if (!type.isRecord()
                     || !ResourceType.class.isAssignableFrom(type)
                     || type.getRecordComponents().length == 0) {
-                throw new LinkageError(Messages.text("TypeRecord.notResourceType", className, ResourceType.class.getName()));
+                throw new LinkageError(
+                        Messages.text("TypeRecord.notResourceType", className, ResourceType.class.getName()));
             }
             return type;
         } catch (ClassNotFoundException e) {
@@ -196,7 +197,10 @@ public final class TypeRecord {
 
     /** The problem that a required field has no value. */
     public Problem missing(RecordField field, @Nullable Origin place, KeyPath path) {
-        return Problem.of(ProblemCode.MODULE_RESOURCE, place, Messages.text("TypeRecord.missingField", name(), field.name()))
+        return Problem.of(
+                        ProblemCode.MODULE_RESOURCE,
+                        place,
+                        Messages.text("TypeRecord.missingField", name(), field.name()))
                 .withPath(path.child(name()))
                 .withHint(field.description());
     }

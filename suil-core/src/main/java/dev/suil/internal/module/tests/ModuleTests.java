@@ -315,7 +315,10 @@ public final class ModuleTests {
             }
             return wanted.equals(came.stripTrailing() + "\n")
                     ? List.of()
-                    : List.of(Messages.text("ModuleTests.differsFromGolden", file.getFileName(), ContentDiff.unified(
+                    : List.of(Messages.text(
+                            "ModuleTests.differsFromGolden",
+                            file.getFileName(),
+                            ContentDiff.unified(
                                     wanted.getBytes(StandardCharsets.UTF_8), came.getBytes(StandardCharsets.UTF_8))));
         }
 

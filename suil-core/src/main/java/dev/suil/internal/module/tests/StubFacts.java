@@ -256,8 +256,7 @@ final class StubFacts {
                     return ofType((Class<?>) type.getRawType());
                 }
             }
-            throw new IllegalArgumentException(
-                    Messages.text("StubFacts.sourceNeedsOutput", source.name()));
+            throw new IllegalArgumentException(Messages.text("StubFacts.sourceNeedsOutput", source.name()));
         }
 
         static AnswerShape ofType(Class<?> type) {
@@ -318,7 +317,8 @@ final class StubFacts {
             }
             for (int i = 0; i < entries.size(); i++) {
                 if (!values.containsKey(entries.key(i))) {
-                    throw new IllegalArgumentException(Messages.text("StubFacts.unknownKey", entries.key(i), components()));
+                    throw new IllegalArgumentException(
+                            Messages.text("StubFacts.unknownKey", entries.key(i), components()));
                 }
             }
             return make(values.values().toArray());
@@ -357,8 +357,8 @@ final class StubFacts {
                 return Arrays.stream(type.getEnumConstants())
                         .filter(constant -> constant.toString().equalsIgnoreCase(text))
                         .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException(
-                                Messages.text("StubFacts.unknownChoice", text, Arrays.toString(type.getEnumConstants()))));
+                        .orElseThrow(() -> new IllegalArgumentException(Messages.text(
+                                "StubFacts.unknownChoice", text, Arrays.toString(type.getEnumConstants()))));
             }
             return text;
         }

@@ -55,6 +55,7 @@ public record WorkspaceCommit(String id, boolean dirty) {
     /** A short form for the user: {@code 3f1c9a7}, and whether there are uncommitted changes. */
     @Override
     public String toString() {
-        return id.substring(0, Math.min(SHORT, id.length())) + (dirty ? " " + Messages.text("WorkspaceCommit.uncommitted") : "");
+        return id.substring(0, Math.min(SHORT, id.length()))
+                + (dirty ? " " + Messages.text("WorkspaceCommit.uncommitted") : "");
     }
 }

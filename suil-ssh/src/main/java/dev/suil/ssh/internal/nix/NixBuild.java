@@ -1,33 +1,36 @@
 package dev.suil.ssh.internal.nix;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import dev.suil.internal.facts.BuiltSystem;
-import java.util.Collections;
-import java.util.function.Consumer;
+import dev.suil.internal.facts.NixosHosts;
+import dev.suil.internal.text.Messages;
+import dev.suil.resource.Sh;
+import dev.suil.ssh.internal.nix.NixProgram.NixException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.facts.NixosHosts;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.Set;
-import dev.suil.resource.Sh;
-import java.util.stream.Stream;
 import java.util.TreeMap;
-import dev.suil.ssh.internal.nix.NixProgram.NixException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Builds derivations. A garbage collection does not remove the results until {@code program} is closed. */
 public record NixBuild(NixProgram program) {
 
     private static final Pattern DERIVATION = Pattern.compile("/nix/store/[^'\\s]+\\.drv");
-    private static final Pattern PLANNED = Pattern.compile("th(?:is|ese ([0-9]{1,9})) (?:derivation|path)s? will be .*");
-    private static final Pattern STARTED = Pattern.compile("(building|copying path) '/nix/store/[a-z0-9]{32}-([^']+?)(?:\\.drv)?'.*");
+    private static final Pattern PLANNED =
+            Pattern.compile("th(?:is|ese ([0-9]{1,9})) (?:derivation|path)s? will be .*");
+    private static final Pattern STARTED =
+            Pattern.compile("(building|copying path) '/nix/store/[a-z0-9]{32}-([^']+?)(?:\\.drv)?'.*");
 
     /** An error that only follows from another one. */
-    private static final Pattern CONSEQUENCE = Pattern.compile("\\Aerror: (build of '|[0-9]+ dependencies of)|Reason: [0-9]+ dependenc");
+    private static final Pattern CONSEQUENCE =
+            Pattern.compile("\\Aerror: (build of '|[0-9]+ dependencies of)|Reason: [0-9]+ dependenc");
 
     /**
      * Builds all derivations in one process, and continues after failures.
@@ -36,13 +39,21 @@ public record NixBuild(NixProgram program) {
      */
     public Map<String, List<String>> build(Set<String> derivations, Consumer<String> progress) {
         ProcessBuilder nix = new ProcessBuilder("nix-store", "--realise", "--keep-going", "--no-build-output");
-        nix.command().addAll(List.of("--option", "log-lines", "25", "--add-root", program.file().toString()));
+        nix.command()
+                .addAll(List.of(
+                        "--option",
+                        "log-lines",
+                        "25",
+                        "--add-root",
+                        program.file().toString()));
         nix.command().addAll(derivations);
         try {
             program.run(nix, counting(progress));
             return Map.of();
         } catch (NixException e) {
-            List<String> causes = Stream.of(e.errors().split("\n(?=error:)")).filter(error -> !CONSEQUENCE.matcher(error).find()).toList();
+            List<String> causes = Stream.of(e.errors().split("\n(?=error:)"))
+                    .filter(error -> !CONSEQUENCE.matcher(error).find())
+                    .toList();
             Map<String, List<String>> failed = new LinkedHashMap<>();
             for (String derivation : derivations) {
                 if (!isBuilt(derivation)) {
@@ -65,9 +76,10 @@ public record NixBuild(NixProgram program) {
             } else if (started.matches()) {
                 int number = done.incrementAndGet();
                 int all = Math.max(number, total.get());
-                progress.accept(started.group(1).equals("building")
-                        ? Messages.text("NixBuild.building", started.group(2), number, all)
-                        : Messages.text("NixBuild.fetching", started.group(2), number, all));
+                progress.accept(
+                        started.group(1).equals("building")
+                                ? Messages.text("NixBuild.building", started.group(2), number, all)
+                                : Messages.text("NixBuild.fetching", started.group(2), number, all));
             } else if (line.startsWith("waiting")) {
                 progress.accept(line);
             }
@@ -88,7 +100,13 @@ public record NixBuild(NixProgram program) {
     private List<String> causesOf(String derivation, List<String> causes) {
         try {
             List<String> needed = store("--query", "--requisites", derivation);
-            return causes.stream().filter(cause -> DERIVATION.matcher(cause).results().limit(1).anyMatch(named -> needed.contains(named.group()))).toList();
+            return causes.stream()
+                    .filter(cause -> DERIVATION
+                            .matcher(cause)
+                            .results()
+                            .limit(1)
+                            .anyMatch(named -> needed.contains(named.group())))
+                    .toList();
         } catch (NixException e) {
             return causes;
         }
@@ -107,7 +125,8 @@ public record NixBuild(NixProgram program) {
         }
         Map<String, Long> closure = new TreeMap<>();
         // Hosts share most of their paths, so each is kept in memory once.
-        program.run(NixProgram.nix("path-info", "--recursive", "--size", path)).lines()
+        program.run(NixProgram.nix("path-info", "--recursive", "--size", path))
+                .lines()
                 .map(line -> line.split("\\s+"))
                 .forEach(words -> closure.put(words[0].intern(), Long.valueOf(words[1])));
         String boot = program.run(new ProcessBuilder("sh", "-c", NixosHosts.BOOT + "suil_boot " + Sh.quote(path)));

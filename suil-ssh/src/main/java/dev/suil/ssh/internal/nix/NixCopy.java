@@ -1,29 +1,29 @@
 package dev.suil.ssh.internal.nix;
 
-import java.nio.ByteBuffer;
 import dev.suil.CancelledException;
-import java.util.function.Consumer;
-import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.io.IOException;
-import java.util.List;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.NixosResource;
-import java.util.Objects;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import dev.suil.ssh.internal.remote.RootShell;
-import dev.suil.ssh.internal.remote.Scripts;
 import dev.suil.resource.Sh;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.nix.NixProgram.NixException;
+import dev.suil.ssh.internal.remote.RootShell;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /**
  * Copies a system to a host over suil's own connection. {@code nix copy} talks to a socket on this machine, and the
@@ -53,27 +53,37 @@ public final class NixCopy {
      * @param missing the paths that the host lacks
      * @param limit how long nothing may move; a slow copy can take longer
      */
-    public void copy(NixosResource resource, List<String> missing, Duration limit) throws NixException, TransportException {
+    public void copy(NixosResource resource, List<String> missing, Duration limit)
+            throws NixException, TransportException {
         Path socket = program.file();
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             server.bind(UnixDomainSocketAddress.of(socket));
             String path = resource.system().path();
-            shell.send(Scripts.load(NixCopy.class, "receive.sh") + "receive " + Sh.quote(path) + " " + Sh.words(missing) + "\n");
+            shell.send(Bundled.text(NixCopy.class, "receive.sh") + "receive " + Sh.quote(path) + " " + Sh.words(missing)
+                    + "\n");
             await(background(this::ready), limit);
             if (missing.isEmpty()) {
                 await(background(shell.out()::read), limit);
                 return;
             }
-            ProcessBuilder nix = NixProgram.nix("copy", "--no-check-sigs", "--to", "unix://" + socket + "?max-connections=1", path);
+            ProcessBuilder nix =
+                    NixProgram.nix("copy", "--no-check-sigs", "--to", "unix://" + socket + "?max-connections=1", path);
             if (resource.fields().substitute().orElse(true)) {
                 // Older versions of Nix ignore the flag without the option.
-                nix.command().addAll(List.of("--substitute-on-destination", "--option", "builders-use-substitutes", "true", "--substitute"));
+                nix.command()
+                        .addAll(List.of(
+                                "--substitute-on-destination",
+                                "--option",
+                                "builders-use-substitutes",
+                                "true",
+                                "--substitute"));
             }
             Future<?> bridge = background(() -> bridge(server));
             try {
                 await(background(() -> program.run(nix)), limit);
             } finally {
-                // The host removes incomplete paths before its output ends. A lost connection explains any error of Nix.
+                // The host removes incomplete paths before its output ends. A lost connection explains any error of
+                // Nix.
                 if (!server.isOpen()) {
                     await(bridge, limit);
                 }
@@ -148,7 +158,8 @@ public final class NixCopy {
             } else if (e.getCause() instanceof IOException broken) {
                 throw shell.broken(broken);
             }
-            throw new NixException(String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+            throw new NixException(
+                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
         } finally {
             work.cancel(true);
         }

@@ -1,36 +1,36 @@
 package dev.suil.ssh.internal.nix;
 
-import java.util.ArrayList;
-import dev.suil.internal.workspace.CommonFile;
-import dev.suil.Directory;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.management.OperatingSystemMXBean;
+import dev.suil.Directory;
+import dev.suil.Node;
+import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
+import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
+import dev.suil.data.Value;
+import dev.suil.internal.json.PublicTree;
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.NixosResource;
+import dev.suil.internal.workspace.CommonFile;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.ssh.internal.nix.NixProgram.NixException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.NixosResource;
-import dev.suil.Node;
-import org.jspecify.annotations.Nullable;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.suil.data.Origin;
-import java.nio.file.Path;
-import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
-import dev.suil.internal.json.PublicTree;
-import dev.suil.data.Scalar;
-import dev.suil.ssh.internal.remote.Scripts;
-import dev.suil.SuilException;
 import java.util.TreeMap;
-import java.io.UncheckedIOException;
-import dev.suil.data.Value;
-import dev.suil.ssh.internal.nix.NixProgram.NixException;
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Evaluates Nix files and flakes with the public data of all nodes. Each call is a process. Thread-safe. */
 public final class NixEvaluation {
@@ -73,20 +73,27 @@ public final class NixEvaluation {
 
     /** How many evaluations the cores and the memory of this machine allow at once. */
     public static int workers() {
-        long memory = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+        long memory =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
         return (int) Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), memory / MEMORY_EACH));
     }
 
     /** @param tests whether to evaluate the tests too, which can take longer than the system */
     public Evaluated system(String node, NixosResource resource, boolean tests) throws NixException {
-        ProcessBuilder nix = resource.fields().flake().map(flake -> ofFlake(flake, resource.source())).orElseGet(() -> ofFile(resource.source()));
+        ProcessBuilder nix = resource.fields()
+                .flake()
+                .map(flake -> ofFlake(flake, resource.source()))
+                .orElseGet(() -> ofFile(resource.source()));
         nix.environment().put("SUIL_NIX_NODE", node);
         nix.environment().put("SUIL_NIX_TESTS", tests ? "yes" : "");
         nix.environment().put("SUIL_NIX_NO_SYSTEM", Messages.text("NixEvaluation.noSystem"));
-        JsonNode result = evaluate(nix, Scripts.load(NixEvaluation.class, "system.nix"));
+        JsonNode result = evaluate(nix, Bundled.text(NixEvaluation.class, "system.nix"));
         Map<String, String> named = new TreeMap<>();
-        result.path("tests").properties().forEach(test -> named.put(test.getKey(), test.getValue().asText()));
-        return new Evaluated(result.path("derivation").asText(), result.path("path").asText(), named);
+        result.path("tests")
+                .properties()
+                .forEach(test -> named.put(test.getKey(), test.getValue().asText()));
+        return new Evaluated(
+                result.path("derivation").asText(), result.path("path").asText(), named);
     }
 
     /**
@@ -120,14 +127,26 @@ public final class NixEvaluation {
 
     /** The problem for the errors of an evaluation. Nix prints the cause last, after the calls that led to it. */
     public static Problem problem(@Nullable Origin place, String errors) {
-        List<String> lines = new ArrayList<>(errors.lines().map(line -> line.replaceFirst("^ {7}", "")).toList());
+        List<String> lines = new ArrayList<>(
+                errors.lines().map(line -> line.replaceFirst("^ {7}", "")).toList());
         lines.removeIf(line -> line.equals("error:") || line.contains("--show-trace"));
-        int cause = IntStream.range(0, lines.size()).filter(i -> lines.get(i).startsWith("error:")).max().orElse(0);
+        int cause = IntStream.range(0, lines.size())
+                .filter(i -> lines.get(i).startsWith("error:"))
+                .max()
+                .orElse(0);
         List<String> details = new ArrayList<>(lines.stream().skip(cause + 1L).toList());
         if (details.stream().noneMatch(line -> line.strip().startsWith("at "))) {
-            lines.stream().limit(cause).map(String::strip).filter(line -> line.startsWith("at /")).reduce((outer, inner) -> inner).ifPresent(details::add);
+            lines.stream()
+                    .limit(cause)
+                    .map(String::strip)
+                    .filter(line -> line.startsWith("at /"))
+                    .reduce((outer, inner) -> inner)
+                    .ifPresent(details::add);
         }
-        return Problem.of(ProblemCode.NIXOS_EVALUATE, place, Messages.text("NixEvaluation.failed", lines.isEmpty() ? errors : lines.get(cause)))
+        return Problem.of(
+                        ProblemCode.NIXOS_EVALUATE,
+                        place,
+                        Messages.text("NixEvaluation.failed", lines.isEmpty() ? errors : lines.get(cause)))
                 .withHint(details.isEmpty() ? null : String.join("\n  ", details));
     }
 

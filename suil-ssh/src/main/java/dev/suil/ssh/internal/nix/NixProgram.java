@@ -1,26 +1,27 @@
 package dev.suil.ssh.internal.nix;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
-import java.io.BufferedReader;
-import java.util.concurrent.Callable;
 import dev.suil.CancelledException;
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
-import java.util.function.Consumer;
-import java.nio.file.DirectoryStream;
-import java.util.concurrent.ExecutionException;
+import java.io.BufferedReader;
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.io.IOException;
-import java.util.List;
-import dev.suil.internal.text.Messages;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
-import java.io.UncheckedIOException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Runs the programs of Nix on this machine, with the user's own settings. It has a private folder for their input,
  * sockets and garbage collector roots; closing removes it. Thread-safe.
@@ -91,9 +92,15 @@ public final class NixProgram implements AutoCloseable {
             }
             String printed = errors.get();
             if (process.exitValue() != 0) {
-                throw new NixException(printed.contains("error:")
-                        ? printed.substring(printed.indexOf("error:")).strip()
-                        : Messages.text("NixProgram.status", program.command().get(0), process.exitValue(), printed).strip());
+                throw new NixException(
+                        printed.contains("error:")
+                                ? printed.substring(printed.indexOf("error:")).strip()
+                                : Messages.text(
+                                                "NixProgram.status",
+                                                program.command().get(0),
+                                                process.exitValue(),
+                                                printed)
+                                        .strip());
             }
             return Files.readString(out);
         } catch (IOException | ExecutionException e) {
@@ -108,13 +115,18 @@ public final class NixProgram implements AutoCloseable {
         }
     }
 
-    void checkStopped() { if (stopped.getAsBoolean()) { throw new CancelledException(); } }
+    void checkStopped() {
+        if (stopped.getAsBoolean()) {
+            throw new CancelledException();
+        }
+    }
 
-private static Process start(ProcessBuilder program) throws NixException {
+    private static Process start(ProcessBuilder program) throws NixException {
         try {
             return program.start();
         } catch (IOException e) {
-            throw new NixException(Messages.text("NixProgram.missing", program.command().get(0)));
+            throw new NixException(
+                    Messages.text("NixProgram.missing", program.command().get(0)));
         }
     }
 
@@ -124,7 +136,9 @@ private static Process start(ProcessBuilder program) throws NixException {
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             String plain = line.replaceAll("\033\\[[0-9;]*[A-Za-z]", "");
             progress.accept(plain);
-            if (all.length() < 1 << 20 && !plain.isBlank() && !plain.matches("(building|copying path) '.*|  /nix/store/\\S+")) {
+            if (all.length() < 1 << 20
+                    && !plain.isBlank()
+                    && !plain.matches("(building|copying path) '.*|  /nix/store/\\S+")) {
                 all.append(plain).append('\n');
             }
         }

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.remote;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.host.Sections;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.Undo;
 import dev.suil.plan.HandlerRef;
@@ -90,7 +91,8 @@ public final class ApplyChannel implements AutoCloseable {
         boolean ok = false;
         try (Deadline deadline = new Deadline(LOCK, shell::close)) {
             // Two more bytes than are kept: one shows that the beginning is missing, one is the newline of relay.
-            shell.send("m=" + mark.text() + " n=" + (kept + 2) + "\n" + Scripts.load("apply.sh") + begin);
+            shell.send("m=" + mark.text() + " n=" + (kept + 2) + "\n" + Bundled.text(ApplyChannel.class, "apply.sh")
+                    + begin);
             String answer = channel.frame(new Tail(OUTPUT));
             if (answer.startsWith("held")) {
                 String other = answer.substring(4).strip();

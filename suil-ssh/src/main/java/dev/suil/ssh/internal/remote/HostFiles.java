@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.remote;
 
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Sh;
@@ -18,7 +19,7 @@ public final class HostFiles {
     /** The lines of the log of applies from the time {@code since} on, the oldest first. */
     public static List<String> log(Connection connection, Elevation elevation, String since, Duration limit)
             throws TransportException {
-        String script = "since=" + Sh.quote(since) + "\n" + Scripts.load("history.sh");
+        String script = "since=" + Sh.quote(since) + "\n" + Bundled.text(HostFiles.class, "history.sh");
         return lines(connection, elevation, new Section(Messages.text("HostFiles.log"), script), limit);
     }
 

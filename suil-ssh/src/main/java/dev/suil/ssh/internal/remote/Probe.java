@@ -4,6 +4,7 @@ import dev.suil.OsFacts;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.HandlerRef;
 import java.io.IOException;
@@ -33,14 +34,14 @@ public record Probe(
     /** The sections to read. {@link #parse} expects the answers in the same order. */
     public static List<Section> sections() {
         List<Section> sections = new ArrayList<>(Machine.sections());
-        sections.add(new Section(Messages.text("Probe.state"), Scripts.load("memory.sh")));
+        sections.add(new Section(Messages.text("Probe.state"), Bundled.text(Probe.class, "memory.sh")));
         sections.add(lastApply());
         return sections;
     }
 
     /** Reads whether the host will undo the last apply, or already did, because it was not confirmed. */
     public static Section lastApply() {
-        return new Section(Messages.text("Probe.confirmation"), Scripts.load("unconfirmed.sh"));
+        return new Section(Messages.text("Probe.confirmation"), Bundled.text(Probe.class, "unconfirmed.sh"));
     }
 
     /**

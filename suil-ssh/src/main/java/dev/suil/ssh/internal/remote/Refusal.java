@@ -8,8 +8,7 @@ import java.util.Locale;
 /** Creates the error for a shell that did not start: the reason, and what the user can do. */
 final class Refusal {
 
-    private static final String GIVE_PASSWORD =
-            Messages.text("Refusal.setPassword");
+    private static final String GIVE_PASSWORD = Messages.text("Refusal.setPassword");
 
     private static final int LONGEST = 2000;
 

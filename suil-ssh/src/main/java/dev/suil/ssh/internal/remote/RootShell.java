@@ -137,8 +137,10 @@ public final class RootShell implements AutoCloseable {
         return out;
     }
 
-/** The input of the shell, for a program that the script has started. */
-public OutputStream in() { return exec.stdin(); }
+    /** The input of the shell, for a program that the script has started. */
+    public OutputStream in() {
+        return exec.stdin();
+    }
 
     /** Sends a part of the script. Thread-safe. */
     public synchronized void send(String script) throws TransportException {

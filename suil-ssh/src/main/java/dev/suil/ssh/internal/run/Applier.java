@@ -386,8 +386,7 @@ final class Applier implements AutoCloseable {
                     Messages.text("Applier.checkWhatWaitsNode"));
         }
         return new NodeFailure(
-                Messages.text("Applier.failedStatus", where, task.summary(), status, reason),
-                Reason.advice(output));
+                Messages.text("Applier.failedStatus", where, task.summary(), status, reason), Reason.advice(output));
     }
 
     /** Creates the failure for a lost connection. The outcome of the sent operations is unknown. */

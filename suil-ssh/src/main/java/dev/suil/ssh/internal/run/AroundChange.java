@@ -140,7 +140,8 @@ final class AroundChange {
         } catch (TransportException | ApplyRefusedException e) {
             NodeFailure cause = NodeFailure.of(e);
             if (!started.get()) {
-                return failure(when, Messages.text("AroundChange.cannotRun", resource, host.name(), cause.getMessage()));
+                return failure(
+                        when, Messages.text("AroundChange.cannotRun", resource, host.name(), cause.getMessage()));
             }
             outcome = new Outcome(0, -1, String.valueOf(cause.getMessage()), Duration.ZERO);
         }

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.run;
 
-import java.util.Collection;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
@@ -22,6 +21,7 @@ import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.record.LastLookups;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +88,9 @@ final class CheckedData {
     Run touching(Directory first) {
         return (run.shard() == null && run.phase() == null) || first.nodes().isEmpty()
                 ? run
-                : run.shard(null).phase(null).only(first.nodes().stream().map(Node::name).toList());
+                : run.shard(null)
+                        .phase(null)
+                        .only(first.nodes().stream().map(Node::name).toList());
     }
 
     private Directory forApply() {
@@ -156,13 +158,23 @@ final class CheckedData {
                 throw e;
             }
             Directory provisional = inputs.provisional(run, probed);
-            if (provisional.nodes().stream().noneMatch(Node::provisional) && !onlyNixLookups(e, inputs.loadCorrect(modules(provisional)).values())) { throw e; } return provisional; } }
+            if (provisional.nodes().stream().noneMatch(Node::provisional)
+                    && !onlyNixLookups(
+                            e, inputs.loadCorrect(modules(provisional)).values())) {
+                throw e;
+            }
+            return provisional;
+        }
+    }
 
-/** Whether all problems are empty lookups that only Nix reads. For Nix, they search the whole workspace. */
-static boolean onlyNixLookups(SuilException found, Collection<LoadedModule> modules) {
-return found.problems().stream().allMatch(problem -> problem.code() == ProblemCode.LOOKUP_EMPTY
-&& modules.stream().anyMatch(module -> module.isOnlyNix() && module.name().equals(Narrowed.module(String.valueOf(problem.path())))));
-}
+    /** Whether all problems are empty lookups that only Nix reads. For Nix, they search the whole workspace. */
+    static boolean onlyNixLookups(SuilException found, Collection<LoadedModule> modules) {
+        return found.problems().stream()
+                .allMatch(problem -> problem.code() == ProblemCode.LOOKUP_EMPTY
+                        && modules.stream()
+                                .anyMatch(module -> module.isOnlyNix()
+                                        && module.name().equals(Narrowed.module(String.valueOf(problem.path())))));
+    }
 
     /** Checks everything that needs no connection, for all nodes together. */
     private void check(Directory directory, Map<String, Map<String, Object>> hosts) {

@@ -1,9 +1,5 @@
 package dev.suil.ssh.internal.run;
 
-import java.time.format.DateTimeFormatter;
-import java.time.Instant;
-import java.util.Locale;
-import java.time.ZoneOffset;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.TransportException;
@@ -13,6 +9,10 @@ import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Outcome;
 import dev.suil.ssh.internal.remote.Probe;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,17 +28,18 @@ final class Confirmation {
     private static final Duration READING = Duration.ofSeconds(30);
 
     /** As the host writes its own times. */
-private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-private final RunContext context;
+    private final RunContext context;
     private final NodeLink link;
     private final SafeText safe;
     private final Duration limit;
     private boolean failed;
     private boolean undone;
 
-/** When the confirmation began. The host lost a broken connection no later than that. */
-private Instant noticed = Instant.now();
+    /** When the confirmation began. The host lost a broken connection no later than that. */
+    private Instant noticed = Instant.now();
 
     /** @param limit the host undoes the apply by itself after this time without suil; zero for no confirmation */
     Confirmation(RunContext context, NodeLink link, SafeText safe, Duration limit) {
@@ -73,7 +74,8 @@ private Instant noticed = Instant.now();
         if (failed || !channel.isUnconfirmed()) {
             return;
         }
-        failed = true; noticed = Instant.now();
+        failed = true;
+        noticed = Instant.now();
         if (channel.isLost() && context.interruption().asked()) {
             throw alone("");
         }
@@ -97,25 +99,33 @@ private Instant noticed = Instant.now();
         }
         @Nullable String rest = login.answer() == null ? null : Probe.undone(login.answer());
         if (rest == null) {
-            throw alone(login.refusal() == null ? "" : Messages.text("Confirmation.cannotLogIn", login.refusal()) + "\n");
+            throw alone(
+                    login.refusal() == null ? "" : Messages.text("Confirmation.cannotLogIn", login.refusal()) + "\n");
         }
         undone = true;
         context.stop();
         throw new NodeFailure(
                 Messages.text(
-                        "Confirmation.hostUndidApplyItself", limit.toSeconds(), except(rest.replaceFirst(".*\n?", "")), safe.of(rest.lines().findFirst().orElse(""))),
+                        "Confirmation.hostUndidApplyItself",
+                        limit.toSeconds(),
+                        except(rest.replaceFirst(".*\n?", "")),
+                        safe.of(rest.lines().findFirst().orElse(""))),
                 Messages.text("Confirmation.fixWhatBreaksConnection"));
     }
 
     private NodeFailure alone(String why) {
         return new NodeFailure(
-                Messages.text("Confirmation.hostUndoesApplyItself", why, limit.toSeconds(), TIME.format(noticed.plus(limit))),
+                Messages.text(
+                        "Confirmation.hostUndoesApplyItself", why, limit.toSeconds(), TIME.format(noticed.plus(limit))),
                 Messages.text("Confirmation.runAgainSoonHost"));
     }
 
     private NodeFailure undone(Outcome undo, String refusal) {
         undone = undo.status() == 0;
-        String first = Messages.text("Confirmation.lockedOut", refusal, undone
+        String first = Messages.text(
+                "Confirmation.lockedOut",
+                refusal,
+                undone
                         ? Messages.text("Confirmation.undone", except(undo.output()))
                         : Messages.text("Confirmation.cannotUndo", undo.output()));
         @Nullable String still = login().refusal();

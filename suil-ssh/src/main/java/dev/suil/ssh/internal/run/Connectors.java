@@ -33,7 +33,12 @@ record Connectors(@Nullable Connector own, Transport ssh, Transport local) imple
         return switch (deployment.connector()) {
             case SSH -> ssh.connect(deployment, reveal);
             case LOCAL -> local.connect(deployment, reveal);
-case NONE -> throw new TransportException(TransportException.Kind.UNREACHABLE, Messages.text("Connectors.noHost", deployment.node()), Messages.text("Connectors.selectHost"), null);
+            case NONE ->
+                throw new TransportException(
+                        TransportException.Kind.UNREACHABLE,
+                        Messages.text("Connectors.noHost", deployment.node()),
+                        Messages.text("Connectors.selectHost"),
+                        null);
         };
     }
 

@@ -56,8 +56,10 @@ final class Narrowed {
      * @param before the nodes that the values on the host were built from, by the path of the lookup
      */
     List<Problem> problems(Node node, Map<String, Set<String>> before) {
-        Set<String> modules =
-                declarer.touched(node).stream().filter(module -> !module.isOnlyNix()).map(LoadedModule::name).collect(Collectors.toSet());
+        Set<String> modules = declarer.touched(node).stream()
+                .filter(module -> !module.isOnlyNix())
+                .map(LoadedModule::name)
+                .collect(Collectors.toSet());
         Map<String, Set<String>> touched = new HashMap<>(before);
         touched.keySet().removeIf(path -> !modules.contains(module(path)));
         return touched.isEmpty() ? List.of() : ResolvedRun.of(directory).narrowed(node, touched);

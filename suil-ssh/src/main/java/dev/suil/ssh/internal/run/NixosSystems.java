@@ -1,47 +1,47 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.Directory;
+import dev.suil.Node;
+import dev.suil.OpenWorkspace;
+import dev.suil.OsFacts;
+import dev.suil.Run;
+import dev.suil.SuilException;
+import dev.suil.data.KeyPath;
+import dev.suil.data.Origin;
+import dev.suil.internal.facts.HostFacts;
+import dev.suil.internal.host.Declarer;
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.tests.TestResult;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.problem.Harmless;
 import dev.suil.internal.problem.ProblemCollector;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.NixosResource;
+import dev.suil.internal.types.NixosType;
+import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.resource.NodeContext;
+import dev.suil.ssh.internal.nix.NixBuild;
+import dev.suil.ssh.internal.nix.NixEvaluation;
+import dev.suil.ssh.internal.nix.NixEvaluation.Evaluated;
+import dev.suil.ssh.internal.nix.NixProgram;
+import dev.suil.ssh.internal.nix.NixProgram.NixException;
+import dev.suil.ssh.internal.record.FactsFolder;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.stream.Collectors;
 import java.util.Comparator;
-import java.util.function.Consumer;
-import dev.suil.internal.host.Declarer;
-import dev.suil.internal.workspace.DeploymentReader;
-import dev.suil.internal.plan.Desired;
-import dev.suil.Directory;
-import dev.suil.ssh.internal.record.FactsFolder;
-import dev.suil.internal.problem.Harmless;
 import java.util.HashMap;
-import dev.suil.internal.facts.HostFacts;
-import dev.suil.data.KeyPath;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import dev.suil.internal.module.LoadedModule;
 import java.util.Map;
-import dev.suil.internal.text.Messages;
-import dev.suil.ssh.internal.nix.NixBuild;
-import dev.suil.ssh.internal.nix.NixEvaluation;
-import dev.suil.ssh.internal.nix.NixProgram;
-import dev.suil.internal.types.NixosResource;
-import dev.suil.internal.types.NixosType;
-import dev.suil.Node;
-import dev.suil.resource.NodeContext;
 import java.util.Objects;
-import dev.suil.OpenWorkspace;
-import dev.suil.data.Origin;
-import dev.suil.OsFacts;
-import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
-import dev.suil.Run;
 import java.util.Set;
-import dev.suil.SuilException;
-import dev.suil.internal.module.tests.TestResult;
 import java.util.TreeSet;
-import dev.suil.ssh.internal.nix.NixEvaluation.Evaluated;
-import dev.suil.ssh.internal.nix.NixProgram.NixException;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The NixOS systems that the nodes of a run declare. Nix evaluates and builds them on this machine. */
 public final class NixosSystems {
@@ -56,13 +56,16 @@ public final class NixosSystems {
     private final List<Wanted> wanted = new ArrayList<>();
     private final Consumer<String> progress;
 
-/** Why modules with a system cannot declare it. A run finds these problems with its own checks. */
-private final ProblemCollector undeclared = new ProblemCollector();
+    /** Why modules with a system cannot declare it. A run finds these problems with its own checks. */
+    private final ProblemCollector undeclared = new ProblemCollector();
 
     NixosSystems(Directory directory, Declarer declarer, FactsFolder facts, Consumer<String> progress) {
         this.progress = progress;
         for (Node node : directory.nodes()) {
-            if (declarer.touched(node).stream().anyMatch(module -> hasSystem(module) || module.usedTypes().isEmpty()) && DeploymentReader.hasHost(node)) {
+            if (declarer.touched(node).stream()
+                            .anyMatch(module ->
+                                    hasSystem(module) || module.usedTypes().isEmpty())
+                    && DeploymentReader.hasHost(node)) {
                 find(node, declarer.assuming(facts.named(node.name())), facts);
             }
         }
@@ -70,12 +73,16 @@ private final ProblemCollector undeclared = new ProblemCollector();
 
     private void find(Node node, Declarer declarer, FactsFolder facts) {
         OsFacts os = Objects.requireNonNullElse(node.os(), UNKNOWN);
-        NodeContext context = new NodeContext(node.name(), node.role(), os, HostFacts.orStandIn(node.name(), os, facts.host(node.name()))).labelled(node.labels());
+        NodeContext context = new NodeContext(
+                        node.name(), node.role(), os, HostFacts.orStandIn(node.name(), os, facts.host(node.name())))
+                .labelled(node.labels());
         List<Problem> problems = new ArrayList<>();
-List<Desired> declared = declarer.reporting(problems::addAll).declare(node, context, null, false);
-List<String> names = declared.stream().map(Desired::module).toList();
-if (declarer.touched(node).stream().anyMatch(module -> hasSystem(module) && !names.contains(module.name()))) { undeclared.addAll(problems); }
-for (Desired module : declared) {
+        List<Desired> declared = declarer.reporting(problems::addAll).declare(node, context, null, false);
+        List<String> names = declared.stream().map(Desired::module).toList();
+        if (declarer.touched(node).stream().anyMatch(module -> hasSystem(module) && !names.contains(module.name()))) {
+            undeclared.addAll(problems);
+        }
+        for (Desired module : declared) {
             for (Desired.Item item : module.resources()) {
                 if (module.touched() && item.declared().resource() instanceof NixosResource resource) {
                     Origin place = Objects.requireNonNullElse(item.declared().place(), Origin.file(module.module()));
@@ -86,9 +93,11 @@ for (Desired module : declared) {
         }
     }
 
-    private static boolean hasSystem(LoadedModule module) { return module.usedTypes().contains(NixosType.NAME); }
+    private static boolean hasSystem(LoadedModule module) {
+        return module.usedTypes().contains(NixosType.NAME);
+    }
 
-boolean isEmpty() {
+    boolean isEmpty() {
         return wanted.isEmpty();
     }
 
@@ -101,7 +110,8 @@ boolean isEmpty() {
     Map<String, NixosResource> build(NixProgram nix, Directory whole, boolean handlersLater) {
         Map<Wanted, Evaluated> evaluated = evaluate(nix, whole, false);
         NixBuild build = new NixBuild(nix);
-        Map<String, List<String>> failed = build.build(evaluated.values().stream().map(Evaluated::derivation).collect(Collectors.toSet()), progress);
+        Map<String, List<String>> failed = build.build(
+                evaluated.values().stream().map(Evaluated::derivation).collect(Collectors.toSet()), progress);
         Map<String, NixosResource> built = new HashMap<>();
         List<Problem> problems = new ArrayList<>();
         evaluated.forEach((one, system) -> {
@@ -132,15 +142,22 @@ boolean isEmpty() {
      * @param modules the modules to test
      * @throws SuilException if a system or a test cannot be evaluated
      */
-    public static List<TestResult> test(OpenWorkspace workspace, Run run, Set<String> modules, Consumer<String> progress) {
+    public static List<TestResult> test(
+            OpenWorkspace workspace, Run run, Set<String> modules, Consumer<String> progress) {
         RunInputs inputs = RunInputs.of(workspace);
         Directory directory = workspace.resolveForReading(run.scope(Run.Scope.WORKSPACE), KeyPath.ROOT);
         Set<String> code = new LinkedHashSet<>(modules);
-        directory.nodes().forEach(node -> node.modules().stream().filter(module -> modules.contains(module.name())).forEach(module -> code.add(module.code())));
+        directory
+                .nodes()
+                .forEach(node -> node.modules().stream()
+                        .filter(module -> modules.contains(module.name()))
+                        .forEach(module -> code.add(module.code())));
         Map<String, LoadedModule> loaded = inputs.loadCorrect(code);
-        if (!workspace.nodeNames().isEmpty() && loaded.values().stream().anyMatch(NixosSystems::hasSystem)) { SuilException.throwIfAny(directory.problems());
+        if (!workspace.nodeNames().isEmpty() && loaded.values().stream().anyMatch(NixosSystems::hasSystem)) {
+            SuilException.throwIfAny(directory.problems());
         }
-        NixosSystems systems = new NixosSystems(directory, new Declarer(loaded, modules), new FactsFolder(workspace.root()), progress);
+        NixosSystems systems =
+                new NixosSystems(directory, new Declarer(loaded, modules), new FactsFolder(workspace.root()), progress);
         SuilException.throwIfAny(systems.undeclared.list());
         if (systems.isEmpty()) {
             return List.of();
@@ -151,15 +168,23 @@ boolean isEmpty() {
             evaluated.values().forEach(system -> tests.addAll(system.tests().values()));
             Map<String, List<String>> failed = new NixBuild(nix).build(tests, progress);
             List<TestResult> results = new ArrayList<>();
-            evaluated.forEach((one, system) -> system.tests().forEach((name, test) -> results.add(new TestResult(
-                    one.module(), one.node().name() + ": " + name, one.place(), "", failed.getOrDefault(test, List.of()).stream().map(Harmless::of).toList()))));
+            evaluated.forEach((one, system) -> system.tests()
+                    .forEach((name, test) -> results.add(new TestResult(
+                            one.module(),
+                            one.node().name() + ": " + name,
+                            one.place(),
+                            "",
+                            failed.getOrDefault(test, List.of()).stream()
+                                    .map(Harmless::of)
+                                    .toList()))));
             return results;
         }
     }
 
     private Map<Wanted, Evaluated> evaluate(NixProgram nix, Directory whole, boolean tests) {
         NixEvaluation evaluation = new NixEvaluation(nix, whole);
-        Map<Wanted, Evaluated> evaluated = new ConcurrentSkipListMap<>(Comparator.comparing((Wanted one) -> one.node().name()));
+        Map<Wanted, Evaluated> evaluated = new ConcurrentSkipListMap<>(
+                Comparator.comparing((Wanted one) -> one.node().name()));
         Map<String, Problem> problems = new ConcurrentSkipListMap<>();
         Fleet.each(wanted, NixEvaluation.workers(), one -> {
             String node = one.node().name();
@@ -168,7 +193,9 @@ boolean isEmpty() {
                 evaluated.put(one, evaluation.system(node, one.resource(), tests));
             } catch (NixException e) {
                 Problem problem = NixEvaluation.problem(one.place(), e.errors()).withNode(node);
-                problems.put(node, one.node().provisional() ? plus(problem, Messages.text("NixosSystems.unknownOs")) : problem);
+                problems.put(
+                        node,
+                        one.node().provisional() ? plus(problem, Messages.text("NixosSystems.unknownOs")) : problem);
             }
             return true;
         });
@@ -179,10 +206,12 @@ boolean isEmpty() {
     /** Throws each problem once, with the nodes that have it. */
     private static void refuse(Collection<Problem> problems) {
         Map<Problem, List<String>> nodes = new LinkedHashMap<>();
-        problems.forEach(problem -> nodes.computeIfAbsent(problem.withNode(null), same -> new ArrayList<>()).add(problem.nodes()));
+        problems.forEach(problem -> nodes.computeIfAbsent(problem.withNode(null), same -> new ArrayList<>())
+                .add(problem.nodes()));
         List<Problem> joined = new ArrayList<>();
         nodes.forEach((problem, names) -> {
-            String first = String.join(", ", names.subList(0, Math.min(NAMED, names.size()))) + (names.size() > NAMED ? ", ..." : "");
+            String first = String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
+                    + (names.size() > NAMED ? ", ..." : "");
             Problem named = names.size() == 1 ? problem : plus(problem, Messages.text("NixosSystems.affected", first));
             joined.add(named.withNodes(names.get(0), names.size() - 1));
         });

@@ -58,7 +58,8 @@ final class NodeFailure extends Exception {
             return new NodeFailure(message(refused), refused.hint());
         } else if (cause instanceof SuilException data) {
             String text = data.problems().isEmpty() ? message(data) : data.getMessage();
-            return new NodeFailure(Objects.requireNonNullElse(text, Messages.text("NodeFailure.invalidData")), null, data.problems());
+            return new NodeFailure(
+                    Objects.requireNonNullElse(text, Messages.text("NodeFailure.invalidData")), null, data.problems());
         } else if (cause instanceof OutOfMemoryError) {
             return new NodeFailure(
                     Messages.text("NodeFailure.suilRanOutMemory"), Messages.text("NodeFailure.checkHowMuchHost"));

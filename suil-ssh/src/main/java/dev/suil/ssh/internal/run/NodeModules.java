@@ -1,54 +1,57 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.NodePlan;
-import dev.suil.internal.facts.BuiltSystem;
-import java.util.stream.Collectors;
-import dev.suil.internal.host.Declarer;
-import dev.suil.internal.workspace.Deployment;
-import dev.suil.internal.plan.Desired;
-import java.time.Duration;
-import dev.suil.resource.Fact;
-import dev.suil.resource.Facts;
-import dev.suil.internal.facts.HostFacts;
-import java.util.List;
-import dev.suil.internal.module.LoadedModule;
-import java.util.Map;
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.facts.NixosHosts;
-import dev.suil.internal.types.NixosResource;
 import dev.suil.Node;
-import dev.suil.resource.NodeContext;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.suil.OsFacts;
-import dev.suil.internal.plan.Planner;
-import dev.suil.ssh.internal.remote.Probe;
+import dev.suil.SuilException;
+import dev.suil.internal.facts.BuiltSystem;
+import dev.suil.internal.facts.HostFacts;
+import dev.suil.internal.facts.NixosHosts;
+import dev.suil.internal.host.Declarer;
 import dev.suil.internal.json.PublicTree;
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.Planner;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Revealer;
-import java.util.Set;
-import dev.suil.SuilException;
-import dev.suil.ssh.TransportException;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.NixosResource;
+import dev.suil.internal.workspace.Deployment;
+import dev.suil.plan.HandlerRef;
+import dev.suil.plan.NodePlan;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.NodeContext;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.remote.Probe;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Lets the modules of one node declare their resources, with what the run knows of its host. */
 final class NodeModules {
 
-private final RunContext context;
-private final Preparation prepared;
-private final NodeState state;
-private final Revealer revealer;
-private final String name;
-private final Optional<NixosResource> system;
-private final Declarer declarer;
+    private final RunContext context;
+    private final Preparation prepared;
+    private final NodeState state;
+    private final Revealer revealer;
+    private final String name;
+    private final Optional<NixosResource> system;
+    private final Declarer declarer;
 
-NodeModules(RunContext context, Preparation prepared, NodeState state, Revealer revealer) {
-this.context = context; this.prepared = prepared; this.state = state; this.revealer = revealer;
-this.name = state.node.name();
-this.system = Optional.ofNullable(prepared.systems().get(name));
-this.declarer = system.map(context.declarer()::with).orElse(context.declarer());
-}
+    NodeModules(RunContext context, Preparation prepared, NodeState state, Revealer revealer) {
+        this.context = context;
+        this.prepared = prepared;
+        this.state = state;
+        this.revealer = revealer;
+        this.name = state.node.name();
+        this.system = Optional.ofNullable(prepared.systems().get(name));
+        this.declarer = system.map(context.declarer()::with).orElse(context.declarer());
+    }
 
     /**
      * The facts that the modules read if the node has not changed since the last run. They are read together with the
@@ -61,8 +64,7 @@ this.declarer = system.map(context.declarer()::with).orElse(context.declarer());
         }
         try {
             NodeContext node = node(os, host(os));
-            Set<Fact<?, ?>> expected = asked(declarer
-                    .assuming(context.facts().named(name))
+            Set<Fact<?, ?>> expected = asked(declarer.assuming(context.facts().named(name))
                     .declare(state.node, node, null, context.settings().force()));
             expected.addAll(declarer.probes(state.node, node));
             return expected;
@@ -91,7 +93,8 @@ this.declarer = system.map(context.declarer()::with).orElse(context.declarer());
             try {
                 state.node = resolvedAgain(probe.os());
             } catch (SuilException e) {
-                if (!context.factsOnly() && !CheckedData.onlyNixLookups(e, declarer.touched(state.node))) { throw e;
+                if (!context.factsOnly() && !CheckedData.onlyNixLookups(e, declarer.touched(state.node))) {
+                    throw e;
                 }
                 state.node = ResolvedNode.of(state.node).on(probe.os()); // the run reports the errors in its data
             }
@@ -109,22 +112,22 @@ this.declarer = system.map(context.declarer()::with).orElse(context.declarer());
         NodeContext answered = node.with(questions.ask(declarer.probes(state.node, node)));
         context.cache(name, declarer.facts(state.node, answered));
         boolean reveal = !context.factsOnly();
-List<Desired> desired = declarer
-                .declare(
-                        state.node,
-                        answered,
-                        reveal ? revealer : null,
-                        context.settings().force());
-if (!context.factsOnly() && desired.stream().anyMatch(NodeModules::hasUnbuiltSystem)) { throw otherSystem(); }
-return desired;
+        List<Desired> desired = declarer.declare(
+                state.node,
+                answered,
+                reveal ? revealer : null,
+                context.settings().force());
+        if (!context.factsOnly() && desired.stream().anyMatch(NodeModules::hasUnbuiltSystem)) {
+            throw otherSystem();
+        }
+        return desired;
     }
 
     /** What the modules declare after a change of the node. Only facts that they use by name can make a difference. */
     List<Desired> declaredAgain(FactReader factReader) throws NodeFailure, TransportException {
         @Nullable Probe probe = state.probe;
         return probe == null
-                        || declarer
-                                .probes(state.node, node(probe.os(), probe.host()))
+                        || declarer.probes(state.node, node(probe.os(), probe.host()))
                                 .isEmpty()
                 ? state.desired
                 : declared(probe, factReader::again);
@@ -137,8 +140,10 @@ return desired;
                     Messages.text(
                             "NodeModules.nodeOsNowWhich", os.family(), os.release(), state.node.phase(), node.phase()),
                     Messages.text("NodeModules.runAgainOsKnown"));
-        } else if (system.isPresent() && !PublicTree.of(node.data()).equals(PublicTree.of(state.node.data()))) { throw otherSystem(); }
-return node;
+        } else if (system.isPresent() && !PublicTree.of(node.data()).equals(PublicTree.of(state.node.data()))) {
+            throw otherSystem();
+        }
+        return node;
     }
 
     /** The modules whose code has changed since it was last applied to the host. */
@@ -151,39 +156,57 @@ return node;
                 .collect(Collectors.toSet());
     }
 
-/** Plans the node. A pending reboot for a kernel that is no longer wanted is forgotten. */
-NodePlan plan(Facts facts, Set<HandlerRef> pending) {
-boolean booted = system.filter(nixos -> facts.has(nixos.host()) && facts.get(nixos.host()).booted().equals(nixos.system().boot())).isPresent();
-return Planner.plan(booted ? state.desired.stream().map(NodeModules::withoutKernel).toList() : state.desired, facts, pending);
-}
+    /** Plans the node. A pending reboot for a kernel that is no longer wanted is forgotten. */
+    NodePlan plan(Facts facts, Set<HandlerRef> pending) {
+        boolean booted = system.filter(nixos -> facts.has(nixos.host())
+                        && facts.get(nixos.host())
+                                .booted()
+                                .equals(nixos.system().boot()))
+                .isPresent();
+        return Planner.plan(
+                booted ? state.desired.stream().map(NodeModules::withoutKernel).toList() : state.desired,
+                facts,
+                pending);
+    }
 
-private static Desired withoutKernel(Desired module) {
-List<Desired.Item> others = module.resources().stream().filter(item -> !(item.applied() instanceof NixosResource.Kernel)).toList();
-return new Desired(module.module(), others, module.handlers(), module.touched(), module.force());
-}
+    private static Desired withoutKernel(Desired module) {
+        List<Desired.Item> others = module.resources().stream()
+                .filter(item -> !(item.applied() instanceof NixosResource.Kernel))
+                .toList();
+        return new Desired(module.module(), others, module.handlers(), module.touched(), module.force());
+    }
 
-/** The time after which the host undoes an apply that is not confirmed. */
-Duration confirm(Deployment deployment) {
-return system.flatMap(nixos -> nixos.fields().confirm()).map(Duration::ofSeconds).orElse(deployment.confirm());
-}
+    /** The time after which the host undoes an apply that is not confirmed. */
+    Duration confirm(Deployment deployment) {
+        return system.flatMap(nixos -> nixos.fields().confirm())
+                .map(Duration::ofSeconds)
+                .orElse(deployment.confirm());
+    }
 
-/** What the plan does not show of a NixOS system: the size to copy, or that it waits for a reboot. */
-Optional<String> systemNotice(NodeResult result) {
-@Nullable Facts facts = state.facts;
-if (system.isEmpty() || facts == null || !facts.has(system.get().host())) { return Optional.empty(); }
-NixosHosts.Systems host = facts.get(system.get().host());
-if (result == NodeResult.WOULD_CHANGE) {
-long size = BuiltSystem.mebibytes(system.get().system().size(host.missing()));
-return size == 0 ? Optional.empty() : Optional.of(Messages.text("NodeModules.wouldCopy", size));
-}
-return system.get().waitsForBoot(host) ? Optional.of(Messages.text("NodeModules.waitsForBoot")) : Optional.empty();
-}
+    /** What the plan does not show of a NixOS system: the size to copy, or that it waits for a reboot. */
+    Optional<String> systemNotice(NodeResult result) {
+        @Nullable Facts facts = state.facts;
+        if (system.isEmpty() || facts == null || !facts.has(system.get().host())) {
+            return Optional.empty();
+        }
+        NixosHosts.Systems host = facts.get(system.get().host());
+        if (result == NodeResult.WOULD_CHANGE) {
+            long size = BuiltSystem.mebibytes(system.get().system().size(host.missing()));
+            return size == 0 ? Optional.empty() : Optional.of(Messages.text("NodeModules.wouldCopy", size));
+        }
+        return system.get().waitsForBoot(host)
+                ? Optional.of(Messages.text("NodeModules.waitsForBoot"))
+                : Optional.empty();
+    }
 
-private static boolean hasUnbuiltSystem(Desired module) {
-return module.touched() && module.resources().stream().anyMatch(item -> item.applied() instanceof NixosResource nixos && nixos.system().equals(BuiltSystem.UNKNOWN));
-}
+    private static boolean hasUnbuiltSystem(Desired module) {
+        return module.touched()
+                && module.resources().stream()
+                        .anyMatch(item -> item.applied() instanceof NixosResource nixos
+                                && nixos.system().equals(BuiltSystem.UNKNOWN));
+    }
 
-private static NodeFailure otherSystem() {
-return new NodeFailure(Messages.text("NodeModules.otherSystem"), Messages.text("NodeModules.buildAgain"));
-}
+    private static NodeFailure otherSystem() {
+        return new NodeFailure(Messages.text("NodeModules.otherSystem"), Messages.text("NodeModules.buildAgain"));
+    }
 }

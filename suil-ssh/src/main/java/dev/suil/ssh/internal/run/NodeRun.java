@@ -1,14 +1,8 @@
 package dev.suil.ssh.internal.run;
 
 import dev.suil.Node;
-import dev.suil.OsFacts;
 import dev.suil.SuilException;
-import dev.suil.internal.facts.HostFacts;
-import dev.suil.internal.module.LoadedModule;
-import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.PlanDigests;
-import dev.suil.internal.plan.Planner;
-import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Deployment;
@@ -16,7 +10,6 @@ import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.resource.NodeContext;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.Step;
@@ -27,7 +20,6 @@ import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Probe;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +35,7 @@ final class NodeRun {
     private final Timeline timeline;
     private final Revealer revealer;
     private final SafeText safe;
-private final NodeModules modules;
+    private final NodeModules modules;
 
     NodeRun(RunContext context, Preparation prepared, CommandHosts commandHosts, Node node) {
         this.commandHosts = commandHosts;
@@ -57,7 +49,7 @@ private final NodeModules modules;
                 open == null ? List.of(revealer) : List.of(revealer, open.revealer()),
                 context.settings().sudoPassword());
         this.context = context.with(safe.before(context.listener()));
-this.modules = new NodeModules(this.context, prepared, state, revealer);
+        this.modules = new NodeModules(this.context, prepared, state, revealer);
     }
 
     /** Runs the node. Its result is reported and recorded in any case. */
@@ -114,7 +106,8 @@ this.modules = new NodeModules(this.context, prepared, state, revealer);
         NodeLock lock = NodeLock.take(
                         context.workspace(), name, context.operator().holder())
                 .orElseThrow(() -> new NodeFailure(
-                        Messages.text("ApplyChannel.nodeLockedAnotherApply", NodeLock.holder(context.workspace(), name)),
+                        Messages.text(
+                                "ApplyChannel.nodeLockedAnotherApply", NodeLock.holder(context.workspace(), name)),
                         Messages.text("ApplyChannel.waitUntilEndedThen")));
         try {
             return connected();
@@ -135,8 +128,8 @@ this.modules = new NodeModules(this.context, prepared, state, revealer);
                 return link;
             });
             NodeResult result = steps(link, deployment);
-modules.systemNotice(result).ifPresent(text -> context.listener().on(new RunEvent.Notice(name, text)));
-return result;
+            modules.systemNotice(result).ifPresent(text -> context.listener().on(new RunEvent.Notice(name, text)));
+            return result;
         }
     }
 
@@ -237,7 +230,9 @@ return result;
             try {
                 NodeApply apply = new NodeApply(context, state, timeline, factReader, applier);
                 NodeResult result = confirmed(
-                        confirmation, applier, () -> apply.apply(plan, modules.changedCode(), () -> modules.declaredAgain(factReader)));
+                        confirmation,
+                        applier,
+                        () -> apply.apply(plan, modules.changedCode(), () -> modules.declaredAgain(factReader)));
                 recordOnHost(recorder, result, applier.channel());
                 if (result != NodeResult.INTERRUPTED && state.afterPending) {
                     after(around, recorder, applier);
@@ -288,7 +283,9 @@ return result;
             recorder.ended(result, channel);
         } catch (TransportException | ApplyRefusedException e) {
             NodeFailure cause = NodeFailure.of(e);
-            String done = result == NodeResult.INTERRUPTED ? Messages.text("NodeRun.interrupted") : Messages.text("NodeRun.allChangesMade");
+            String done = result == NodeResult.INTERRUPTED
+                    ? Messages.text("NodeRun.interrupted")
+                    : Messages.text("NodeRun.allChangesMade");
             throw new NodeFailure(Messages.text("NodeRun.butHostCouldNot", done, cause.getMessage()), cause.hint());
         }
     }

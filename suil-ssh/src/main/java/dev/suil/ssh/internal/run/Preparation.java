@@ -1,31 +1,31 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.internal.facts.BuiltSystem;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import dev.suil.internal.workspace.Deployment;
 import dev.suil.Directory;
+import dev.suil.Node;
+import dev.suil.OsFacts;
+import dev.suil.internal.facts.BuiltSystem;
+import dev.suil.internal.facts.NixosHosts;
+import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.NixosResource;
+import dev.suil.internal.workspace.Deployment;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunEvent.Step;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.nix.NixCopy;
+import dev.suil.ssh.internal.nix.NixProgram;
+import dev.suil.ssh.internal.nix.NixProgram.NixException;
+import dev.suil.ssh.internal.remote.Probe;
+import dev.suil.ssh.internal.remote.RootShell;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import dev.suil.internal.text.Messages;
-import dev.suil.ssh.internal.nix.NixCopy;
-import dev.suil.ssh.internal.nix.NixProgram;
-import dev.suil.internal.facts.NixosHosts;
-import dev.suil.internal.types.NixosResource;
-import dev.suil.Node;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import dev.suil.OsFacts;
-import dev.suil.ssh.internal.remote.Probe;
-import dev.suil.internal.secret.Revealer;
-import dev.suil.ssh.internal.remote.RootShell;
-import dev.suil.ssh.RunEvent;
 import java.util.Set;
-import dev.suil.ssh.TransportException;
-import dev.suil.ssh.RunEvent.Step;
-import dev.suil.ssh.internal.nix.NixProgram.NixException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The work on hosts before the first phase: reading an unknown OS, and copying NixOS systems. Thread-safe.
@@ -51,7 +51,12 @@ record Preparation(
     private static final int KEPT = 64;
 
     static Preparation nothing() {
-        return new Preparation(new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
+        return new Preparation(
+                new ConcurrentHashMap<>(),
+                new ConcurrentHashMap<>(),
+                new ConcurrentHashMap<>(),
+                new ConcurrentHashMap<>(),
+                new ConcurrentHashMap<>());
     }
 
     private interface Work {
@@ -61,7 +66,8 @@ record Preparation(
     /** Reads the OS of {@code nodes}. */
     void probe(RunContext context, List<Node> nodes) {
         each(context, nodes, (node, link, timeline) -> {
-            Probe probe = timeline.step(Step.PROBE, () -> new FactReader(link, context.settings().timeout()).probe(Set.of()));
+            Probe probe = timeline.step(
+                    Step.PROBE, () -> new FactReader(link, context.settings().timeout()).probe(Set.of()));
             context.cache(node, probe);
             os.put(node, probe.os());
             hosts.put(node, probe.host());
@@ -70,17 +76,24 @@ record Preparation(
 
     /** Copies the {@link #systems} to their hosts. */
     void copy(RunContext context, NixProgram nix) {
-        List<Node> nodes = context.directory().nodes().stream().filter(node -> systems.containsKey(node.name())).toList();
-        each(context, nodes, (node, link, timeline) -> timeline.step(Step.COPY, () -> {
-            copy(context, nix, node, link);
-            return link;
-        }));
+        List<Node> nodes = context.directory().nodes().stream()
+                .filter(node -> systems.containsKey(node.name()))
+                .toList();
+        each(
+                context,
+                nodes,
+                (node, link, timeline) -> timeline.step(Step.COPY, () -> {
+                    copy(context, nix, node, link);
+                    return link;
+                }));
     }
 
-    private void copy(RunContext context, NixProgram nix, String node, NodeLink link) throws NodeFailure, TransportException {
+    private void copy(RunContext context, NixProgram nix, String node, NodeLink link)
+            throws NodeFailure, TransportException {
         NixosResource resource = Objects.requireNonNull(systems.get(node));
         Duration limit = context.settings().timeout();
-        NixosHosts.Systems host = new FactReader(link, limit).facts(resource.reads()).get(resource.host());
+        NixosHosts.Systems host =
+                new FactReader(link, limit).facts(resource.reads()).get(resource.host());
         Optional<String> obstacle = resource.obstacle(host);
         if (obstacle.isPresent()) {
             throw new NodeFailure(obstacle.get(), Messages.text("Preparation.nothingCopied"));
@@ -89,18 +102,23 @@ record Preparation(
         }
         Consumer<String> notice = message -> context.listener().on(new RunEvent.Notice(node, message));
         if (!host.missing().isEmpty()) {
-            notice.accept(Messages.text("Preparation.copying", BuiltSystem.mebibytes(resource.system().size(host.missing()))));
+            notice.accept(Messages.text(
+                    "Preparation.copying",
+                    BuiltSystem.mebibytes(resource.system().size(host.missing()))));
         }
         try (RootShell shell = RootShell.open(link.connection(), link.elevation(), RootShell.Input.STREAM)) {
             new NixCopy(nix, shell, notice).copy(resource, host.missing(), limit);
         } catch (NixException | TransportException e) {
-            throw new NodeFailure(Messages.text("Preparation.copyFailed", e.getMessage()), Messages.text("Preparation.copyAgain"));
+            throw new NodeFailure(
+                    Messages.text("Preparation.copyFailed", e.getMessage()), Messages.text("Preparation.copyAgain"));
         }
     }
 
     /** The nodes of {@code phase} whose hosts did not get their systems. */
     List<String> notCopied(Directory.Phase phase) {
-        return phase.nodes().stream().filter(node -> systems.containsKey(node) && failures.containsKey(node)).toList();
+        return phase.nodes().stream()
+                .filter(node -> systems.containsKey(node) && failures.containsKey(node))
+                .toList();
     }
 
     private void each(RunContext context, List<Node> nodes, Work work) {
@@ -125,7 +143,8 @@ record Preparation(
             work.on(node.name(), link, timeline);
             keep = links.size() < KEPT;
         } catch (NodeFailure | TransportException | RuntimeException | Error e) {
-            SafeText safe = new SafeText(List.of(link.revealer()), context.settings().sudoPassword());
+            SafeText safe =
+                    new SafeText(List.of(link.revealer()), context.settings().sudoPassword());
             failures.put(node.name(), NodeFailure.of(e).safe(safe));
         } finally {
             if (keep) {
@@ -139,7 +158,13 @@ record Preparation(
     /** Takes the open link to {@code node}, or creates one. The caller closes it. */
     NodeLink link(RunContext context, String node, Revealer revealer) {
         @Nullable NodeLink open = links.remove(node);
-        return open != null ? open : new NodeLink(context.transport(), context.interruption(), revealer, context.settings().sudoPassword());
+        return open != null
+                ? open
+                : new NodeLink(
+                        context.transport(),
+                        context.interruption(),
+                        revealer,
+                        context.settings().sudoPassword());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.ssh.internal.nix.NixProgram;
 import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Node;
@@ -18,6 +17,7 @@ import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
+import dev.suil.ssh.internal.nix.NixProgram;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.record.Pruning;
 import dev.suil.ssh.internal.record.RunFolder;
@@ -105,33 +105,45 @@ public final class RunEngine {
         RunContext context = context(touching, first, data.declarer(), identities, transport);
         List<Node> unknown = first.nodes().stream().filter(Node::provisional).toList();
         try (Preparation prepared = Preparation.nothing()) {
-try {
-if (!unknown.isEmpty() && !factsOnly) {
-probe(context, unknown, prepared);
-Directory directory = interruption.compute(() -> data.with(prepared, first));
-log.resolved(directory);
-listener.on(new RunEvent.RunResolved(directory));
-context = context(touching, directory, data.declarer(), identities, transport);
-}
-if (!factsOnly) { systems(context, prepared); }
-} catch (CancelledException e) {
-// No node starts, but the run is recorded.
-}
-phases(context, log, prepared);
-}
-}
+            try {
+                if (!unknown.isEmpty() && !factsOnly) {
+                    probe(context, unknown, prepared);
+                    Directory directory = interruption.compute(() -> data.with(prepared, first));
+                    log.resolved(directory);
+                    listener.on(new RunEvent.RunResolved(directory));
+                    context = context(touching, directory, data.declarer(), identities, transport);
+                }
+                if (!factsOnly) {
+                    systems(context, prepared);
+                }
+            } catch (CancelledException e) {
+                // No node starts, but the run is recorded.
+            }
+            phases(context, log, prepared);
+        }
+    }
 
-/** Builds the NixOS systems of the run. An apply also copies them to their hosts. */
-private void systems(RunContext context, Preparation prepared) {
-NixosSystems systems = new NixosSystems(context.directory(), context.declarer(), context.facts(), line -> listener.on(new RunEvent.Notice(null, line)));
-if (systems.isEmpty()) { return; }
-try (NixProgram nix = new NixProgram(interruption::asked)) {
-prepared.systems().putAll(interruption.compute(() -> systems.build(nix, inputs.whole(run, prepared.os()), settings.handlersLater())));
-if (context.applies()) { prepared.copy(context, nix); }
-}
-}
+    /** Builds the NixOS systems of the run. An apply also copies them to their hosts. */
+    private void systems(RunContext context, Preparation prepared) {
+        NixosSystems systems = new NixosSystems(
+                context.directory(),
+                context.declarer(),
+                context.facts(),
+                line -> listener.on(new RunEvent.Notice(null, line)));
+        if (systems.isEmpty()) {
+            return;
+        }
+        try (NixProgram nix = new NixProgram(interruption::asked)) {
+            prepared.systems()
+                    .putAll(interruption.compute(
+                            () -> systems.build(nix, inputs.whole(run, prepared.os()), settings.handlersLater())));
+            if (context.applies()) {
+                prepared.copy(context, nix);
+            }
+        }
+    }
 
-private void probe(RunContext context, List<Node> unknown, Preparation prepared) {
+    private void probe(RunContext context, List<Node> unknown, Preparation prepared) {
         listener.on(new RunEvent.Notice(
                 null,
                 Messages.text(
@@ -141,8 +153,10 @@ private void probe(RunContext context, List<Node> unknown, Preparation prepared)
 
     private void phases(RunContext whole, RunLog log, Preparation prepared) {
         Directory directory = whole.directory();
-        directory.warnings().forEach(warning ->
-                listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.warning", warning))));
+        directory
+                .warnings()
+                .forEach(
+                        warning -> listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.warning", warning))));
         try (@Nullable RunFolder folder = whole.applies() ? folder() : null) {
             RunContext context = whole.in(folder);
             begin(log, folder);
@@ -155,13 +169,20 @@ private void probe(RunContext context, List<Node> unknown, Preparation prepared)
     }
 
     /** The phases to run. If too many copies failed, they only report these nodes: the run would stop half-way. */
-private List<Directory.Phase> toRun(RunContext context, Preparation prepared) {
-List<Directory.Phase> all = context.directory().phases();
-boolean stops = context.applies() && !settings.keepGoing() && all.stream().anyMatch(phase -> prepared.notCopied(phase).size() > phase.maxFailures());
-return stops ? all.stream().map(phase -> new Directory.Phase(phase.name(), 1, Integer.MAX_VALUE, prepared.notCopied(phase))).toList() : all;
-}
+    private List<Directory.Phase> toRun(RunContext context, Preparation prepared) {
+        List<Directory.Phase> all = context.directory().phases();
+        boolean stops = context.applies()
+                && !settings.keepGoing()
+                && all.stream().anyMatch(phase -> prepared.notCopied(phase).size() > phase.maxFailures());
+        return stops
+                ? all.stream()
+                        .map(phase ->
+                                new Directory.Phase(phase.name(), 1, Integer.MAX_VALUE, prepared.notCopied(phase)))
+                        .toList()
+                : all;
+    }
 
-/** Runs the nodes of a phase. After too many failures, an apply starts no more nodes. Reading continues. */
+    /** Runs the nodes of a phase. After too many failures, an apply starts no more nodes. Reading continues. */
     private void phase(
             Directory.Phase phase, RunContext context, RunLog log, Preparation prepared, CommandHosts commandHosts) {
         if (phase.nodes().isEmpty() || context.isStopped()) {

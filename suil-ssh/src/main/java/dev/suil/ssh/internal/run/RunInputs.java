@@ -1,24 +1,24 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.internal.text.Messages;
-import dev.suil.internal.module.ModuleSchemas;
-import dev.suil.problem.ProblemCode;
-import dev.suil.internal.resolve.ResolvedRun;
-import dev.suil.SuilException;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.Run;
+import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.check.CheckedRuns;
 import dev.suil.internal.check.ModuleChecks;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleLoader;
+import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +44,8 @@ public interface RunInputs {
     /** The nodes of the run that suil can connect to, even if their other data is wrong. */
     Directory reachable(Run run);
 
-/** All nodes of the workspace, with the overrides of the run. Nix gets these, whichever nodes the run selects. */
-Directory whole(Run run, Map<String, OsFacts> probed);
+    /** All nodes of the workspace, with the overrides of the run. Nix gets these, whichever nodes the run selects. */
+    Directory whole(Run run, Map<String, OsFacts> probed);
 
     /**
      * Checks the modules that the run does not declare before it connects: modules that only modules.yaml names, and
@@ -79,24 +79,36 @@ Directory whole(Run run, Map<String, OsFacts> probed);
 
         @Override
         public Directory reachable(Run run) {
-            return hosts(opened.resolveForReading(run, KeyPath.of("deployment"))); }
+            return hosts(opened.resolveForReading(run, KeyPath.of("deployment")));
+        }
 
-/** Leaves out the nodes that are only data. */
-private static Directory hosts(Directory all) {
-List<Node> hosts = all.nodes().stream().filter(DeploymentReader::hasHost).toList();
-if (hosts.size() == all.nodes().size()) { return all; }
-else if (hosts.isEmpty() && all.run().shard() == null && all.problems().isEmpty()) {
-throw new SuilException(List.of(Problem.of(ProblemCode.SELECTOR_NOTHING, null, Messages.text("Connectors.noHost", all.nodes().get(0).name())).withHint(Messages.text("Connectors.selectHost"))));
-}
-return ResolvedRun.of(all).with(hosts, all.problems());
-}
+        /** Leaves out the nodes that are only data. */
+        private static Directory hosts(Directory all) {
+            List<Node> hosts =
+                    all.nodes().stream().filter(DeploymentReader::hasHost).toList();
+            if (hosts.size() == all.nodes().size()) {
+                return all;
+            } else if (hosts.isEmpty()
+                    && all.run().shard() == null
+                    && all.problems().isEmpty()) {
+                throw new SuilException(List.of(Problem.of(
+                                ProblemCode.SELECTOR_NOTHING,
+                                null,
+                                Messages.text(
+                                        "Connectors.noHost", all.nodes().get(0).name()))
+                        .withHint(Messages.text("Connectors.selectHost"))));
+            }
+            return ResolvedRun.of(all).with(hosts, all.problems());
+        }
 
-@Override
-public Directory whole(Run run, Map<String, OsFacts> probed) {
-Run all = Run.all().scope(Run.Scope.WORKSPACE).phases(run.phases());
-for (String assignment : run.overrides()) { all = all.set(assignment); }
-return ModuleSchemas.typed(opened, opened.resolve(all, probed));
-}
+        @Override
+        public Directory whole(Run run, Map<String, OsFacts> probed) {
+            Run all = Run.all().scope(Run.Scope.WORKSPACE).phases(run.phases());
+            for (String assignment : run.overrides()) {
+                all = all.set(assignment);
+            }
+            return ModuleSchemas.typed(opened, opened.resolve(all, probed));
+        }
 
         @Override
         public List<Problem> check(Directory directory) {

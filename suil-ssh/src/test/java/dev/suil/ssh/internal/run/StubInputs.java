@@ -121,9 +121,12 @@ final class StubInputs implements RunInputs {
                 List.of());
     }
 
-    @Override public Directory whole(Run run, Map<String, OsFacts> probed) { return resolve(run, probed); }
+    @Override
+    public Directory whole(Run run, Map<String, OsFacts> probed) {
+        return resolve(run, probed);
+    }
 
-@Override
+    @Override
     public Directory reachable(Run run) {
         return resolve(run, Map.of());
     }

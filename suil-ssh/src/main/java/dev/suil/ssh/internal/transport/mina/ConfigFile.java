@@ -76,7 +76,8 @@ final class ConfigFile {
         }
         return switch (keyword) {
             case "match", "include" -> Messages.text("ConfigFile.needsSshClient");
-            case "port" -> values.get(0).matches("[0-9]{1,5}") ? null : Messages.text("ConfigFile.invalidPort", values.get(0));
+            case "port" ->
+                values.get(0).matches("[0-9]{1,5}") ? null : Messages.text("ConfigFile.invalidPort", values.get(0));
             default -> null;
         };
     }

@@ -20,8 +20,8 @@ final class Failures {
 
     /** Explains why there is no TCP connection. */
     static TransportException connect(Target target, String address, Throwable cause) {
-        String where =
-                Messages.text("Failures.address", target.label(), address, target.config().port());
+        String where = Messages.text(
+                "Failures.address", target.label(), address, target.config().port());
         Throwable root = root(cause);
         String text = root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
         if (root instanceof TimeoutException || isTimeout(root)) {
