@@ -8,12 +8,14 @@ import dev.suil.data.Tagged;
 import dev.suil.data.Written;
 import dev.suil.internal.data.Contents;
 import dev.suil.internal.problem.Problems;
+import dev.suil.internal.secret.files.PlainSecrets;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The result of merging layers. Immutable. Compared by identity, like layers. */
@@ -39,7 +41,7 @@ public final class Merged {
         Problems found = new Problems();
         Entries<Written> merged = new Merge(found).merge(data, layer.data());
         found.addAll(layer.problems());
-        return new Merged(merged, joined(problems, found.list()), joined(warnings, TemplatesInData.find(layer)));
+        return new Merged(merged, joined(problems, found.list()), joined(warnings, SuspiciousStrings.find(layer)));
     }
 
     private static List<Problem> joined(List<Problem> below, List<Problem> above) {
@@ -68,17 +70,21 @@ public final class Merged {
         return warnings;
     }
 
-    /** Finds strings that look like templates. suil does not render data, so the host would get them unchanged. */
-    private static final class TemplatesInData {
+    /** Finds strings that look like templates or encrypted values. The host would get them unchanged. */
+    private static final class SuspiciousStrings {
+
+        /** Jinja or Hiera. Apache and curl also use percent signs with braces, so only Hiera's own words count. */
+        private static final Pattern TEMPLATE =
+                Pattern.compile("\\{[{%]|%\\{(?:(?:lookup|alias|hiera)\\(|(?:facts|trusted)\\.|::)");
 
         private final List<String> path = new ArrayList<>();
         private final List<Problem> found = new ArrayList<>();
 
-        private TemplatesInData() {}
+        private SuspiciousStrings() {}
 
         /** Returns a warning for each of these strings. */
         static List<Problem> find(Layer layer) {
-            TemplatesInData search = new TemplatesInData();
+            SuspiciousStrings search = new SuspiciousStrings();
             search.entries(layer.data());
             return search.found;
         }
@@ -100,6 +106,8 @@ public final class Merged {
                                     Messages.text("Merged.dataNotTemplateString"))
                             .withPath(new KeyPath(path))
                             .withHint(Messages.text("Merged.writeValueItselfMove")));
+                } else if (PlainSecrets.looksEncrypted(scalar.text())) {
+                    found.add(PlainSecrets.notDecrypted(scalar, new KeyPath(path)));
                 }
             } else if (value instanceof Tagged tagged) {
                 value(tagged.value());
@@ -116,8 +124,7 @@ public final class Merged {
         }
 
         private static boolean isTemplate(String text) {
-            int brace = text.indexOf('{');
-            return brace >= 0 && (text.indexOf("{{", brace) >= 0 || text.indexOf("{%", brace) >= 0);
+            return text.indexOf('{') >= 0 && TEMPLATE.matcher(text).find();
         }
     }
 }

@@ -93,6 +93,10 @@ public final class UsedKeys {
         if (key.equals("roles") || key.equals("classes")) {
             return Optional.of("modules"); // the words of Ansible and Puppet
         }
+        int colons = key.indexOf("::");
+        if (colons > 0) {
+            return Suggest.nearest(key.substring(0, colons), modules);
+        }
         return setting(key).isPresent() ? Optional.of(DEPLOYMENT) : Suggest.nearest(key, known);
     }
 
@@ -101,12 +105,21 @@ public final class UsedKeys {
         return key.startsWith("ssh_") ? DeploymentKey.of(key) : DeploymentKey.ofAnsible(key);
     }
 
+    /** How to write a class parameter of Puppet, such as {@code app::port}. */
+    private static Optional<String> nested(String key) {
+        int depth = key.split("::", -1).length - 1;
+        return depth == 0
+                ? Optional.empty()
+                : Optional.of(Messages.text("UsedKeys.nested", key.replace("::", ": {"), "}".repeat(depth)));
+    }
+
     /** @param meant the suggestion for {@code key} */
     public static Problem unused(String key, Origin place, Optional<String> meant) {
         return Problem.of(ProblemCode.WORKSPACE_UNUSED_KEY, place, Messages.text("UsedKeys.noModuleLookupPhase", key))
                 .withPath(KeyPath.of(key))
                 .withHint(setting(key)
                         .map(setting -> Messages.text("UsedKeys.belowDeployment", setting.key()))
+                        .or(() -> nested(key))
                         .or(() -> meant.map(near -> Messages.text("Suggest.didYouMean", near)))
                         .orElse(Messages.text("UsedKeys.addModulesRoleNode", key)));
     }

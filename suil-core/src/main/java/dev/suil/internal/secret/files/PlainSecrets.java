@@ -49,6 +49,21 @@ public final class PlainSecrets {
         return FORM.matcher(text);
     }
 
+    /** Whether {@code text} was meant to be a secret, but has no '!', is in quotes, or comes from eyaml or SOPS. */
+    public static boolean looksEncrypted(String text) {
+        return text.startsWith("ENC[") || text.startsWith("!ENC[");
+    }
+
+    /** The warning for a string that {@link #looksEncrypted}. */
+    public static Problem notDecrypted(Scalar scalar, KeyPath path) {
+        return Problem.of(ProblemCode.SECRET_PLAIN, scalar.origin(), Messages.text("PlainSecrets.notDecrypted"))
+                .withPath(path)
+                .withHint(
+                        scalar.text().contains(",")
+                                ? Messages.text("PlainSecrets.otherTool")
+                                : Messages.text("PlainSecrets.writeTag"));
+    }
+
     private void look(Written value, KeyPath path) {
         if (value instanceof Scalar scalar) {
             look(scalar, path);
@@ -76,7 +91,9 @@ public final class PlainSecrets {
     private void look(Scalar scalar, KeyPath path) {
         String key = path.isRoot() ? "" : path.segments().get(path.segments().size() - 1);
         boolean named = scalar.type() == Scalar.Type.TEXT && isText(scalar.text()) && namesSecret(key);
-        if (named || FORM.matcher(scalar.text()).find()) {
+        if (looksEncrypted(scalar.text())) {
+            found.add(notDecrypted(scalar, path));
+        } else if (named || FORM.matcher(scalar.text()).find()) {
             found.add(Problem.of(
                             ProblemCode.SECRET_PLAIN,
                             scalar.origin(),
