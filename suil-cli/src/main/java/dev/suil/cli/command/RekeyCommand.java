@@ -70,7 +70,10 @@ final class RekeyCommand implements Subcommand {
             report(invocation, rekey.files(), dryRun);
         }
         if (!rekey.opensWith(identities)) {
-            invocation.err().println(Messages.text("RekeyCommand.suilWarningYourOwn", Recipients.FILE));
+            String warning = dryRun
+                    ? Messages.text("RekeyCommand.wouldLockOut", Recipients.FILE)
+                    : Messages.text("RekeyCommand.suilWarningYourOwn", Recipients.FILE);
+            invocation.err().println(warning);
         }
         return ExitCode.OK;
     }

@@ -13,7 +13,10 @@ import dev.suil.data.Secret;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.AgeHeader;
+import dev.suil.internal.secret.Identities;
+import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.files.SecretFile;
 import dev.suil.internal.secret.files.SecretFiles;
 import dev.suil.internal.text.Messages;
@@ -136,7 +139,10 @@ final class SecretsCommand implements Subcommand {
                 found.files().stream().flatMap(file -> file.plain().stream()).toList();
         List<Problem> warnings = new ArrayList<>(plain);
         AgeSettings.recipientsIfAny(invocation)
-                .flatMap(recipients -> otherRecipients(found, recipients.count()))
+                .flatMap(recipients -> otherRecipients(found, recipients.count())
+                        .or(() -> secrets > 0 && problems.isEmpty()
+                                ? removedRecipient(AgeSettings.identities(invocation), recipients)
+                                : Optional.empty()))
                 .ifPresent(warnings::add);
         warnings.addAll(editsLeft(invocation));
         if (!problems.isEmpty()) {
@@ -170,6 +176,17 @@ final class SecretsCommand implements Subcommand {
                                             "SecretsCommand.notEncrypted", RunText.count(plain.size(), "value"))));
         }
         return ExitCode.OK;
+    }
+
+    /** A warning if {@code working}, the keys that decrypt the secrets, belong to none of the recipients. */
+    private static Optional<Problem> removedRecipient(Identities working, Recipients recipients) {
+        return working.opens(Age.encrypt(new byte[1], recipients))
+                ? Optional.empty()
+                : Optional.of(Problem.of(
+                                ProblemCode.SECRET_OTHER_RECIPIENTS,
+                                Origin.file(Recipients.FILE),
+                                Messages.text("SecretsCommand.removedRecipient"))
+                        .withHint(Messages.text("SecretsCommand.rekeyOrAdd")));
     }
 
     /** One warning for all secrets whose number of keys differs from the current number of recipients. */
