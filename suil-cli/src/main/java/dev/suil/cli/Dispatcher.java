@@ -77,6 +77,9 @@ final class Dispatcher {
     private int run(String name, Subcommand command, List<String> args) {
         Definition definition = command.definition().with(Options.COMMON);
         Arguments parsed = Arguments.read(definition, args);
+        if (name.equals("exec")) {
+            parsed.refuseLettersAfterProgram(definition);
+        }
         if (parsed.has(Options.HELP)) {
             return help(List.of(name));
         }

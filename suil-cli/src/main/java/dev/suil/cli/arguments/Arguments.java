@@ -60,6 +60,26 @@ public final class Arguments {
         }
     }
 
+    /**
+     * For positionals that are a command: refuses short options after its first word. Otherwise, suil would take the
+     * {@code -v} of {@code grep -v} for itself, and run another command than the user meant.
+     */
+    public void refuseLettersAfterProgram(Definition definition) {
+        List<String> words = parsed.originalArgs();
+        int end = words.contains("--") ? words.indexOf("--") : words.size();
+        int escaped = Math.max(0, words.size() - end - 1);
+        if (positionals.size() <= escaped || positionals.get(0).contains(" ")) {
+            return;
+        }
+        for (String word : readLeading(definition, words.subList(0, end)).positionals()) {
+            if (word.matches("-[A-Za-z].*")) {
+                throw CommandException.usage(
+                        Messages.text("Arguments.ambiguousOption", word, positionals.get(0)),
+                        Messages.text("Arguments.writeBeforeCommandOptions", positionals.get(0), word));
+            }
+        }
+    }
+
     private static void refuseSecondValue(OptionSpec option) {
         if (!option.isMultiValue()
                 && option.arity().max() > 0

@@ -18,6 +18,7 @@ public final class OtherTools {
                             case "shell", "ssh" -> "exec";
                             case "inventory", "hosts", "list", "--list-hosts" -> "nodes";
                             case "lint", "--syntax-check" -> "validate";
+                            case "lookup" -> "explain";
                             case "setup" -> "facts";
                             case "vault" -> "encrypt";
                             case "galaxy" -> "install";
