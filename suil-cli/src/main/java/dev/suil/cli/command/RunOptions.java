@@ -62,6 +62,11 @@ final class RunOptions {
         Run run = role.isPresent()
                 ? Run.role(role.get())
                 : node.isPresent() ? Run.node(node.get()) : all ? Run.all() : again(failedOf.orElseThrow());
+        if (!run.overrides().isEmpty()) {
+            List<String> paths = run.overrides().stream().map(set -> set.split("=", 2)[0]).toList();
+            invocation.err().println(Messages.text("RunOptions.repeatsSet", String.join(", ", paths)));
+            invocation.err().flush();
+        }
         if (failedOf.isPresent()) {
             run = run.only(failed(failedOf.get()));
         }

@@ -167,7 +167,7 @@ public final class LayeredWorkspace implements OpenWorkspace {
                     phases,
                     ordered,
                     nodes.searched(),
-                    new RunWarnings(data).of(nodes.touched()),
+                    new RunWarnings(data).of(nodes.touched(), overrides),
                     reported.list(),
                     new RunData(data, rules, overrides, nodes.lookups()));
             return new Resolved(directory, nodes, overrides);
@@ -372,6 +372,7 @@ public final class LayeredWorkspace implements OpenWorkspace {
         private final LayerFiles files;
         private final CommonFile common;
         private final ModuleSet modules;
+        private final NodeLayers nodeLayers;
         private final Lazy<UsedKeys> used;
         /** The suggestion for each unused key, by the modules of the node. */
         private final Map<List<String>, Map<String, Optional<String>>> meant = new HashMap<>();
@@ -380,15 +381,19 @@ public final class LayeredWorkspace implements OpenWorkspace {
             this.files = data.layers();
             this.common = data.common();
             this.modules = data.modules();
+            this.nodeLayers = data.nodeLayers();
             this.used = new Lazy<>(this::readUsed);
         }
 
-        List<Problem> of(Collection<LoadedNode> nodes) {
+        List<Problem> of(Collection<LoadedNode> nodes, List<Layer> overrides) {
             ProblemCollector warnings = new ProblemCollector();
             warnings.addAll(modules.homes().warnings());
             for (LoadedNode node : nodes) {
                 node.merged().warnings().forEach(warning -> warnings.addAll(List.of(warning.withNode(node.name()))));
                 keys(node, warnings);
+            }
+            if (!overrides.isEmpty()) {
+                warnings.addAll(new OverrideWarnings(nodeLayers, nodes).find(overrides, key -> used.get().has(key)));
             }
             return warnings.list();
         }
