@@ -1,6 +1,7 @@
 package dev.suil.internal.module;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.ReadOnce;
@@ -70,16 +71,7 @@ record ModuleFolder(String name, Path root, String shown, ReadOnce files) {
 
     /** The files that are the module's code, sorted: all except data, tests, Markdown and version control. */
     List<String> code() throws IOException {
-        return files.list(root, () -> list(root, path -> isCode(path) && !isNixTree(path)));
-    }
-
-    /** Whether only Nix reads this folder or link. A copy of nixpkgs is large, and has links and Java files. */
-    private boolean isNixTree(String path) {
-        if (path.startsWith("files/") || path.startsWith("templates/")) {
-            return false;
-        }
-        Path tree = root.resolve(path);
-        return path.equals("result") && Files.isSymbolicLink(tree) || Files.exists(tree.resolve("default.nix"));
+        return files.list(root, () -> list(root, path -> isCode(path) && !FileTrees.isNixTree(root, Path.of(path))));
     }
 
     /** Those of {@code paths} that are links to something outside of the module, or to nothing. */

@@ -4,12 +4,26 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Operations on whole folders that {@link Files} does not have. */
 public final class FileTrees {
 
     private FileTrees() {}
+
+    /**
+     * Whether only Nix reads this folder or link below {@code module}. A copy of nixpkgs is large, and has links, Java
+     * files and YAML files.
+     */
+    public static boolean isNixTree(Path module, Path below) {
+        if (Set.of("data", "files", "templates", "tests").contains(below.getName(0).toString())) {
+            return false;
+        }
+        Path tree = module.resolve(below);
+        return (below.toString().equals("result") && Files.isSymbolicLink(tree))
+                || Files.exists(tree.resolve("default.nix"));
+    }
 
     /** Deletes a folder and its content, if it exists. Does not follow links. */
     public static void delete(Path folder) throws IOException {

@@ -5,6 +5,7 @@ import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.workspace.FileTrees;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
@@ -24,7 +25,7 @@ import java.util.TreeMap;
 /**
  * The files of a workspace that may contain secrets: all files below {@code data/}, and the YAML files of modules. The
  * folders {@code files/} and {@code templates/} of a module are left out, because hosts get their content as it is.
- * Hidden files and folders, Markdown and the file of recipients are left out too.
+ * Hidden files and folders, Markdown, Nix trees in modules and {@code data/recipients.txt} are left out too.
  *
  * @param files by name
  * @param problems the files that cannot be read, and all problems of the others
@@ -104,7 +105,16 @@ public record SecretFiles(List<SecretFile> files, List<Problem> problems, List<S
             boolean sent = relative.startsWith("modules")
                     && relative.getNameCount() == 3
                     && Set.of("files", "templates").contains(last(relative));
-            return sent || last(relative).startsWith(".") ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            return sent || last(relative).startsWith(".") || isNixTree(relative)
+                    ? FileVisitResult.SKIP_SUBTREE
+                    : FileVisitResult.CONTINUE;
+        }
+
+        private boolean isNixTree(Path relative) {
+            int depth = relative.getNameCount();
+            return relative.startsWith("modules")
+                    && depth > 2
+                    && FileTrees.isNixTree(workspace.resolve(relative.subpath(0, 2)), relative.subpath(2, depth));
         }
 
         @Override
@@ -122,7 +132,7 @@ public record SecretFiles(List<SecretFile> files, List<Problem> problems, List<S
             return FileVisitResult.CONTINUE;
         }
 
-        /** Ignores links without a target, or in a circle: they contain no secrets. */
+        /** Ignores broken links and link loops: they contain no secrets. */
         @Override
         public FileVisitResult visitFileFailed(Path file, IOException e) {
             if (!Files.isSymbolicLink(file)) {
