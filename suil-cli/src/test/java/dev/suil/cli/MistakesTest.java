@@ -113,6 +113,13 @@ final class MistakesTest {
     }
 
     @Test
+    void variableInThePathOfAKeyIsExplained() throws IOException {
+        set("ssh_key", "$HOME/.ssh/key");
+
+        assertThat(fails()).contains("variables are not expanded", "write ~");
+    }
+
+    @Test
     void unknownHostKeyComesWithTheLineToAdd() throws IOException {
         Files.writeString(host.knownHosts(), "");
         set("ssh_accept_unknown_hosts", "no");

@@ -68,7 +68,7 @@ final class LookupReader {
             } else if (entries.value(i) instanceof Scalar scalar && !scalar.isNull()) {
                 take(key, scalar);
             } else {
-                String kind = Kinds.of(entries.value(i));
+                String kind = Kinds.one(entries.value(i));
                 refuse(entries.value(i).origin(), Messages.text("LookupReader.lookupMustStringBut", key, kind), null);
             }
             findings.leave();

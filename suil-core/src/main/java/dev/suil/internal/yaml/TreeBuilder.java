@@ -363,7 +363,7 @@ final class TreeBuilder {
             }
             refuse(
                     place,
-                    Messages.text("TreeBuilder.keyMustSingleString", Kinds.of(key)),
+                    Messages.text("TreeBuilder.keyMustSingleString", Kinds.one(key)),
                     Messages.text("TreeBuilder.quoteIfString"));
             return null;
         }

@@ -43,7 +43,7 @@ public final class YamlReader {
         if (isEmpty(root)) {
             return new ReadFile(new Mapping(Entries.empty(), root.origin()), read.problems());
         }
-        String what = root instanceof Tagged tagged ? tagged.tag() + " " + Kinds.of(root) : Kinds.of(root);
+        String what = root instanceof Tagged tagged ? "a " + tagged.tag() + " " + Kinds.of(root) : Kinds.one(root);
         List<Problem> problems = new ArrayList<>(read.problems());
         problems.add(Problem.of(
                         ProblemCode.YAML_TOP_LEVEL,

@@ -166,7 +166,7 @@ class TemplateFilesTest {
             value = {
                 "a {{ nothing }} | unknown variable 'nothing' | known: facts, host, name, node, os",
                 "{{ nme }} | unknown variable 'nme' | did you mean 'name'?",
-                "{{ name.first }} | there is no 'first' here | none is known",
+                "{{ name.first }} | there is no 'first' here | there are none to choose from",
                 "{{ node.nme }} | 'node' has no 'nme' | did you mean 'name'?",
                 "{% if x > 1 %}{% endif %} | unknown variable 'x' | ",
                 "{% for x in xs %}{% endfor %} | unknown variable 'xs' | ",

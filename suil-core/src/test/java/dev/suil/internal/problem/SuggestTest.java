@@ -17,7 +17,7 @@ class SuggestTest {
     @Test
     void aWordThatIsNearNothingGetsTheFewThatAreKnown() {
         assertThat(Suggest.hint("x", List.of("modules", "deployment"))).isEqualTo("known: modules, deployment");
-        assertThat(Suggest.hint("x", List.of())).isEqualTo("none is known");
+        assertThat(Suggest.hint("x", List.of())).isEqualTo("there are none to choose from");
     }
 
     @Test

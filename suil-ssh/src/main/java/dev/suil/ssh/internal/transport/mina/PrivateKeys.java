@@ -50,7 +50,9 @@ final class PrivateKeys {
         } catch (NoSuchFileException e) {
             throw bad(
                     Messages.text("PrivateKeys.privateKeyNotExist", file),
-                    Messages.text("PrivateKeys.setSshKeyFile"),
+                    file.toString().contains("$")
+                            ? Messages.text("PrivateKeys.noVariables")
+                            : Messages.text("PrivateKeys.setSshKeyFile"),
                     e);
         } catch (IOException e) {
             throw bad(
