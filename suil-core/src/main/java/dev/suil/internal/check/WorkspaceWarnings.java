@@ -62,6 +62,7 @@ final class WorkspaceWarnings {
         unusedPatterns(files);
         unusedFiles(files);
         unusedRoles();
+        reversedHierarchy();
         warnings.addAll(new MergeWarnings(files, data.common(), data.layers()).of(layers));
         return warnings;
     }
@@ -129,7 +130,7 @@ final class WorkspaceWarnings {
     /** Ignores the patterns that {@code init} writes: not every workspace needs all of them. */
     private void unusedPatterns(DataFiles files) {
         for (LayerPattern pattern : data.common().hierarchy().patterns()) {
-            if (!Hierarchy.DEFAULT.contains(pattern.text()) && !files.anyFits(pattern)) {
+            if (!Hierarchy.DEFAULT.contains(pattern.text()) && !pattern.text().contains("%{") && !files.anyFits(pattern)) {
                 warnings.add(Problem.of(
                                 ProblemCode.WORKSPACE_UNUSED_PATTERN,
                                 pattern.origin(),
@@ -213,6 +214,20 @@ final class WorkspaceWarnings {
             }
         }
         return null;
+    }
+
+    /** Hiera lists the highest layer first. */
+    private void reversedHierarchy() {
+        Hierarchy hierarchy = data.common().hierarchy();
+        List<LayerPattern> patterns = hierarchy.patterns();
+        if (patterns.indexOf(hierarchy.nodes()) < patterns.indexOf(hierarchy.roles())) {
+            warnings.add(Problem.of(
+                            ProblemCode.WORKSPACE_HIERARCHY,
+                            hierarchy.nodes().origin(),
+                            Messages.text("WorkspaceWarnings.rolesOverrideNodes"))
+                    .withPath(KeyPath.of("hierarchy"))
+                    .withHint(Messages.text("WorkspaceWarnings.lowestFirst")));
+        }
     }
 
     private void unusedRoles() {

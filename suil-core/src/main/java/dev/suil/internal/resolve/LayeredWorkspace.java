@@ -388,6 +388,7 @@ public final class LayeredWorkspace implements OpenWorkspace {
         List<Problem> of(Collection<LoadedNode> nodes, List<Layer> overrides) {
             ProblemCollector warnings = new ProblemCollector();
             warnings.addAll(modules.homes().warnings());
+            warnings.addAll(common.hierarchy().warnings());
             for (LoadedNode node : nodes) {
                 node.merged().warnings().forEach(warning -> warnings.addAll(List.of(warning.withNode(node.name()))));
                 keys(node, warnings);

@@ -63,7 +63,7 @@ public record Hierarchy(List<LayerPattern> patterns, LayerPattern nodes, LayerPa
                 String message = e.getMessage() == null ? Messages.text("Hierarchy.invalidPattern") : e.getMessage();
                 problems.add(Problem.of(ProblemCode.WORKSPACE_HIERARCHY, text.origin(), message)
                         .withPath(PATH)
-                        .withHint(hint(e)));
+                        .withHint(text.text().contains("%{") ? percentHint() : hint(e)));
             }
         }
         Optional<LayerPattern> nodes = only("node", "nodes/{node}.yaml", patterns, whole, problems);
@@ -71,6 +71,21 @@ public record Hierarchy(List<LayerPattern> patterns, LayerPattern nodes, LayerPa
         return refused || nodes.isEmpty() || roles.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Hierarchy(patterns, nodes.get(), roles.get()));
+    }
+
+    /** A warning for each pattern with Hiera's percent sign before a placeholder. */
+    public List<Problem> warnings() {
+        return patterns.stream()
+                .filter(pattern -> pattern.text().contains("%{"))
+                .map(pattern -> Problem.of(
+                                ProblemCode.WORKSPACE_HIERARCHY, pattern.origin(), Messages.text("Hierarchy.percent"))
+                        .withPath(PATH)
+                        .withHint(percentHint()))
+                .toList();
+    }
+
+    private static String percentHint() {
+        return Messages.text("Hierarchy.removePercent", String.join("}, {", LayerPattern.known()));
     }
 
     private static String hint(LayerPattern.BadPattern bad) {
