@@ -104,7 +104,7 @@ class CancellationTest {
     }
 
     @Test
-    void whatWasEndedCanBeAskedAgain() {
+    void cancelledCallCanBeRepeated() {
         Tripwire tripwire = new Tripwire("data/more/", 20, Thread.currentThread()::interrupt);
         OpenWorkspace opened = Suil.open(folder, folder.resolve("cache"), List.of(tripwire));
         assertThatExceptionOfType(CancelledException.class).isThrownBy(() -> opened.resolve(Run.all()));

@@ -105,7 +105,7 @@ class DirectoryTest {
     }
 
     @Test
-    void whatIsSetForTheRunStaysAboveTheOs() {
+    void overrideWinsOverTheOsLayer() {
         workspace.file("data/os/debian/12.yaml", "app: {user: www-data}\n");
         Directory directory = resolve(Run.all().set("app.user=me"));
         assertThat(directory.probed(A, BOOKWORM).get("app.user", String.class)).isEqualTo("me");

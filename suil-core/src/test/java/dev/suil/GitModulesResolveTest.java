@@ -88,7 +88,7 @@ class GitModulesResolveTest {
     }
 
     @Test
-    void whatIsNotInstalledIsReportedBeforeAnythingElseIsDone() {
+    void moduleThatIsNotInstalledIsReportedFirst() {
         assertThat(problems())
                 .extracting(Problem::code, p -> String.valueOf(p.place()), Problem::hint)
                 .containsExactly(tuple(ProblemCode.MODULE_MISSING, "modules.yaml:3:3", "run suil install"));

@@ -160,7 +160,7 @@ class LayersFromElsewhereTest {
     }
 
     @Test
-    void whatAFileAndASourceHaveBothIsAProblemThatNamesBoth() {
+    void conflictBetweenFileAndSourceNamesBoth() {
         Cmdb cmdb = new Cmdb(Map.of("data/nodes/" + B + ".yaml", "role: web\n"));
         assertThat(problems(() -> Suil.open(folder, folder.resolve("cache"), List.of(cmdb))
                         .resolve(Run.all())))

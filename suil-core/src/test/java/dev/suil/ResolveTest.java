@@ -107,7 +107,7 @@ class ResolveTest {
     }
 
     @Test
-    void whatOneBrokenNodeLacksIsNotASecondProblemOfThoseWhoAskIt() {
+    void lookupOfABrokenNodeAddsNoSecondProblem() {
         workspace
                 .file("data/nodes/b.example.com.yaml", "role: nope\napp: {v: 1}\n")
                 .file("data/modules/app.yaml", "app: {all: !LOOKUP {field: app.v}}\n");
@@ -146,7 +146,7 @@ class ResolveTest {
     }
 
     @Test
-    void whatIsAboveAllIsShownWithItsOwnName() {
+    void overrideIsShownWithItsOwnName() {
         List<Problem> problems = problems(Run.role("web").set("app.x=1").set("app.x=[1]"));
         assertThat(problems).singleElement().satisfies(problem -> {
             assertThat(problem.code()).isEqualTo(ProblemCode.MERGE_TYPE_MISMATCH);

@@ -80,7 +80,7 @@ class TypedValuesTest {
     }
 
     @Test
-    void whatMayBeAbsentIsFoundOrNot() {
+    void optionalValuesMayBeAbsent() {
         assertThat(node().find("nginx.port", Long.class)).contains(8080L);
         assertThat(node().find("nginx.nothing", Long.class)).isEmpty();
         assertThat(node().find("nginx.user", String.class)).isEmpty();

@@ -43,7 +43,7 @@ final class PagerTest {
     }
 
     @Test
-    void whatFitsIsPrinted() {
+    void shortOutputIsPrintedDirectly() {
         assertThat(nodes(true, 50, "cat >paged").lines()).hasSize(9);
         assertThat(workspace.resolve("paged")).doesNotExist();
     }

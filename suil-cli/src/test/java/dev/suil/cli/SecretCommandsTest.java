@@ -34,7 +34,7 @@ final class SecretCommandsTest {
         "encrypt --keep-newline, 'a\n', 'a\n'",
         "encrypt é, 'not read', é"
     })
-    void whatIsEncryptedIsDecryptedByteForByte(String line, String input, String plain) {
+    void decryptionRestoresEveryByte(String line, String input, String plain) {
         Outcome encrypted = run(line, input);
 
         assertThat(encrypted.out()).matches("!ENC\\[[A-Za-z0-9+/=]+]\n");

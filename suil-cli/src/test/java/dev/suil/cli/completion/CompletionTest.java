@@ -65,7 +65,7 @@ final class CompletionTest {
                 "edit da| > :files",
                 "decrypt | > :files",
             })
-    void whatMayAppearNextIsAnswered(String line, String words) {
+    void offersThePossibleNextWords(String line, String words) {
         assertThat(words(line)).containsExactly(words.split(" "));
     }
 

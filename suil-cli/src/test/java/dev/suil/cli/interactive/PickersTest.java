@@ -66,7 +66,7 @@ final class PickersTest {
     }
 
     @Test
-    void whatIsTypedStaysOnItsLine() {
+    void typedTextStaysOnItsLine() {
         new FilteringPicker(keys("abcdefghij^"), print(), new Terminal.Size(9, 13)).pick("role", ROLES);
 
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("\nrole: efghij\r\u001B");

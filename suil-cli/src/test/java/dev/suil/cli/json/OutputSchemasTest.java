@@ -140,7 +140,7 @@ final class OutputSchemasTest {
         "2, runs show --json",
         "3, apply --role app --confirm --json"
     })
-    void whatFailsIsJsonToo(int exit, String line) throws IOException {
+    void failuresAreJsonToo(int exit, String line) throws IOException {
         write("data/roles/app.yaml", "modules: [web]\nweb: {a: !unknown 1}\n");
         write("data/nodes/app-01.example.com.yaml", "role: app\n");
 

@@ -31,7 +31,7 @@ final class ManualPagesTest {
     }
 
     @Test
-    void whatWouldBeARequestToTheFormatterIsText() {
+    void roffRequestsAreEscaped() {
         String page = new ManualPage("suil", "1", "x")
                 .paragraph(".env and \\n")
                 .paragraph("'quoted'")

@@ -40,7 +40,7 @@ final class ProgressTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     @Test
-    void whatChangesIsOutputWithItsPlaceAndItsDiff() {
+    void changeIsShownWithItsPlaceAndDiff() {
         tell(0, false, planned(DIFF, MODE), new RunEvent.HandlerPlanned("a", "nginx", "reload nginx", false), next());
 
         assertThat(out()).isEqualTo("""

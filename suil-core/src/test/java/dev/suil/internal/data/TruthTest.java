@@ -71,7 +71,7 @@ class TruthTest {
     }
 
     @Test
-    void whatIsAbsentNullOrEmptyIsFalse() {
+    void absentNullAndEmptyValuesAreFalse() {
         assertThat(Truth.of((Written) null)).isFalse();
         assertThat(Truth.of(new Scalar(Scalar.Type.NULL, "~", HERE))).isFalse();
         assertThat(Truth.of(new Mapping(Entries.empty(), HERE))).isFalse();

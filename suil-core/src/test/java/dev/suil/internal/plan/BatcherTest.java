@@ -55,7 +55,7 @@ final class BatcherTest {
     }
 
     @Test
-    void whatNeedsSomethingBeforeItIsDoneAlone() {
+    void operationWithAPrerequisiteIsNotBatched() {
         PlannedResource repaired = planned("b", Operation.of("repair", "repair"), Load.of("x", List.of("b")));
 
         assertThat(join(load("a"), repaired, load("c")))
@@ -73,7 +73,7 @@ final class BatcherTest {
     }
 
     @Test
-    void whatMayFailIsDoneAlone() {
+    void optionalOperationIsNotBatched() {
         PlannedResource optional = planned("b", true, Load.of("x", List.of("b")));
 
         assertThat(join(load("a"), optional, load("c"))).containsExactly("a: load a", "b: load b", "c: load c");

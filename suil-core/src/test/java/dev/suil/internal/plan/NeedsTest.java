@@ -255,7 +255,7 @@ class NeedsTest {
 
     @ParameterizedTest
     @MethodSource("mistakes")
-    void whatAnOperationNeedsAndWillNotFindIsReportedWithItsPlace(Mistake mistake) {
+    void missingPrerequisiteIsReportedWithItsPlace(Mistake mistake) {
         NodePlan plan = plan(mistake.resource(), file("/etc/other", ANY));
 
         assertThat(plan.problems()).singleElement().satisfies(problem -> {
@@ -334,7 +334,7 @@ class NeedsTest {
     }
 
     @Test
-    void whatNeedsNoOperationNeedsNothing() {
+    void unchangedResourceHasNoPrerequisites() {
         assertThat(plan(FileResource.absent("/no/such/f")).problems()).isEmpty();
         assertThat(plan(new SystemdServiceResource("nosuch", false, false, null))
                         .problems())

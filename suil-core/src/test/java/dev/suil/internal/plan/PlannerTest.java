@@ -46,7 +46,7 @@ final class PlannerTest {
     }
 
     @Test
-    void whatDiffersIsPlannedInOrderWithItsPlace() {
+    void changesArePlannedInOrderWithTheirPlaces() {
         NodePlan plan = plan(
                 Setting.facts("a", "", "b", "1", "c", ""), module("m", set("c", "1"), set("b", "1"), set("a", "1")));
 

@@ -61,7 +61,7 @@ class VisibleSecretsTest {
     }
 
     @Test
-    void whatBecomesPartOfAScriptMayNotAndIsNotRepeated() {
+    void secretInAScriptIsRefusedAndNotShown() {
         assertThatExceptionOfType(SuilException.class)
                 .isThrownBy(() -> plan(secret -> user(secret, null)))
                 .withMessageContaining("a secret in user ann")

@@ -173,7 +173,7 @@ class EditorSchemasTest {
             requires | [base]
             requires | {all: [base], debian: , debian/12: [motd]}
             """)
-    void whatSuilReadsIsAccepted(String name, String text) {
+    void validFilesAreAccepted(String name, String text) {
         assertThat(flaws(name, example(), text)).isEmpty();
     }
 

@@ -14,7 +14,7 @@ class AgeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 15, 16, 511, 512, 513, 65_535, 65_536, 65_537, 131_072, 200_000})
-    void whatIsEncryptedIsDecryptedByteForByte(int length) {
+    void decryptionRestoresEveryByte(int length) {
         byte[] plain = new byte[length];
         new Random(length).nextBytes(plain);
         byte[] file = Age.encrypt(plain, Recipients.parse(key.recipient()));

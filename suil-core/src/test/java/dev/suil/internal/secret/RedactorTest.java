@@ -123,7 +123,7 @@ class RedactorTest {
     @ValueSource(
             strings = {"printf '%q\\n' \"x $S y\"", "declare -p S", "echo \"${S@Q}\"", "echo \"$S\"", "set -x; : \"$S\""
             })
-    void whatAShellPrintsIsRedacted(String line) throws IOException, InterruptedException {
+    void shellOutputIsRedacted(String line) throws IOException, InterruptedException {
         for (String secret : SECRETS) {
             for (String program : new String[] {"bash", "sh"}) {
                 if (program.equals("sh") && (line.contains("%q") || line.contains("@Q") || line.contains("declare"))) {

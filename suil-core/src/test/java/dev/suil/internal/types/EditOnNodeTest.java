@@ -122,7 +122,7 @@ class EditOnNodeTest {
     }
 
     @OnEveryNode
-    void whatCameInBetweenIsKept(LocalNode node) throws IOException {
+    void changeMadeAfterPlanningIsKept(LocalNode node) throws IOException {
         Files.writeString(file(), "one\n");
         Plan plan = line("mine", null).plan(node.read(line("mine", null)), false);
         Files.writeString(file(), "two\n");

@@ -59,7 +59,7 @@ class EreTest {
             "a?$");
 
     @OnEveryNode
-    void nodesAndThisProgramAgree(LocalNode node) {
+    void hostAndJavaMatchTheSameLines(LocalNode node) {
         for (String expression : EXPRESSIONS) {
             Pattern pattern = Ere.compile("match", expression);
             List<String> here = LINES.stream()

@@ -131,7 +131,7 @@ class JoinedFilesTest {
     }
 
     @Test
-    void whatIsValidatedIsWrittenAlone() {
+    void validatedFileIsWrittenAlone() {
         FileResource validated = new FileResource(
                 "/etc/a", Bytes.of("x"), Attributes.ANY, false, new Command(List.of("true %s"), true), false);
 

@@ -27,12 +27,12 @@ class SubstitutionTest {
     record Case(Substitution substitution, List<String> lines) {}
 
     @Property(tries = 5, edgeCases = EdgeCasesMode.NONE)
-    void nodesAndThisProgramReplaceTheSame(@ForAll("cases") List<Case> cases) {
+    void hostAndJavaReplaceTheSameText(@ForAll("cases") List<Case> cases) {
         check(cases, substitution -> substitution.commandsForAll(null).toArray(), Substitution::all);
     }
 
     @Property(tries = 5, edgeCases = EdgeCasesMode.NONE)
-    void nodesAndThisProgramFindTheSameFirstMatch(@ForAll("cases") List<Case> cases) {
+    void hostAndJavaFindTheSameFirstMatch(@ForAll("cases") List<Case> cases) {
         check(cases, substitution -> substitution.commandsForFirst().toArray(), Substitution::first);
     }
 

@@ -46,7 +46,7 @@ final class EditedSecretsTest {
                 "\uFEFFa: S\n",
                 "# S, and 'S'\na: S\nb: 'S'\n"
             })
-    void whatIsNotEditedComesBackToTheByte(String template) {
+    void uneditedFileKeepsEveryByte(String template) {
         for (String plain : new String[] {
             "word",
             "",

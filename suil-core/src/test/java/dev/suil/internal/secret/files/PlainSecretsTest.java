@@ -49,7 +49,7 @@ final class PlainSecretsTest {
                 "content: '{{ password }}'",
                 "password: !LOOKUP {field: a.b}"
             })
-    void whatOnlySpeaksOfSecretsIsIgnored(String text) {
+    void mereMentionOfASecretIsIgnored(String text) {
         assertThat(SecretsSite.in(folder).file("f.yaml", text).plain()).isEmpty();
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 final class TailTest {
 
     @Test
-    void whatFitsIsKeptAsItIs() {
+    void shortOutputIsKeptWhole() {
         assertThat(tail(8, "no line", "!")).isEqualTo("no line!");
         assertThat(tail(8, "a\nb\n")).isEqualTo("a\nb\n");
     }

@@ -56,7 +56,7 @@ final class FleetTest {
     }
 
     @Test
-    void whatRunsIsFinishedWhenAnotherFails() {
+    void runningNodeFinishesWhenAnotherFails() {
         CountDownLatch failed = new CountDownLatch(1);
 
         Fleet.each(numbers(2), 2, number -> {

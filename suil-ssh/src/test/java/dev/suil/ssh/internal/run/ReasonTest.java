@@ -67,7 +67,7 @@ final class ReasonTest {
     }
 
     @Test
-    void whatPrintedNothingHasNoReason() {
+    void emptyOutputHasNoReason() {
         assertThat(Reason.in("\n\n")).isEmpty();
     }
 }

@@ -165,7 +165,7 @@ final class RunEngineTest extends RunEngineFixture {
     }
 
     @Test
-    void whatIsChangedBackFailsTheCheck() {
+    void revertedChangeFailsTheCheck() {
         inputs.node("a", null)
                 .module(
                         "m",
