@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A missing value or null becomes null, an empty list, set or map, or false. A primitive number is required.
  */
 public final class Binder {
+    /** Text that is not the name of a program, such as {@code -f /tmp/x}. The path of a program may have spaces. */
+    private static final Pattern SHELL_LINE = Pattern.compile("^[^/\\s]+\\s|\\s(-[a-z]+|[!=]?=)\\s");
+
 
     private static final Pattern WHOLE_NUMBER = Pattern.compile("-?\\d{1,18}");
 
@@ -175,6 +178,13 @@ public final class Binder {
             }
         }
         if (words.size() < parts.size()) {
+            return null;
+        } else if (value instanceof Sequence
+                && words.size() == 1
+                && SHELL_LINE.matcher(words.get(0)).find()) {
+            problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, value.origin(), Messages.text("Binder.shellBrackets"))
+                    .withPath(path)
+                    .withHint(Messages.text("Binder.quoteBrackets")));
             return null;
         }
         return words.stream().allMatch(String::isBlank)
