@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Makes typical mistakes. Each message must say what is wrong, where, and what to do, and the next run must work after
@@ -110,6 +111,19 @@ final class MistakesTest {
         assertThat(fails()).containsSubsequence(NODE, what, "\n  ", setting);
         set(setting, Objects.requireNonNull(host.deployment().get(setting)));
         works(suil().line(APPLY));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "package: {{ name }}",
+                "{file: /a, content: {{ name }}}",
+                "{package: '{{ item }}', each: {{ names }}}",
+                "{package: '{{ item }}', each: [jq, tree]}"
+            })
+    void oneMistakeIsOneProblem(String item) throws IOException {
+        assertThat(attempt("item", "resources:\n- " + item).err()).containsOnlyOnce("module.yaml:");
+        assertThat(suil().line("suil validate").all()).containsOnlyOnce("module.yaml:");
     }
 
     @Test

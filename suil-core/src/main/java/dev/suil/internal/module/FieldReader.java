@@ -58,7 +58,7 @@ record FieldReader(Templates templates, Problems problems) {
     /** The expression in the field {@code key}; empty if it is missing or invalid. */
     Optional<Expression> expression(Entries<Value> entries, String key, KeyPath parent) {
         Value value = entries.get(key);
-        if (value == null) {
+        if (value == null || isReported(value)) {
             return Optional.empty();
         } else if (!(value instanceof Scalar scalar) || scalar.isNull()) {
             problems.add(Problem.of(
@@ -66,10 +66,7 @@ record FieldReader(Templates templates, Problems problems) {
                             value.origin(),
                             Messages.text("FieldReader.mustExpressionNot", key, Kinds.one(value)))
                     .withPath(parent.child(key))
-                    .withHint(
-                            value instanceof Sequence
-                                    ? Messages.text("FieldReader.joinConditions")
-                                    : Messages.text("FieldReader.suchPortQuotesIf")));
+                    .withHint(expressionHint(key, value)));
             return Optional.empty();
         } else {
             try {
@@ -81,10 +78,32 @@ record FieldReader(Templates templates, Problems problems) {
         }
     }
 
+    private static String expressionHint(String key, Value value) {
+        if (!(value instanceof Sequence)) {
+            return Messages.text("FieldReader.suchPortQuotesIf");
+        }
+        return key.equals("when")
+                ? Messages.text("FieldReader.joinConditions")
+                : Messages.text("FieldReader.quoteList");
+    }
+
+    /** Whether {@code value} is what remains of double braces without quotes, which already are a problem. */
+    boolean isReported(Value value) {
+        return value instanceof Mapping mapping
+                && mapping.entries().isEmpty()
+                && problems.list().stream()
+                        .anyMatch(problem -> problem.code() == ProblemCode.YAML_BAD_KEY
+                                && problem.place() != null
+                                && problem.place().file().equals(value.origin().file())
+                                && problem.place().line() == value.origin().line());
+    }
+
     private boolean text(Value value, KeyPath path, List<Text> parts) {
         if (value instanceof Secret secret) {
             parts.add(new Text.Encrypted(secret));
             return true;
+        } else if (isReported(value)) {
+            return false;
         } else if (!(value instanceof Scalar scalar) || scalar.isNull()) {
             wrong(value, path, Messages.text("FieldReader.stringNeededHereNot", Kinds.one(value)));
             return false;

@@ -59,7 +59,10 @@ record ItemReader(
                     .withHint(Messages.text("ItemReader.suchFileEtcMotd")));
             return Optional.empty();
         }
-        return mapping.entries().has(ModuleKeys.ITEMS) ? Optional.of(group(mapping.entries())) : typed(mapping);
+        Entries<Value> entries = mapping.entries();
+        Optional<YamlItem> item = entries.has(ModuleKeys.ITEMS) ? Optional.of(group(entries)) : typed(mapping);
+        // If its 'each' is invalid, every use of 'item' would be reported too.
+        return item.filter(read -> !entries.has("each") || read.common().each() != null);
     }
 
     private YamlItem group(Entries<Value> entries) {
@@ -81,7 +84,7 @@ record ItemReader(
                             .withHint(Messages.text("ItemReader.groupItems")));
             return Optional.empty();
         }
-        if (entries.get(type.name()) instanceof Mapping below) {
+        if (entries.get(type.name()) instanceof Mapping below && !fields.isReported(below)) {
             problems.add(Problem.of(
                             ProblemCode.MODULE_RESOURCE,
                             below.origin(),
