@@ -23,7 +23,7 @@ final class AnsibleTasks {
                             case "copy" -> "file: PATH";
                             case "template" -> "{file: PATH, template: FILE}";
                             case "get_url" -> "{file: PATH, url: URL}";
-                            case "shell", "raw", "script" -> "command: COMMAND";
+                            case "shell", "raw", "script", "exec" -> "command: COMMAND";
                             case "lineinfile" -> "line: PATH";
                             case "blockinfile" -> "block: PATH";
                             case "unarchive" -> "archive: FOLDER";
@@ -49,6 +49,7 @@ final class AnsibleTasks {
             case "insertbefore" -> List.of("before");
             case "repo" -> List.of("repository");
             case "job" -> List.of("command");
+            case "status_code" -> List.of("status");
             case "src" -> List.of("source", "target", "device");
             default -> List.of();
         };
@@ -63,7 +64,18 @@ final class AnsibleTasks {
             case "tags" -> Messages.text("AnsibleTasks.tags");
             case "register" -> Messages.text("AnsibleTasks.register");
             case "delegate_to" -> Messages.text("AnsibleTasks.delegate");
+            case "retries", "until", "delay" -> Messages.text("AnsibleTasks.retries");
+            case "require", "requires" -> Messages.text("AnsibleTasks.require");
+            case "serial" -> Messages.text("AnsibleTasks.serial");
             default -> Suggest.hint(name, known);
+        };
+    }
+
+    /** What to do with an unknown key at the top of a {@code module.yaml}. */
+    static String topKey(String name) {
+        return switch (name) {
+            case "serial", "require", "requires" -> field(name, "", List.of());
+            default -> Suggest.hint(name.equals("tasks") ? ModuleKeys.ITEMS : name, ModuleKeys.FILE);
         };
     }
 

@@ -109,7 +109,7 @@ record ModuleYaml(
                                 entries.keyOrigin(i),
                                 Messages.text("ModulesFile.unknownKey", key))
                         .withPath(KeyPath.of(key))
-                        .withHint(Suggest.hint(key.equals("tasks") ? ModuleKeys.ITEMS : key, ModuleKeys.FILE)));
+                        .withHint(AnsibleTasks.topKey(key)));
             }
         }
     }

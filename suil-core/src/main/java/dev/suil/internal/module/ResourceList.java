@@ -82,7 +82,7 @@ record ResourceList(
         // the message comes from the resource type, and may contain a value
         String message = confidential
                 ? Messages.text("ResourceList.hiddenReason", type.name())
-                : type.name() + ": " + e.getMessage();
+                : (path == null ? type.name() + ": " : "") + e.getMessage();
         problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, message)
                 .withPath(path == null ? null : path.child(type.name())));
     }

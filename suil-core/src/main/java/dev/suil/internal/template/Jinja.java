@@ -72,7 +72,8 @@ final class Jinja {
         forms.put("character [&]", write("and"));
         forms.put("value \"if\"", Messages.text("Jinja.conditional"));
         forms.put("tag name \"elif\"", write("elseif"));
-        forms.put("tag name \"raw\"", write("verbatim"));
+        forms.put("tag name \"raw\"", Messages.text("Jinja.raw"));
+        forms.put("unclosed comment", Messages.text("Jinja.unclosedComment"));
         return forms.entrySet().stream()
                 .filter(form -> message.contains(form.getKey()))
                 .findFirst()

@@ -57,12 +57,17 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         names = names.stream().distinct().toList();
         for (String name : names) {
             if (!manager.isName(name)) {
-                throw new BadResource(Messages.text(
-                        "PackageResource.cannotNamePackage",
-                        name,
-                        name.indexOf('=') > 0 ? Messages.text("PackageResource.useFieldVersionVersion") : ""));
+                throw new BadResource(Messages.text("PackageResource.cannotNamePackage", name, advice(name)));
             }
         }
+    }
+
+    private static String advice(String wrongName) {
+        if (wrongName.indexOf('=') > 0) {
+            return Messages.text("PackageResource.useFieldVersionVersion");
+        }
+        String list = wrongName.strip().replaceAll("[,\\s]+", ", ");
+        return list.contains(",") ? Messages.text("PackageResource.useList", list) : "";
     }
 
     /** Packages without options. */

@@ -43,9 +43,9 @@ class ItemBindingTest {
             group: a, gid: '{{ word }}' | '{{ | 'gid' takes a whole number, not 'many'
             group: a, gid: [1, 2] | [1 | 'gid' takes one value, not a list
             group: a, system: perhaps | perhaps | 'system' takes yes or no, not 'perhaps'
-            group: a, absent: yes, gid: 5 | group | group: gid cannot be used with absent
-            group: [a, b], gid: 5 | group | group: gid is for one group: declare each as its own item
-            hostname: [a, b] | hostname | hostname: takes one name, not 2
+            group: a, absent: yes, gid: 5 | group | gid cannot be used with absent
+            group: [a, b], gid: 5 | group | gid is for one group: declare each as its own item
+            hostname: [a, b] | hostname | takes one name, not 2
             file: /a, mode: rw | rw | 'mode' takes a file mode, such as 0644 or u=rw,go=r, not 'rw'
             file: /a, validate: '' | '' | 'validate' takes a command: a string for a shell, or a list of words, not ''
             command: x, triggers: 1, environment: [A] | [A] | 'environment' takes names with values: a mapping, or lines of NAME=value
@@ -67,7 +67,7 @@ class ItemBindingTest {
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.toString())
                         .startsWith("modules/m/module.yaml:2:")
-                        .contains("user: password must be", "openssl passwd -6")
+                        .contains("password must be", "openssl passwd -6")
                         .doesNotContain("hunter2"));
     }
 

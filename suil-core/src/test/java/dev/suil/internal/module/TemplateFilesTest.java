@@ -236,11 +236,11 @@ class TemplateFilesTest {
                         tuple(
                                 ProblemCode.MODULE_RESOURCE,
                                 1,
-                                "thing: '" + name + "' cannot name a file in templates/ of the module"),
+                                "'" + name + "' cannot name a file in templates/ of the module"),
                         tuple(
                                 ProblemCode.MODULE_RESOURCE,
                                 1,
-                                "thing: '" + name + "' cannot name a file in files/ of the module"));
+                                "'" + name + "' cannot name a file in files/ of the module"));
     }
 
     @Test
@@ -275,6 +275,6 @@ class TemplateFilesTest {
 
         assertThat(workspace.problems("m", "{}"))
                 .extracting(Problem::message)
-                .containsExactly("thing: 't' in templates/ of the module is not UTF-8");
+                .containsExactly("'t' in templates/ of the module is not UTF-8");
     }
 }

@@ -404,7 +404,7 @@ class YamlModuleTest {
                 .containsExactly(
                         tuple("modules/m/module.yaml:2:13", "unknown variable 'nmae'", "web-01.example.com"),
                         tuple("modules/m/module.yaml:3:38", "unknown variable 'nothing'", "web-01.example.com"),
-                        tuple("modules/m/module.yaml:4:6", "thing: 'refuse it' is refused", "web-01.example.com"));
+                        tuple("modules/m/module.yaml:4:6", "'refuse it' is refused", "web-01.example.com"));
     }
 
     @Test

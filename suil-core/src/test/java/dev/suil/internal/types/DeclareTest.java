@@ -632,7 +632,7 @@ class DeclareTest {
                 new Bad("link", "/a", Map.of("absent", "true", "target", "b"), "target cannot be used"),
                 new Bad("package", "curl-", Map.of(), "cannot be the name of a package"),
                 new Bad("package", "-o=x", Map.of(), "cannot be the name of a package"),
-                new Bad("package", "a b", Map.of(), "cannot be the name of a package"),
+                new Bad("package", "a b", Map.of(), "for several packages, write [a, b]"),
                 new Bad("package", "curl", Map.of("version", "1", "latest", "true"), "exclude each other"),
                 new Bad("package", "curl", Map.of("version", "1 2"), "version takes"),
                 new Bad("service", "nginx", Map.of(), "running, enabled or masked"),
