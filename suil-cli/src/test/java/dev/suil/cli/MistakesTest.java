@@ -134,6 +134,20 @@ final class MistakesTest {
     }
 
     @Test
+    void correctedHandlerRunsWithTheAdvisedOptions() throws IOException {
+        String module = "resources: [{directory: ROOT/d, notify: NAME}]\nhandlers: {NAME: {command: NAME ROOT/done}}";
+        works(attempt("module", expanded(module.replace("NAME", "tuoch"))));
+        assertThat(fails()).contains("handler tuoch");
+        works(attempt("module", expanded(module.replace("NAME", "touch"))));
+
+        assertThat(suil().line(APPLY).err()).contains("will not run", "--force --module site");
+        assertThat(host.root().resolve("done")).doesNotExist();
+
+        works(suil().line(APPLY + " --force --module site"));
+        assertThat(host.root().resolve("done")).exists();
+    }
+
+    @Test
     void unknownHostKeyComesWithTheLineToAdd() throws IOException {
         Files.writeString(host.knownHosts(), "");
         set("ssh_accept_unknown_hosts", "no");

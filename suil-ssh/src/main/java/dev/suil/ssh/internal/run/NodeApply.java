@@ -156,19 +156,22 @@ final class NodeApply {
         return reads;
     }
 
-    /**
-     * The modules to check after the apply: those that had changes, {@code others}, and those that require them, directly
-     * or not. The other modules are marked as not touched.
-     */
-    private List<Desired> toCheck(NodePlan plan, Set<String> others) {
+    /** The modules that have changes, {@code others}, and those that require them, directly or not. */
+    static Set<String> affected(Node node, NodePlan plan, Set<String> others) {
         Set<String> affected = new HashSet<>(others);
         plan.modules().stream().filter(module -> !module.isEmpty()).forEach(module -> affected.add(module.module()));
         // The modules are in run order, so each comes after those that it requires.
-        for (Node.NodeModule module : state.node.modules()) {
+        for (Node.NodeModule module : node.modules()) {
             if (module.requires().stream().anyMatch(affected::contains)) {
                 affected.add(module.name());
             }
         }
+        return affected;
+    }
+
+    /** The modules to check after the apply. Those that are not affected are marked as not touched. */
+    private List<Desired> toCheck(NodePlan plan, Set<String> others) {
+        Set<String> affected = affected(state.node, plan, others);
         return state.desired.stream()
                 .map(module -> module.with(module.touched() && affected.contains(module.module()), false))
                 .toList();

@@ -62,10 +62,23 @@ final class PlanReporter {
             }
         }
         for (HandlerRef handler : plan.forgotten()) {
-            notice(node, Messages.text("PlanReporter.pendingHandlerNoLonger", handler));
+            notice(node, Messages.text("PlanReporter.pendingHandlerNoLonger", handler, handler.module()));
         }
         noLongerDeclared(node, desired);
+        notChecked(node, desired, plan);
         return List.copyOf(planned);
+    }
+
+    /** Warns of modules that the run leaves out although the plan affects them, such as a health check. */
+    private void notChecked(Node node, List<Desired> desired, NodePlan plan) {
+        Set<String> affected = NodeApply.affected(node, plan, Set.of());
+        for (Desired module : desired) {
+            if (!context.declarer().isTouched(module.module())
+                    && affected.contains(module.module())
+                    && !module.resources().isEmpty()) {
+                notice(node, Messages.text("PlanReporter.notChecked", module.module()));
+            }
+        }
     }
 
     private void report(

@@ -7,10 +7,12 @@ import dev.suil.internal.types.WaitForResource;
 import dev.suil.resource.Command;
 import dev.suil.resource.Resource;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.RunEvent.Notice;
 import dev.suil.ssh.RunEvent.OperationEnded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,26 @@ final class RunEngineRequiresTest extends RunEngineFixture {
 
         assertThat(apply().nodes()).containsEntry("a", NodeResult.FAILED).containsEntry("b", NodeResult.NOT_REACHED);
         assertThat(ended("a").message()).contains("wait_for the page");
+    }
+
+    @Test
+    void aCheckThatIsLeftOutIsAWarningThatSaysHowToIncludeIt() {
+        deploy("good 2\n", published());
+        settings = settings.withModules(Set.of("web"));
+        apply();
+
+        // The nodes share their files, so only the first has a change.
+        assertThat(of(Notice.class))
+                .filteredOn(notice -> notice.node() != null)
+                .singleElement()
+                .satisfies(notice -> assertThat(notice.message()).endsWith("add --module health"));
+
+        deploy("good 3\n", published());
+        settings = settings.withModules(Set.of("web", "health"));
+        apply();
+
+        assertThat(of(Notice.class)).noneMatch(notice -> notice.message().contains("not checked"));
+        assertThat(root.resolve("published")).hasContent("good 3");
     }
 
     @Test
