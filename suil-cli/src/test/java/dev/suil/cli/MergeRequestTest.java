@@ -103,6 +103,14 @@ final class MergeRequestTest {
     }
 
     @Test
+    void headlineDoesNotClaimThatAnUnreadHostMatches() {
+        SuilCommand.Result result = suil().line("suil apply --role web --dry-run -q --format markdown"
+                + " --set deployment.ssh_port=1 --set deployment.ssh_connect_retries=0");
+
+        assertThat(result.out()).contains(": 1 failed\n").doesNotContain("nothing to change");
+    }
+
+    @Test
     void aSavedPlanIsPrintedWithoutConnecting() {
         ok("apply", "--role", "web", "--dry-run", "--out", "plan.json");
         int connections = node.connections();

@@ -50,11 +50,14 @@ public final class PlanMarkdown {
                 .count();
         text.append(Messages.text("PlanMarkdown.heading", RunText.run(plan.selected())))
                 .append(": ");
-        text.append(
-                changes == 0
-                        ? Messages.text("PlanMarkdown.noChanges")
-                        : Messages.text("PlanMarkdown.changes", RunText.count((int) changes, "node")));
-        text.append(failed.isEmpty() ? "" : Messages.text("PlanMarkdown.failed", failed.size()))
+        List<String> totals = new ArrayList<>();
+        if (changes > 0) {
+            totals.add(Messages.text("PlanMarkdown.changes", RunText.count((int) changes, "node")));
+        }
+        if (!failed.isEmpty()) {
+            totals.add(Messages.text("PlanMarkdown.failed", failed.size()));
+        }
+        text.append(totals.isEmpty() ? Messages.text("PlanMarkdown.noChanges") : String.join(", ", totals))
                 .append("\n\n");
         if (plan.commit() != null) {
             text.append("Commit ").append(code(plan.commit()));

@@ -143,8 +143,8 @@ public final class ProgressText implements RunListener {
         String reason = event.reason().map(line -> ": " + line).orElse("");
         StringBuilder text = new StringBuilder(where)
                 .append(err.colours().failed("'" + event.summary() + "' " + how + reason))
-                .append("\n  of ")
-                .append(event.resource())
+                .append("\n  ")
+                .append(Messages.text("ProgressText.whileApplying", event.resource()))
                 .append(places.getOrDefault(event.node() + " " + event.resource(), ""));
         if (lines.size() > 1) {
             lines.forEach(line -> text.append("\n  | ").append(line));
@@ -157,6 +157,9 @@ public final class ProgressText implements RunListener {
     private void node(RunEvent.NodeEnded event) {
         summary.note(event);
         String changes = event.changes() == 0 ? "" : ", " + RunText.count(event.changes(), "resource");
+        if (event.changes() > 0 && event.message() != null && !dryRun) {
+            changes = " " + Messages.text("ProgressText.afterChanging", RunText.count(event.changes(), "resource"));
+        }
         String line = event.node() + ": " + words(event.result(), readingOnly) + changes;
         @Nullable String message = event.message();
         if (message == null) {

@@ -213,7 +213,7 @@ final class ProgressTest {
 
         assertThat(err()).isEqualTo("""
                         a: nginx: 'write /etc/motd' failed with status 1: full
-                          of file /etc/motd (modules/nginx/module.yaml:3:5)
+                          while applying file /etc/motd (modules/nginx/module.yaml:3:5)
                         a: failed
                           free some space
                         """);

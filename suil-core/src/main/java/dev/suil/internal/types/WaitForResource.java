@@ -62,7 +62,7 @@ public record WaitForResource(ResourceId id, Command probe, long seconds, List<S
         if (is && !force) {
             return Plan.nothing();
         }
-        List<Change> changes = is ? List.of() : List.of(new Change.Attribute("there", "no", "yes"));
+        List<Change> changes = is ? List.of() : List.of(new Change.Attribute("ready", "no", "yes"));
         Operation operation = Operation.of(Messages.text("WaitForResource.wait", id.name()), script())
                 .withTimeout(Duration.ofSeconds(seconds + 30));
         return new Plan(changes, List.of(operation), Map.of(fact(), true), true);
@@ -73,11 +73,12 @@ public record WaitForResource(ResourceId id, Command probe, long seconds, List<S
     }
 
     private String script() {
-        return "end=$(($(date +%s) + " + seconds + "))\nuntil why=$(" + probe.isolated() + " </dev/null 2>&1); do\n"
+        return "limit=" + seconds + "\nend=$(($(date +%s) + limit))\n"
+                + "until why=$(" + probe.isolated() + " </dev/null 2>&1); do\n"
                 + """
                   if [ "$(date +%s)" -ge "$end" ]; then
                     why=$(printf '%s' "$why" | tail -n 1)
-                    echo "it was not ready in time${why:+: $why}" >&2
+                    echo "it was not ready after $limit s${why:+: $why}" >&2
                     exit 1
                   fi
                   sleep 1

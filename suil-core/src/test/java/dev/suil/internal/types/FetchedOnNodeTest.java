@@ -404,7 +404,7 @@ class FetchedOnNodeTest {
         LocalNode.Output output =
                 node.run(never.plan(node.read(never), false).operations().get(0));
         assertThat(output.status()).isNotZero();
-        assertThat(output.err()).contains("in time");
+        assertThat(output.err()).contains("not ready after 1 s");
         Command second = new Command(List.of("[ -e " + path("a") + " ] || { touch " + path("a") + "; false; }"), true);
         node.apply(new WaitForResource("second", second, 20));
         assertThat(folder.resolve("a")).exists();

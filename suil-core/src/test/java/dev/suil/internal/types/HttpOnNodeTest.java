@@ -57,7 +57,7 @@ class HttpOnNodeTest {
     @OnEveryNode
     void failureSaysWhatTheLastAnswerWas(LocalNode node) {
         assertThat(failure(node, url + "503", Map.of()))
-                .startsWith("it was not ready in time: it answers with 503")
+                .startsWith("it was not ready after 1 s: it answers with 503")
                 .endsWith(", not with 200\n");
         assertThat(failure(node, url + "302", Map.of())).contains("answers with 302");
         assertThat(failure(node, url + "200", Map.of("contains", "HTTP"))).contains("without the string in 'contains'");
@@ -78,7 +78,7 @@ class HttpOnNodeTest {
             });
             answers.start();
             assertThat(failure(node, "https://127.0.0.1:" + plain.getLocalPort() + "/", Map.of()))
-                    .containsPattern("in time: .*(SSL|cannot check certificates)");
+                    .containsPattern("after 1 s: .*(SSL|cannot check certificates)");
         }
     }
 
