@@ -1,12 +1,14 @@
 package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.suil.cli.documents.FollowedPage;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
@@ -108,6 +110,25 @@ final class MergeRequestTest {
                 + " --set deployment.ssh_port=1 --set deployment.ssh_connect_retries=0");
 
         assertThat(result.out()).contains(": 1 failed\n").doesNotContain("nothing to change");
+    }
+
+    @Test
+    void driftScriptPullsFactsThatItHasAlreadySaved() throws IOException {
+        assumeTrue(suil().shell("git --version").exit() == 0, "git is not installed");
+        FollowedPage recipe = FollowedPage.of(Path.of("../docs/cookbook.md")).section("Report drift at night");
+        write("drift.sh", recipe.code("sh"));
+        write(".gitignore", "/.runs/\n/facts/*/*\n!/facts/*/suil.yaml\n");
+        String commit = "git add . && git -c user.name=Ann -c user.email=ann@example.com commit -qm Hosts && ";
+        String night = "cd ../night && sh drift.sh";
+
+        SuilCommand.Result drift = suil().shell("git init -q && " + commit + "git clone -q . ../night && " + night);
+        assertThat(drift.exit()).as(drift.all()).isEqualTo(4);
+        assertThat(drift.out()).contains("### Plan", "+long").doesNotContain(": started");
+
+        ok("apply", "--all", "--confirm");
+        SuilCommand.Result same = suil().shell(commit + night);
+        assertThat(same.all()).isEmpty();
+        assertThat(same.exit()).isZero();
     }
 
     @Test
