@@ -2,6 +2,7 @@
 set -e
 rm /etc/os-release
 printf 'ID=nixos\nVERSION_ID=25.11\n' >/etc/os-release
+touch /etc/NIXOS
 mkdir -p /etc/nix /boot
 printf '%s =\n' build-users-group substituters >/etc/nix/nix.conf
 cat >/etc/systemd/system/stage-2.service <<'UNIT'

@@ -35,7 +35,7 @@ let
     notes = builtins.toJSON notes;
     switch = builtins.readFile ./switch.sh;
   } ''
-    mkdir -p $out/bin
+    mkdir -p $out/bin $out/etc/systemd/system
     cd $out
     ln -s ${linux}/image kernel
     ln -s ${linux}/initrd initrd
@@ -44,7 +44,7 @@ let
     ln -s ${pictures} pictures
     printf quiet >kernel-params
     echo ${if fault == "init" then "next" else "usual"} >init-interface-version
-    printenv unit >shop.service
+    printenv unit >etc/systemd/system/shop.service
     printenv notes >notes.json
     printenv switch >bin/switch-to-configuration
     chmod +x bin/*

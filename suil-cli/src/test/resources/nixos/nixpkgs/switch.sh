@@ -7,7 +7,7 @@ echo "$1" >>/var/log/activations
 cmp -s "$system/init-interface-version" /run/booted-system/init-interface-version || exit 100
 ln -sfn "$system" /run/current-system
 systemctl stop shop.service || true
-cp "$system/shop.service" /run/systemd/system/
+cp "$system/etc/systemd/system/shop.service" /run/systemd/system/
 systemctl daemon-reload
 echo 'starting shop.service'
 systemctl -q start shop.service || { echo 'failed units: shop.service'; exit 4; }

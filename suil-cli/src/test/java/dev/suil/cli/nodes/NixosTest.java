@@ -113,7 +113,7 @@ class NixosTest {
     @Test
     void hookOfNixCanPushWhatWasBuilt(@TempDir Path folder) throws Exception {
         node(ONE, "notes: " + folder);
-        Files.writeString(folder.resolve("hook"), "#!/bin/sh\necho $OUT_PATHS >>" + folder + "/pushed\n");
+        Files.writeString(folder.resolve("hook"), "#!/bin/sh\necho $DRV_PATH >>" + folder + "/pushed\n");
         NixSite.local("chmod +x " + folder + "/hook");
         Process suil = site.suil
                 .with("NIX_USER_CONF_FILES", NixSite.FIXTURE + "/nix.conf")
@@ -179,6 +179,8 @@ class NixosTest {
                 }; }; }
                 """);
         assertThat(site.run(0, "test")).contains("2 tests passed");
+node("web-01.example.org", "");
+assertThat(site.run(3, "test")).contains("has no system for this node");
     }
 
     @Test

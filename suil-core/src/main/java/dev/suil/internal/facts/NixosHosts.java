@@ -22,7 +22,10 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
     /** The name of the handler that activates this generation. */
     public static final String ACTIVATE = "activate nixos";
 
-    /** The parts of a system that only a reboot replaces. */
+    /** The name of the handler that checks the units after a reboot. */
+public static final String CHECK = "check nixos units";
+
+/** The parts of a system that only a reboot replaces. */
     public static final List<String> BOOT_PARTS = List.of("kernel", "initrd", "modules", "parameters", "init");
 
     /** Defines {@code suil_boot SYSTEM}, which prints a line for each of {@link #BOOT_PARTS}. */

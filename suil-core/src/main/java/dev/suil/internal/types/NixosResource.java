@@ -83,7 +83,7 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
 
     /** Why the host cannot take the system; empty if it can. No other resource can help: the copy comes before them. */
     public Optional<String> obstacle(Systems host) {
-        long needed = system.size(host.missing()) + RESERVE;
+        long needed = system.size(host.missing()) * 9 / 8 + RESERVE; // files take whole blocks
         if (!host.hasNix()) {
             return Optional.of(Messages.text("NixosResource.noNix"));
         } else if (!host.isNixos()) {
@@ -154,7 +154,19 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
                 """.formatted(NixosHosts.PROFILE, goal.name().toLowerCase(Locale.ROOT)));
     }
 
-    /** The resource that reboots the host for another kernel; empty if it must not, or if the kernel is unknown. */
+    /** The handler after a reboot. It fails for the same reason as a switch would: a unit of the system failed. */
+public static Operation unitCheck() {
+return Operation.of(NixosHosts.CHECK, """
+                systemctl is-system-running --wait >/dev/null || true
+                units=$(systemctl list-units --state=failed,auto-restart --plain --no-legend) failed=
+                for unit in $(printf '%s\\n' "$units" | cut -d ' ' -f 1); do
+                  [ ! -e "/run/current-system/etc/systemd/system/$unit" ] || failed="$failed $unit"
+                done
+                [ -z "$failed" ] || { echo "failed units:$failed"; exit 4; }
+                """);
+}
+
+/** The resource that reboots the host for another kernel; empty if it must not, or if the kernel is unknown. */
     public Optional<Resource> kernel() {
         return fields.reboot().orElse(true) && !system.equals(BuiltSystem.UNKNOWN)
                 ? Optional.of(new Kernel(system))
@@ -180,7 +192,7 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
 
         @Override
         public List<String> notifies() {
-            return List.of("reboot");
+            return List.of(NixosHosts.ACTIVATE, "reboot", NixosHosts.CHECK);
         }
 
         /** Ignores {@code force}: only another kernel is a reason to reboot. */

@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import org.jspecify.annotations.Nullable;
 import dev.suil.internal.facts.Alternatives;
 import dev.suil.internal.facts.AptKey;
 import dev.suil.internal.facts.FileKey;
@@ -105,13 +106,14 @@ public final class Undo {
         return List.of();
     }
 
-    /** The same for a handler; {@code service} is the one that it reloads or restarts, or empty. */
-    public static String savingHandler(String name, String service) {
-        if (name.equals(NixosHosts.ACTIVATE)) {
-            return "nixos";
-        }
-        return service.isEmpty() ? "handler" : service(service);
-    }
+    /** The same for a handler; {@code service} is the one that it reloads or restarts, or null. */
+public static Set<String> savingHandler(String name, @Nullable String service) {
+return switch (name) {
+case NixosHosts.ACTIVATE -> Set.of("nixos");
+case NixosHosts.CHECK -> Set.of();
+default -> Set.of(service == null ? "handler" : service(service));
+};
+}
 
     private static String service(String name) {
         return call("service", name);

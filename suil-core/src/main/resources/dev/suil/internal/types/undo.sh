@@ -183,13 +183,15 @@ firewall() {
   file /run/suil-firewall
 }
 hostname_of_kernel() { [ -e "$undo/hostname" ] || uname -n >"$undo/hostname"; }
-profile=/nix/var/nix/profiles/system
+profile=/nix/var/nix/profiles/system old_root=/nix/var/nix/gcroots/suil-undo
 
 # Saves the generation of a NixOS host and its active system. put_nixos activates that system, so the handler of the
 # apply must not run again.
 nixos() {
   rm -f "$undo/$n.handler"
-  [ -e "$undo/nixos" ] || printf '%s\n' "$(readlink "$profile")" "$(readlink /run/current-system)" >"$undo/nixos"
+  [ ! -e "$undo/nixos" ] || return 0
+  running=$(readlink /run/current-system) && ln -sfn "$running" "$old_root"
+  printf '%s\n' "$(readlink "$profile")" "$running" >"$undo/nixos"
 }
 
 # Records a change that cannot be undone.
@@ -375,10 +377,16 @@ put_nixos() {
     nix-env -p "$profile" --switch-generation "$old" && nix-env -p "$profile" --delete-generations "$new" ||
       left 'the NixOS generation'
   fi
-  timeout 300 "$running/bin/switch-to-configuration" "$goal" || left "the NixOS system: its activation ended with status $?"
+  activate "$running" "$goal" || {
+    left "the NixOS system: its activation ended with status $?"
+    # This needs no boot loader, so it restores the network even if /boot is full.
+    [ -n "$later" ] || activate "$running" test
+  }
   # The old generation may have been waiting for the next boot.
-  [ "$old" = "$new" ] || [ -z "$old" ] || [ "$profile" -ef "$running" ] || "$profile/bin/switch-to-configuration" boot
+  [ "$old" = "$new" ] || [ -z "$old" ] || [ "$profile" -ef "$running" ] || activate "$profile" boot || left 'the boot loader'
 } </dev/null
+
+activate() { NIXOS_NO_CHECK=1 timeout -k 10 300 "$1/bin/switch-to-configuration" "$2"; }
 
 put_firewall() {
   [ -e "$undo/firewall" ] && has nft || return 0
@@ -470,6 +478,7 @@ forget() {
   if read -r watcher 2>/dev/null <"$undo/watcher" && grep -qF "$undo" "/proc/$watcher/cmdline" 2>/dev/null; then
     kill -- "-$watcher" || kill "$watcher"
   fi
+  [ ! -e "$undo/nixos" ] || rm -f "$old_root"
   rm -f "$boot_unit" "$boot_link"
   rmdir "${boot_link%/*}"
   rm -rf "$undo"

@@ -33,11 +33,14 @@ public final class NixCopy {
 
     private static final int BUFFER = 1 << 18;
 
+/** The most bytes from a host. Most of them report the progress of its downloads. */
+private static final int ANSWERS = 64 << 20;
+
     private final NixProgram program;
     private final RootShell shell;
     private final Consumer<String> notice;
 
-    /** When the last bytes moved, in nanoseconds. */
+    /** When the last bytes were sent, in nanoseconds. Answers do not count: a host could answer forever. */
     private volatile long moved = System.nanoTime();
 
     /** @param shell reads a {@linkplain RootShell.Input#STREAM stream}; closed by the caller */
@@ -105,15 +108,15 @@ public final class NixCopy {
     }
 
     /** Serves one client. It uses the channel itself, because its two streams block each other on Java 17. */
-    private void bridge(ServerSocketChannel server) throws IOException {
+    private void bridge(ServerSocketChannel server) throws IOException, NixException {
         try (SocketChannel client = server.accept()) {
             server.close();
             Future<?> unused = background(() -> send(client));
-            byte[] bytes = new byte[BUFFER];
+            byte[] bytes = new byte[BUFFER]; long answered = 0;
             for (int n = shell.out().read(bytes); n >= 0; n = shell.out().read(bytes)) {
-                try {
-                    client.write(ByteBuffer.wrap(bytes, 0, n));
-                    moved = System.nanoTime();
+                answered += n;
+if (answered > ANSWERS) { throw new NixException(Messages.text("NixCopy.endless", ANSWERS >> 20)); }
+try { client.write(ByteBuffer.wrap(bytes, 0, n));
                 } catch (IOException e) {
                     // Nix has ended, and reports why.
                 }

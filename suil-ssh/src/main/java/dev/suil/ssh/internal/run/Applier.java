@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.internal.facts.NixosHosts;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.plan.BuiltInHandlers;
@@ -251,34 +252,16 @@ final class Applier implements AutoCloseable {
      */
     private boolean handlers(ModulePlan module) throws TransportException, ApplyRefusedException, NodeFailure {
         List<Task> tasks = new ArrayList<>();
-        @Nullable PlannedHandler reboot = null;
-        for (PlannedHandler handler : module.due(done)) {
-            if (handler.handler().name().equals(BuiltInHandlers.REBOOT)) {
-                reboot = handler;
-                continue;
-            }
-            List<String> completed = Stream.concat(
-                            Stream.of(handler), module.handlers().stream().filter(handler::covers))
-                    .map(other -> other.handler().toString())
-                    .distinct()
-                    .toList();
-            @Nullable String service = BuiltInHandlers.service(handler.handler().name());
-            Request request = request(
-                    Request.Kind.HANDLER,
-                    handler.operation(),
-                    List.of(),
-                    completed,
-                    Set.of(Undo.savingHandler(handler.handler().name(), service == null ? "" : service)));
-            tasks.add(new Task(
-                    request.number(),
-                    module.module(),
-                    "handler " + handler.handler().name(),
-                    List.of(),
-                    true,
-                    null,
-                    request));
-        }
-        if (failure == null && !givenUp.isEmpty()) {
+        List<Task> afterReboot = new ArrayList<>();
+@Nullable PlannedHandler reboot = null;
+for (PlannedHandler handler : module.due(done)) {
+switch (handler.handler().name()) {
+case BuiltInHandlers.REBOOT -> reboot = handler;
+case NixosHosts.CHECK -> afterReboot.add(task(module, handler));
+default -> tasks.add(task(module, handler));
+}
+}
+if (failure == null && !givenUp.isEmpty()) {
             channel.forget(module.handlers().stream()
                     .filter(handler -> !handler.isDue(done) && !Collections.disjoint(handler.notifiedBy(), givenUp))
                     .map(PlannedHandler::handler)
@@ -288,12 +271,26 @@ final class Applier implements AutoCloseable {
         if (reboot != null && failure == null && !context.interruption().asked()) {
             // Confirm before the reboot. After it, suil must log in again in any case.
             confirmation.confirm(channel);
-            channel = rebooter.reboot(channel, reboot.handler(), module.module(), operations);
+            try { channel = rebooter.reboot(channel, reboot.handler(), module.module(), operations); } catch (NodeFailure e) {
+if (!afterReboot.isEmpty()) {
+context.stop(); // the new system may lock suil out of the next host too
+}
+throw e;
+}
             confirmation.protect(channel);
             handlers.add(reboot.handler().toString());
         }
-        return !tasks.isEmpty() || reboot != null;
+        stream(afterReboot, false);
+return !tasks.isEmpty() || reboot != null;
     }
+
+private Task task(ModulePlan module, PlannedHandler handler) {
+String name = handler.handler().name();
+List<String> completed = Stream.concat(Stream.of(handler), module.handlers().stream().filter(handler::covers)).map(other -> other.handler().toString()).distinct().toList();
+Set<String> saves = Undo.savingHandler(name, BuiltInHandlers.service(name));
+Request request = request(Request.Kind.HANDLER, handler.operation(), List.of(), completed, saves);
+return new Task(request.number(), module.module(), "handler " + name, List.of(), true, null, request);
+}
 
     private Request request(
             Request.Kind kind, Operation operation, List<String> notified, List<String> completed, Set<String> saves) {

@@ -11,8 +11,9 @@ let
 
   isDerivation = x: x.type or null == "derivation";
   isSystem = x: isDerivation x || x ? config.system.build || x ? system;
-  short = head (split "\\." name);
-  own = if isSystem result then result else result.${name} or result.${short} or null;
+  short = node: head (split "\\." node);
+  unique = filter (other: short other == short name) (attrNames nodes) == [ name ];
+  own = if isSystem result then result else result.${name} or (if unique then result.${short name} or null else null);
   toplevel = x:
     if isDerivation x then x
     else if x ? config.system.build then x.config.system.build.toplevel

@@ -23,8 +23,10 @@ has() { command -v "$1" >/dev/null 2>&1; }
 say() { printf '\n%s %s\n' "$m" "$*" || exit 1; }
 
 # logind may be configured to kill all processes of a lost connection. Then this shell moves out of their control group.
+# It also does so on NixOS, where a switch can stop the service that started it.
 leave_session() {
-  [ "$(busctl get-property org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager KillUserProcesses)" = 'b true' ] ||
+  [ -e /etc/NIXOS ] ||
+    [ "$(busctl get-property org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager KillUserProcesses)" = 'b true' ] ||
     return 0
   busctl call org.freedesktop.systemd1 /org/freedesktop/systemd1 org.freedesktop.systemd1.Manager \
     StartTransientUnit 'ssa(sv)a(sa(sv))' "suil-$$.scope" fail 1 PIDs au 1 "$$" 0 || return 0
