@@ -120,14 +120,17 @@ final class SecretCommandsTest {
         Age.NewKey next = Age.newKey();
         Map<String, String> old = Map.of("SUIL_AGE_KEY", key.identity());
         Path data = Files.createDirectories(folder.resolve("data"));
-        Files.writeString(data.resolve("common.yaml"), "app: " + run("encrypt", "a b").out());
+        Files.writeString(
+                data.resolve("common.yaml"), "app: " + run("encrypt", "a b").out());
         Files.writeString(data.resolve("recipients.txt"), next.recipient());
 
         assertThat(run("secrets check", "", old).err()).contains("no longer one of the recipients", "suil rekey");
         assertThat(run("rekey --dry-run", "", old).err()).contains("Unless you are rotating it");
         assertThat(run("rekey", "", old).err()).contains("switch to the new key now");
         assertThat(run("secrets check", "", old).err()).contains("SUIL_AGE_KEY_FILE", ".env");
-        assertThat(run("secrets check", "", Map.of("SUIL_AGE_KEY", next.identity())).err()).isEmpty();
+        assertThat(run("secrets check", "", Map.of("SUIL_AGE_KEY", next.identity()))
+                        .err())
+                .isEmpty();
     }
 
     @Test

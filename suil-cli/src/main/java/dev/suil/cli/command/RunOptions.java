@@ -63,7 +63,8 @@ final class RunOptions {
                 ? Run.role(role.get())
                 : node.isPresent() ? Run.node(node.get()) : all ? Run.all() : again(failedOf.orElseThrow());
         if (!run.overrides().isEmpty()) {
-            List<String> paths = run.overrides().stream().map(set -> set.split("=", 2)[0]).toList();
+            List<String> paths =
+                    run.overrides().stream().map(set -> set.split("=", 2)[0]).toList();
             invocation.err().println(Messages.text("RunOptions.repeatsSet", String.join(", ", paths)));
             invocation.err().flush();
         }

@@ -179,8 +179,8 @@ class NixosTest {
                 }; }; }
                 """);
         assertThat(site.run(0, "test")).contains("2 tests passed");
-node("web-01.example.org", "");
-assertThat(site.run(3, "test")).contains("has no system for this node");
+        node("web-01.example.org", "");
+        assertThat(site.run(3, "test")).contains("has no system for this node");
     }
 
     @Test

@@ -61,32 +61,38 @@ class RealNodesNixosFaultsTest extends NixHosts {
     }
 
     @Test
-void unitThatFailsAfterARebootStopsTheRolloutUntilItIsFixed() throws IOException {
-node(ONE, "kernel: 6.1.9, fault: unit");
-for (int i = 0; i < 2; i++) { assertThat(site.run(1, APPLY)).contains("failed units: shop.service", "1 not reached"); }
-node(ONE, "kernel: 6.1.9");
-site.run(0, APPLY);
-assertThat(activations(ONE)).isEqualTo("boot test switch");
-}
+    void unitThatFailsAfterARebootStopsTheRolloutUntilItIsFixed() throws IOException {
+        node(ONE, "kernel: 6.1.9, fault: unit");
+        for (int i = 0; i < 2; i++) {
+            assertThat(site.run(1, APPLY)).contains("failed units: shop.service", "1 not reached");
+        }
+        node(ONE, "kernel: 6.1.9");
+        site.run(0, APPLY);
+        assertThat(activations(ONE)).isEqualTo("boot test switch");
+    }
 
-@Test
-void hostThatIsLostByARebootStopsTheRunWhateverItAllows() throws IOException {
-node(ONE, "kernel: 6.1.9, fault: network");
-try {
-assertThat(site.run(1, APPLY + " --keep-going --timeout 20")).contains("rebooted", "1 not reached");
-} finally { install(ONE); }
-}
+    @Test
+    void hostThatIsLostByARebootStopsTheRunWhateverItAllows() throws IOException {
+        node(ONE, "kernel: 6.1.9, fault: network");
+        try {
+            assertThat(site.run(1, APPLY + " --keep-going --timeout 20")).contains("rebooted", "1 not reached");
+        } finally {
+            install(ONE);
+        }
+    }
 
-@Test
-void hostThatAnswersWithoutEndFailsAlone() throws IOException {
-node(ONE, "version: 13");
-nodes.shell(ONE, "cd /usr/local/bin && echo 'exec yes' >nix-daemon && chmod +x nix-daemon");
-try {
-assertThat(site.run(1, APPLY + " --keep-going")).contains("more than 64 MiB", "1 unchanged");
-} finally { nodes.shell(ONE, "rm /usr/local/bin/nix-daemon"); }
-}
+    @Test
+    void hostThatAnswersWithoutEndFailsAlone() throws IOException {
+        node(ONE, "version: 13");
+        nodes.shell(ONE, "cd /usr/local/bin && echo 'exec yes' >nix-daemon && chmod +x nix-daemon");
+        try {
+            assertThat(site.run(1, APPLY + " --keep-going")).contains("more than 64 MiB", "1 unchanged");
+        } finally {
+            nodes.shell(ONE, "rm /usr/local/bin/nix-daemon");
+        }
+    }
 
-@Test
+    @Test
     void stagedKernelIsBootedByTheNextApply() throws IOException {
         node(ONE, "kernel: 6.1.9, version: 2");
         site.run(0, APPLY + " --handlers later");

@@ -130,7 +130,9 @@ final class WorkspaceWarnings {
     /** Ignores the patterns that {@code init} writes: not every workspace needs all of them. */
     private void unusedPatterns(DataFiles files) {
         for (LayerPattern pattern : data.common().hierarchy().patterns()) {
-            if (!Hierarchy.DEFAULT.contains(pattern.text()) && !pattern.text().contains("%{") && !files.anyFits(pattern)) {
+            if (!Hierarchy.DEFAULT.contains(pattern.text())
+                    && !pattern.text().contains("%{")
+                    && !files.anyFits(pattern)) {
                 warnings.add(Problem.of(
                                 ProblemCode.WORKSPACE_UNUSED_PATTERN,
                                 pattern.origin(),

@@ -23,9 +23,9 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
     public static final String ACTIVATE = "activate nixos";
 
     /** The name of the handler that checks the units after a reboot. */
-public static final String CHECK = "check nixos units";
+    public static final String CHECK = "check nixos units";
 
-/** The parts of a system that only a reboot replaces. */
+    /** The parts of a system that only a reboot replaces. */
     public static final List<String> BOOT_PARTS = List.of("kernel", "initrd", "modules", "parameters", "init");
 
     /** Defines {@code suil_boot SYSTEM}, which prints a line for each of {@link #BOOT_PARTS}. */

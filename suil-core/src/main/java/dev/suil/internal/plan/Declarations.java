@@ -24,7 +24,8 @@ public record Declarations(List<DeclaredResource> resources, Map<String, Operati
         Map<String, Operation> all = new LinkedHashMap<>();
         for (DeclaredResource declared : resources) {
             if (declared.resource() instanceof NixosResource system) {
-                all.put(NixosHosts.ACTIVATE, system.activation()); all.put(NixosHosts.CHECK, NixosResource.unitCheck());
+                all.put(NixosHosts.ACTIVATE, system.activation());
+                all.put(NixosHosts.CHECK, NixosResource.unitCheck());
             }
         }
         handlers.forEach(all::putIfAbsent);

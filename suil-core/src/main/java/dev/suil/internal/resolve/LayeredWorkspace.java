@@ -394,7 +394,8 @@ public final class LayeredWorkspace implements OpenWorkspace {
                 keys(node, warnings);
             }
             if (!overrides.isEmpty()) {
-                warnings.addAll(new OverrideWarnings(nodeLayers, nodes).find(overrides, key -> used.get().has(key)));
+                warnings.addAll(new OverrideWarnings(nodeLayers, nodes)
+                        .find(overrides, key -> used.get().has(key)));
             }
             return warnings.list();
         }

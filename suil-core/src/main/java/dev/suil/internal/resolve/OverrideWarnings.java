@@ -79,7 +79,9 @@ final class OverrideWarnings {
     private static List<Entries<? extends Written>> below(List<Entries<? extends Written>> mappings, String key) {
         List<Entries<? extends Written>> below = new ArrayList<>();
         for (Entries<? extends Written> mapping : mappings) {
-            Optional.<Written>ofNullable(mapping.get(key)).map(Contents::entries).ifPresent(below::add);
+            Optional.<Written>ofNullable(mapping.get(key))
+                    .map(Contents::entries)
+                    .ifPresent(below::add);
         }
         return below;
     }

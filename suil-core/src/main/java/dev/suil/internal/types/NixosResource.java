@@ -155,8 +155,8 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
     }
 
     /** The handler after a reboot. It fails for the same reason as a switch would: a unit of the system failed. */
-public static Operation unitCheck() {
-return Operation.of(NixosHosts.CHECK, """
+    public static Operation unitCheck() {
+        return Operation.of(NixosHosts.CHECK, """
                 systemctl is-system-running --wait >/dev/null || true
                 units=$(systemctl list-units --state=failed,auto-restart --plain --no-legend) failed=
                 for unit in $(printf '%s\\n' "$units" | cut -d ' ' -f 1); do
@@ -164,9 +164,9 @@ return Operation.of(NixosHosts.CHECK, """
                 done
                 [ -z "$failed" ] || { echo "failed units:$failed"; exit 4; }
                 """);
-}
+    }
 
-/** The resource that reboots the host for another kernel; empty if it must not, or if the kernel is unknown. */
+    /** The resource that reboots the host for another kernel; empty if it must not, or if the kernel is unknown. */
     public Optional<Resource> kernel() {
         return fields.reboot().orElse(true) && !system.equals(BuiltSystem.UNKNOWN)
                 ? Optional.of(new Kernel(system))

@@ -1,6 +1,5 @@
 package dev.suil.internal.types;
 
-import org.jspecify.annotations.Nullable;
 import dev.suil.internal.facts.Alternatives;
 import dev.suil.internal.facts.AptKey;
 import dev.suil.internal.facts.FileKey;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a host saves before a resource is changed, so that it can undo the change. Resource types need no code for this:
@@ -107,13 +107,13 @@ public final class Undo {
     }
 
     /** The same for a handler; {@code service} is the one that it reloads or restarts, or null. */
-public static Set<String> savingHandler(String name, @Nullable String service) {
-return switch (name) {
-case NixosHosts.ACTIVATE -> Set.of("nixos");
-case NixosHosts.CHECK -> Set.of();
-default -> Set.of(service == null ? "handler" : service(service));
-};
-}
+    public static Set<String> savingHandler(String name, @Nullable String service) {
+        return switch (name) {
+            case NixosHosts.ACTIVATE -> Set.of("nixos");
+            case NixosHosts.CHECK -> Set.of();
+            default -> Set.of(service == null ? "handler" : service(service));
+        };
+    }
 
     private static String service(String name) {
         return call("service", name);

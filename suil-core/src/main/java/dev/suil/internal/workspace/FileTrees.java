@@ -17,7 +17,8 @@ public final class FileTrees {
      * files and YAML files.
      */
     public static boolean isNixTree(Path module, Path below) {
-        if (Set.of("data", "files", "templates", "tests").contains(below.getName(0).toString())) {
+        if (Set.of("data", "files", "templates", "tests")
+                .contains(below.getName(0).toString())) {
             return false;
         }
         Path tree = module.resolve(below);

@@ -49,7 +49,6 @@ public final class Binder {
     /** Text that is not the name of a program, such as {@code -f /tmp/x}. The path of a program may have spaces. */
     private static final Pattern SHELL_LINE = Pattern.compile("^[^/\\s]+\\s|\\s(-[a-z]+|[!=]?=)\\s");
 
-
     private static final Pattern WHOLE_NUMBER = Pattern.compile("-?\\d{1,18}");
 
     private final String module;

@@ -33,8 +33,8 @@ public final class NixCopy {
 
     private static final int BUFFER = 1 << 18;
 
-/** The most bytes from a host. Most of them report the progress of its downloads. */
-private static final int ANSWERS = 64 << 20;
+    /** The most bytes from a host. Most of them report the progress of its downloads. */
+    private static final int ANSWERS = 64 << 20;
 
     private final NixProgram program;
     private final RootShell shell;
@@ -112,11 +112,15 @@ private static final int ANSWERS = 64 << 20;
         try (SocketChannel client = server.accept()) {
             server.close();
             Future<?> unused = background(() -> send(client));
-            byte[] bytes = new byte[BUFFER]; long answered = 0;
+            byte[] bytes = new byte[BUFFER];
+            long answered = 0;
             for (int n = shell.out().read(bytes); n >= 0; n = shell.out().read(bytes)) {
                 answered += n;
-if (answered > ANSWERS) { throw new NixException(Messages.text("NixCopy.endless", ANSWERS >> 20)); }
-try { client.write(ByteBuffer.wrap(bytes, 0, n));
+                if (answered > ANSWERS) {
+                    throw new NixException(Messages.text("NixCopy.endless", ANSWERS >> 20));
+                }
+                try {
+                    client.write(ByteBuffer.wrap(bytes, 0, n));
                 } catch (IOException e) {
                     // Nix has ended, and reports why.
                 }

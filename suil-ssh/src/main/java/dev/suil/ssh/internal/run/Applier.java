@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.internal.facts.NixosHosts;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
+import dev.suil.internal.facts.NixosHosts;
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.Undo;
@@ -253,15 +253,15 @@ final class Applier implements AutoCloseable {
     private boolean handlers(ModulePlan module) throws TransportException, ApplyRefusedException, NodeFailure {
         List<Task> tasks = new ArrayList<>();
         List<Task> afterReboot = new ArrayList<>();
-@Nullable PlannedHandler reboot = null;
-for (PlannedHandler handler : module.due(done)) {
-switch (handler.handler().name()) {
-case BuiltInHandlers.REBOOT -> reboot = handler;
-case NixosHosts.CHECK -> afterReboot.add(task(module, handler));
-default -> tasks.add(task(module, handler));
-}
-}
-if (failure == null && !givenUp.isEmpty()) {
+        @Nullable PlannedHandler reboot = null;
+        for (PlannedHandler handler : module.due(done)) {
+            switch (handler.handler().name()) {
+                case BuiltInHandlers.REBOOT -> reboot = handler;
+                case NixosHosts.CHECK -> afterReboot.add(task(module, handler));
+                default -> tasks.add(task(module, handler));
+            }
+        }
+        if (failure == null && !givenUp.isEmpty()) {
             channel.forget(module.handlers().stream()
                     .filter(handler -> !handler.isDue(done) && !Collections.disjoint(handler.notifiedBy(), givenUp))
                     .map(PlannedHandler::handler)
@@ -271,26 +271,32 @@ if (failure == null && !givenUp.isEmpty()) {
         if (reboot != null && failure == null && !context.interruption().asked()) {
             // Confirm before the reboot. After it, suil must log in again in any case.
             confirmation.confirm(channel);
-            try { channel = rebooter.reboot(channel, reboot.handler(), module.module(), operations); } catch (NodeFailure e) {
-if (!afterReboot.isEmpty()) {
-context.stop(); // the new system may lock suil out of the next host too
-}
-throw e;
-}
+            try {
+                channel = rebooter.reboot(channel, reboot.handler(), module.module(), operations);
+            } catch (NodeFailure e) {
+                if (!afterReboot.isEmpty()) {
+                    context.stop(); // the new system may lock suil out of the next host too
+                }
+                throw e;
+            }
             confirmation.protect(channel);
             handlers.add(reboot.handler().toString());
         }
         stream(afterReboot, false);
-return !tasks.isEmpty() || reboot != null;
+        return !tasks.isEmpty() || reboot != null;
     }
 
-private Task task(ModulePlan module, PlannedHandler handler) {
-String name = handler.handler().name();
-List<String> completed = Stream.concat(Stream.of(handler), module.handlers().stream().filter(handler::covers)).map(other -> other.handler().toString()).distinct().toList();
-Set<String> saves = Undo.savingHandler(name, BuiltInHandlers.service(name));
-Request request = request(Request.Kind.HANDLER, handler.operation(), List.of(), completed, saves);
-return new Task(request.number(), module.module(), "handler " + name, List.of(), true, null, request);
-}
+    private Task task(ModulePlan module, PlannedHandler handler) {
+        String name = handler.handler().name();
+        List<String> completed = Stream.concat(
+                        Stream.of(handler), module.handlers().stream().filter(handler::covers))
+                .map(other -> other.handler().toString())
+                .distinct()
+                .toList();
+        Set<String> saves = Undo.savingHandler(name, BuiltInHandlers.service(name));
+        Request request = request(Request.Kind.HANDLER, handler.operation(), List.of(), completed, saves);
+        return new Task(request.number(), module.module(), "handler " + name, List.of(), true, null, request);
+    }
 
     private Request request(
             Request.Kind kind, Operation operation, List<String> notified, List<String> completed, Set<String> saves) {
