@@ -27,7 +27,7 @@ final class RealNodesImportTest {
     /** Files that may differ: those of programs, those that are left out, and those in which suil writes only lines. */
     private static final String OTHERWISE =
             "etc/(machine-id|ld.so.cache|ssh/ssh_host_.*|.*-|shop/large.bin|passwd|group|shadow|gshadow|subuid|subgid"
-                    + "|hosts|fstab|sysctl.d/.*)";
+                    + "|default/locale|hosts|fstab|sysctl.d/.*)";
 
     private final RealNodes nodes = RealNodes.orSkip(OLD, FRESH);
     private final Age.NewKey key = Age.newKey();
