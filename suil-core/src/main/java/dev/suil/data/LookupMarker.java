@@ -28,6 +28,12 @@ public record LookupMarker(
     /** The keys of the mapping after {@code !LOOKUP}. */
     public static final List<String> KEYS = List.of("field", "nodes", "role", "ip", "format", "self", "one");
 
+    /** The generated method would take a seventh of a short run to set up. */
+    @Override
+    public int hashCode() {
+        return 31 * origin.file().hashCode() + origin.line();
+    }
+
     /** The IP addresses that a lookup keeps. */
     public enum Ip {
         V4,
