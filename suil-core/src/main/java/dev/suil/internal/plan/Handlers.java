@@ -1,5 +1,7 @@
 package dev.suil.internal.plan;
 
+import java.util.logging.Handler;
+import dev.suil.internal.facts.NixosHosts;
 import dev.suil.data.Origin;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
@@ -89,7 +91,7 @@ final class Handlers {
     }
 
     /**
-     * Sorts handlers. Those that modules define follow the order of their definition, and a reboot comes last.
+     * Sorts handlers. Those that modules define follow the order of their definition, and a reboot and its check come last.
      *
      * @param named in the order in which resources name them
      */
@@ -107,7 +109,8 @@ final class Handlers {
         for (int i = 0; i < slots.size(); i++) {
             sorted.set(slots.get(i), defined.get(i));
         }
-        sorted.sort(Comparator.comparing(planned -> planned.handler().name().equals(BuiltInHandlers.REBOOT)));
+        List<String> last = List.of(BuiltInHandlers.REBOOT, NixosHosts.CHECK);
+        sorted.sort(Comparator.comparing(planned -> last.indexOf(planned.handler().name())));
         return sorted;
     }
 

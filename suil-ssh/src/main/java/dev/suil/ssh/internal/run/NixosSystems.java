@@ -130,7 +130,9 @@ public final class NixosSystems {
     }
 
     private static Problem notBuilt(Wanted one, String error) {
-        String[] lines = error.replace("\n       ", "\n  ").split("\n *", 2);
+        // Newer versions of Nix can print their steps before the cause.
+        String cause = error.startsWith("error:\n") ? error.substring(error.lastIndexOf("error:")) : error;
+        String[] lines = cause.replace("\n       ", "\n  ").split("\n *", 2);
         return Problem.of(ProblemCode.NIXOS_BUILD, one.place(), Messages.text("NixosSystems.buildFailed", lines[0]))
                 .withNode(one.node().name())
                 .withHint(lines.length == 2 ? lines[1] : null);
