@@ -12,7 +12,7 @@ steps:
       ready
 steps:
   - resources:
-      - command: systemd-run --quiet --on-active=3 touch /srv/types/wait_for/ready
+      - command: systemd-run --quiet --on-active=3 --timer-property=AccuracySec=1s touch /srv/types/wait_for/ready
         creates: /srv/types/wait_for/ready
       - wait_for: /srv/types/wait_for/ready
       - wait_for: 22

@@ -1,8 +1,7 @@
 package dev.suil.internal.plan;
 
-import java.util.logging.Handler;
-import dev.suil.internal.facts.NixosHosts;
 import dev.suil.data.Origin;
+import dev.suil.internal.facts.NixosHosts;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.HandlerRef;
@@ -110,7 +109,8 @@ final class Handlers {
             sorted.set(slots.get(i), defined.get(i));
         }
         List<String> last = List.of(BuiltInHandlers.REBOOT, NixosHosts.CHECK);
-        sorted.sort(Comparator.comparing(planned -> last.indexOf(planned.handler().name())));
+        sorted.sort(
+                Comparator.comparing(planned -> last.indexOf(planned.handler().name())));
         return sorted;
     }
 
