@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Writes a workspace as a fleet of any size has it: a common file, 4 OS layers, 20 modules with defaults and a layer, 10
- * roles of 5 modules each, and nodes with about 200 leaves when merged. The same for the same number of nodes.
+ * Writes a typical workspace: a common file, 4 OS layers, 20 modules with defaults and a layer, 10 roles of 5 modules
+ * each, and nodes with about 200 merged values. The result depends only on the number of nodes.
  */
 final class GeneratedFleet {
 

@@ -25,8 +25,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * A fleet in which every node looks up the address of every other: without lookups, with them, and what it takes only to
- * write their values out, of which there are as many as there are pairs of nodes.
+ * Measures a fleet in which every node looks up the addresses of all others: resolving without and with the lookup,
+ * and writing the N × N values.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -72,7 +72,7 @@ public class LookupBenchmark {
         return Suil.resolve(plain, Run.all());
     }
 
-    /** The same fleet in which every node asks. */
+    /** The same fleet with the lookup. */
     @Benchmark
     public Directory resolveAsking() {
         return Suil.resolve(asking, Run.all());

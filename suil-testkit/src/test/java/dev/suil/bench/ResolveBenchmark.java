@@ -33,8 +33,8 @@ import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
- * Resolving a whole fleet, against reading and parsing the same files, each once, with the same library in the same
- * process and on as many threads, with the memory settings of the start script. For a cold start add {@code -bm ss -wi 0 -i 1 -f 5}.
+ * Compares resolving a fleet with only parsing its files, with the same library and the same number of threads. Java has
+ * the memory settings of the start script. For a cold start add {@code -bm ss -wi 0 -i 1 -f 5}.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -70,7 +70,7 @@ public class ResolveBenchmark {
                     .sorted()
                     .toList();
         }
-        pool = new ForkJoinPool(threads); // what is parallel inside of it uses its threads and no others
+        pool = new ForkJoinPool(threads); // limits the threads of parallel streams
     }
 
     /** Removes the fleet that was written. */

@@ -10,22 +10,22 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A fleet of nodes in this process and a workspace that leads to them. What it declares waits in the middle until every
- * node has come so far that can, so that the apply was at work on all of them at once.
+ * Starts SSH nodes in this process and writes a workspace for them. One resource waits for all other nodes, so that an
+ * apply works on all of them at the same time.
  */
 final class SshFleet {
 
-    /** In halves of a second: an overloaded machine may keep a node from ever coming. */
+    /** In half seconds. On an overloaded machine, some nodes never arrive. */
     private static final int PATIENCE = 40;
 
     private SshFleet() {}
 
-    /** {@code FOLDER NODES}: writes the workspace to the folder and serves its nodes until standard input ends. */
+    /** {@code FOLDER NODES COMMAND...}: writes the workspace to the folder, and serves its nodes while the command runs. */
     public static void main(String[] args) throws IOException {
         int count = Integer.parseInt(args[1]);
         Path meeting = Files.createTempDirectory("suil-meeting");
         Path gate = meeting.resolve("gate");
-        makeFifo(gate);
+        run(List.of("mkfifo", gate.toString()));
         List<EmbeddedNode> nodes = new ArrayList<>();
         TestWorkspace workspace = TestWorkspace.empty()
                 .common(
@@ -40,7 +40,7 @@ final class SshFleet {
                         "resources:",
                         "  - file: \"{{ root }}/note\"",
                         "    content: \"{{ node.name }}\\n\"",
-                        // who waits to open a FIFO takes no time of a processor
+                        // waiting for a FIFO uses no processor time
                         "  - command: \"touch {{ meeting }}/{{ node.name }}; : <{{ meeting }}/gate; touch {{ root }}/met\"",
                         "    creates: \"{{ root }}/met\"");
         for (int i = 1; i <= count; i++) {
@@ -57,25 +57,18 @@ final class SshFleet {
         Thread thread = new Thread(() -> open(meeting, count), "meeting");
         thread.setDaemon(true);
         thread.start();
-        while (System.in.read() >= 0) {
-            // until the nodes are no longer needed
-        }
-        for (EmbeddedNode node : nodes) {
-            node.close();
+        try {
+            run(List.of(args).subList(2, args.length));
+        } finally {
+            for (EmbeddedNode node : nodes) {
+                node.close();
+            }
         }
     }
 
-    private static void makeFifo(Path gate) throws IOException {
-        try {
-            if (new ProcessBuilder("mkfifo", gate.toString())
-                            .inheritIO()
-                            .start()
-                            .waitFor()
-                    != 0) {
-                throw new IOException("there is no mkfifo");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private static void run(List<String> command) throws IOException {
+        if (new ProcessBuilder(command).inheritIO().start().onExit().join().exitValue() != 0) {
+            throw new IOException("failed: " + command);
         }
     }
 
@@ -88,12 +81,12 @@ final class SshFleet {
             while (true) {
                 long here;
                 try (Stream<Path> all = Files.list(meeting)) {
-                    here = all.count() - 1; // the gate is one
+                    here = all.count() - 1; // without the gate
                 }
                 same = here == before ? same + 1 : 0;
                 before = here;
                 if (!met && (here == count || here > 0 && same > PATIENCE)) {
-                    System.out.println(here + " have met");
+                    System.out.println(here + " nodes were active at the same time");
                     met = true;
                 }
                 if (met) {

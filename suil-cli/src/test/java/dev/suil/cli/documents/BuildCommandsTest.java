@@ -3,92 +3,129 @@ package dev.suil.cli.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Checks the documented commands that build, test or measure suil. They cannot run inside of the build, so this checks
- * their syntax, and that the classes, properties, profiles, scripts and options which they name exist.
- */
+/** Runs the documented commands that build, test or measure suil, in a copy of the project. */
+@EnabledIfSystemProperty(named = "suil.builds", matches = ".+", disabledReason = "'.ci/run long documents' runs it")
 final class BuildCommandsTest {
 
-    private static final Pattern TOOL = Pattern.compile(
-            "(\\w+=\\S+ )?(mvn|bench|pair|lay-out|(bash )?\\.ci/run|\\S*nodes|suil-cli/bin/suil|A/suil|/usr/bin/time|\\./node-seconds)([ ;].*)?");
+    private static final Pattern COMMAND =
+            Pattern.compile("(?s)(\\w+=\\S+ )?(mvn |gpg |\\.ci/run|\\S+/nodes |suil-cli/bin/).*");
 
-    /** Whether the block has only such commands. */
-    static boolean checks(CodeBlock block) {
-        return lines(block).allMatch(TOOL.asMatchPredicate());
+    /** The two commands of the README, which {@code .ci/run} runs, and that script itself. */
+    private static final Pattern RUN_BY_CI =
+            Pattern.compile("((mvn verify|suil-cli/bin/suil( demo)?)( +#.*)?\n?)+|\\.ci/run.*\n?");
+
+    @TempDir
+    static Path scratch;
+
+    /** Whether this test or {@code .ci/run} runs the block. */
+    static boolean runs(CodeBlock block) {
+        return COMMAND.matcher(block.code()).matches();
     }
 
-    /** The commands, without the remarks after them. */
-    private static Stream<String> lines(CodeBlock block) {
-        return block.code().replaceAll("\\\\\n *", "").lines().map(line -> line.replaceFirst("  .*", ""));
+    @BeforeAll
+    static void copyProject() throws IOException {
+        Files.createDirectories(scratch.resolve("suil/.mvn"));
+        Files.write(
+                scratch.resolve("suil/.mvn/maven.config"),
+                List.of("-B", "-Dmaven.repo.local=" + System.getProperty("suil.builds"), "-Dsuil.fuzz.count=200"));
+        run("""
+                tar -C '%s' --exclude=.git --exclude=target -cf - . | tar -xf -
+                mkdir -m 700 "$GNUPGHOME"
+                gpg --batch --passphrase '' --quick-generate-key release@example.com ed25519
+                """.formatted(Path.of("..").toAbsolutePath()));
     }
 
-    @Test
-    void commandsAreValidShell() throws Exception {
-        assertThat(new ProcessBuilder("sh", "-nc", commands()).start().waitFor())
-                .isZero();
+    @AfterAll
+    static void stopAgent() throws IOException {
+        run("gpgconf --kill gpg-agent");
     }
 
-    @Test
-    void classesExist() throws IOException {
-        List<Path> sources = Pages.testSources();
-
-        assertThat(named("([*\\w]+(?:Test|Benchmark)\\b|(?<=dev\\.suil\\.bench\\.)\\w+)"))
-                .allMatch(name -> sources.stream()
-                        .anyMatch(file -> file.toString().endsWith(("/" + name + ".java").replace("/*", ""))));
-    }
-
-    @Test
-    void testsReadTheProperties() throws IOException {
-        String sources = Pages.testSources().stream().map(Pages::text).collect(Collectors.joining());
-
-        assertThat(named("-D(suil[.\\w]+)")).allMatch(property -> sources.contains('"' + property + '"'));
-    }
-
-    @Test
-    void profilesExist() throws IOException {
-        String poms = Stream.of("../pom.xml", "../suil-core/pom.xml", "pom.xml")
-                .map(pom -> Pages.text(Path.of(pom)))
-                .collect(Collectors.joining());
-
-        assertThat(named(" -P(\\w+)")).allMatch(profile -> poms.contains("<id>" + profile + "</id>"));
-    }
-
-    @Test
-    void modulesAndScriptsExist() throws IOException {
-        assertThat(named("(?<!/)((?:suil-|\\.ci/|docs/)[\\w/-]+)")).allMatch(path -> Files.exists(Path.of("..", path)));
-        assertThat(named("(?m)^(bench|pair) ")).allMatch(tool -> Files.exists(Path.of("../suil-testkit/bench", tool)));
+    @TestFactory
+    Stream<DynamicTest> commandsWork() throws IOException {
+        Stream<DynamicTest> builds = commands()
+                .filter(RUN_BY_CI.asMatchPredicate().negate())
+                // Cleaning comes first, so that the project is compiled only once.
+                .sorted(Comparator.comparing(command -> !command.contains(" clean ")))
+                .map(command -> DynamicTest.dynamicTest(command, () -> build(command)));
+        return Stream.concat(builds, Stream.of(DynamicTest.dynamicTest("benchmarks", BuildCommandsTest::measure)));
     }
 
     @Test
-    void suilHasTheCommandsAndOptions() throws IOException {
-        for (String arguments : named("(?<!-)suil (?:-C \\S+ )?([a-z][^'\n]*)")) {
-            CommandsInDocumentsTest.assertValid("suil " + arguments);
+    void sectionsOfCiExist() throws IOException {
+        String script = Pages.text(Path.of("../.ci/run"));
+
+        assertThat(commands().filter(command -> command.startsWith(".ci/run long ")))
+                .map(command -> command.replaceAll("\\.ci/run long |'", ""))
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(script).containsPattern("\n  section '[^']*" + name));
+    }
+
+    private static void build(String command) throws IOException {
+        String printed = run(command.replace("CORPORA", "'" + System.getProperty("suil.corpora", "") + "'")
+                .replace("FILE", "suil-cli/target/*.deb"));
+
+        if (command.matches("(?s).* (test|verify)\\b.*")) {
+            assertThat(printed).containsPattern("Tests run: [1-9]");
         }
     }
 
-    private static List<String> named(String pattern) throws IOException {
-        List<String> names = Pattern.compile(pattern)
-                .matcher(commands())
-                .results()
-                .map(name -> name.group(1))
-                .toList();
-        assertThat(names).isNotEmpty();
-        return names;
+    /** Runs all benchmarks with few nodes and one repetition. The figures mean nothing at this size. */
+    private static void measure() throws IOException {
+        String script = CodeBlock.in(Pages.text(Pages.DOCS.resolve("performance.md"))).stream()
+                .map(CodeBlock::code)
+                .collect(Collectors.joining())
+                .replaceAll(" +# .*| -(bm|wi|i|f) \\w+| -p nodes=\\d+", "")
+                .replace("Benchmark", "Benchmark -foe true -bm ss -wi 0 -i 1 -f 1 -p nodes=10")
+                .replaceAll("(pair|nix-copy \\S+) \\d+", "$1 1")
+                .replaceAll("(Fleet \\w+|nodes up|with-suil) \\d\\d+", "$1 2");
+
+        assertThat(run("B=suil\n" + script).lines())
+                .filteredOn(line -> line.startsWith("A/B wall"))
+                .hasSameSizeAs(
+                        script.lines().filter(line -> line.startsWith("pair ")).toList());
     }
 
-    private static String commands() throws IOException {
+    private static Stream<String> commands() throws IOException {
         return Pages.all().stream()
-                .flatMap(page -> CodeBlock.in(Pages.text(page)).stream())
-                .filter(BuildCommandsTest::checks)
-                .flatMap(BuildCommandsTest::lines)
-                .collect(Collectors.joining("\n"));
+                .filter(page -> !page.endsWith("performance.md"))
+                .map(Pages::text)
+                .flatMap(
+                        page -> Stream.concat(CodeBlock.in(page).stream().map(CodeBlock::code), CodeBlock.inline(page)))
+                .map(String::strip)
+                .filter(COMMAND.asMatchPredicate())
+                .distinct();
+    }
+
+    private static String run(String script) throws IOException {
+        Path log = scratch.resolve("log");
+        ProcessBuilder bash = new ProcessBuilder(
+                        "bash", "-exo", "pipefail", "-c", script.replace("/tmp/suil-nodes", "$SUIL_NODES_STATE"))
+                .directory(scratch.resolve("suil").toFile())
+                .redirectInput(Path.of("/dev/null").toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        bash.environment().put("GNUPGHOME", scratch.resolve("gnupg").toString());
+        int exit = bash.start().onExit().join().exitValue();
+        String printed = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+        assertThat(exit)
+                .as("%s%n%s", script, printed.substring(Math.max(0, printed.length() - 6000)))
+                .isZero();
+        return printed;
     }
 }

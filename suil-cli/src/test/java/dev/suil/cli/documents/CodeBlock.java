@@ -2,6 +2,7 @@ package dev.suil.cli.documents;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A block of code on a page, fenced or indented.
@@ -28,6 +29,14 @@ record CodeBlock(String language, String argument, String code) {
                                 block.group(4),
                                 block.group(5).indent(-block.group(1).length())))
                 .toList();
+    }
+
+    /** The code between backticks in the sentences and tables of a page. */
+    static Stream<String> inline(String page) {
+        return Pattern.compile("`([^`]+)`")
+                .matcher(BLOCK.matcher(page).replaceAll(""))
+                .results()
+                .map(code -> code.group(1).replace("\\|", "|").replaceAll("\\s+", " "));
     }
 
     boolean isConsole() {

@@ -1,18 +1,14 @@
 package dev.suil.cli.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
-import dev.suil.cli.arguments.Arguments;
-import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.command.Commands;
-import dev.suil.cli.command.Options;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +21,26 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class CommandsInDocumentsTest {
 
     private static final Pattern INDENTED = Pattern.compile("(?m)^    (suil [^\\[\n][^\n]*?)(?:  [^\n]*)?$");
-    private static final Pattern INLINE = Pattern.compile("`(?:[^` ,.)\n][^`\n]*[( ])?(suil [a-z][^`\n]*)`");
+    private static final Pattern CALL = Pattern.compile("(.*[( ])?suil [a-z-].*");
+
+    /** Values for the placeholders and sample names in sentences, and the selection of nodes that a sentence leaves out. */
+    private static final String[][] VALUES = {
+        {"NODE", "web-01.example.com"},
+        {"PATH", "nginx.port"},
+        {"MODULE TEMPLATE", "nginx nginx.conf"},
+        {"COMMAND", "apply"},
+        {"schema NAME", "schema module"},
+        {"NAME|nginx(?= --copy)", "shop"},
+        {"hello", "nginx"},
+        {"INVENTORY", "hosts.ini"},
+        {"server.key", "password.txt"},
+        {"data/\\S+yaml", "data/roles/web.yaml"},
+        {"app.password", "nginx.password"},
+        {" \\[RUN.*", ""},
+        {"(--tests|facts -v)$", "$1 --all"},
+        {"apply(?!.*--(confirm|dry-run))", "apply --confirm"}
+    };
+
     private static final Predicate<String> CONNECTS =
             Pattern.compile("--dry-run|--confirm").asPredicate();
 
@@ -45,20 +60,17 @@ final class CommandsInDocumentsTest {
         return indented(Pages.DOCS.resolve("example/README.md")).filter(CONNECTS.negate());
     }
 
-    static Stream<String> named() throws IOException {
+    static Stream<String> inSentences() throws IOException {
         return Pages.all().stream()
-                .flatMap(page -> matches(INLINE, Pages.text(page)))
-                .map(line -> line.split("[|>]|\\\\\\|")[0].strip())
-                .filter(line -> !line.startsWith("suil help"))
+                .flatMap(page -> CodeBlock.inline(Pages.text(page)))
+                .filter(CALL.asMatchPredicate())
+                // These only name a command. HelpExamplesTest runs every command.
+                .filter(line -> !Commands.NAMES.contains(line.substring("suil ".length())))
                 .distinct();
     }
 
     private static Stream<String> indented(Path page) throws IOException {
-        return matches(INDENTED, Pages.text(page));
-    }
-
-    private static Stream<String> matches(Pattern pattern, String text) {
-        return pattern.matcher(text).results().map(match -> match.group(1));
+        return INDENTED.matcher(Pages.text(page)).results().map(match -> match.group(1));
     }
 
     @ParameterizedTest
@@ -79,20 +91,23 @@ final class CommandsInDocumentsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("named")
-    void commandThatIsNamedIsOneWithItsOptions(String line) {
-        assertValid(line);
-    }
-
-    static void assertValid(String line) {
-        Matcher words = Pattern.compile("'[^']*'|\\S+").matcher(line);
-        List<String> all = words.results().map(word -> word.group()).toList();
-        assertThat(Commands.NAMES).contains(all.get(1));
-        Definition definition = Commands.named(all.get(1)).orElseThrow().definition();
-        List<String> arguments = all.subList(2, all.size());
-        if (!arguments.isEmpty()) { // without arguments, the text only mentions the command
-            assertThatCode(() -> Arguments.read(definition.with(Options.COMMON), arguments))
-                    .doesNotThrowAnyException();
+    @MethodSource("inSentences")
+    void commandInASentenceWorks(String line) throws Exception {
+        ExampleWorld.assumeCanRun(line);
+        String script = line;
+        for (String[] value : VALUES) {
+            script = script.replaceAll(value[0], value[1]);
+        }
+        if (line.contains("zsh")) {
+            assumeTrue(SuilCommand.in(scratch, scratch).shell("command -v zsh").exit() == 0, "zsh is not installed");
+            script = "zsh -ec 'autoload compinit; compinit -u; " + script + "'";
+        }
+        try (ExampleWorld world = ExampleWorld.in(scratch)) {
+            Files.createDirectories(scratch.resolve("home/.config/fish/completions"));
+            Files.writeString(world.suil().folder().resolve("hosts"), "[fra]\na\n[ams]\nb\n[web]\na\n[db]\nb\n");
+            SuilCommand.Result result =
+                    world.suil().with("PASSWORD", "tr0ub4dor").shell(script);
+            assertThat(result.exit()).as("%s%n%s", script, result.all()).isZero();
         }
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Fails for a block of code in the documents that no test runs or checks. {@link DocumentsTest} follows files and
+ * Fails for a block of code in the documents that no test runs. {@link DocumentsTest} follows files and
  * {@code console} blocks on any page. Every other block needs a row in {@link #TESTS}.
  */
 final class EveryBlockTest {
@@ -31,6 +31,7 @@ final class EveryBlockTest {
             install.md                  SnippetsTest             1  indented\\nPATH=
             migration.md                RealNodesImportTest      2  console hosts
             nixos.md                    RealNodesNixosTest       *  \\w+ \\S
+            performance.md              BuildCommandsTest        *  indented
             reference/cli.md            CommandsInDocumentsTest  *  indented\\n(suil [a-z].*\\n)+\\z
             reference/cli.md            RealNodesCookbookTest    2  sh inventory|console hosts
             reference/cli.md            SnippetsTest             3  json|indented\\n(mkdir|suil \\[)
@@ -71,8 +72,7 @@ final class EveryBlockTest {
                 left.removeAll(tested);
             }
         }
-        left.removeIf(
-                block -> BuildCommandsTest.checks(block) || block.language().equals("diagram"));
+        left.removeIf(block -> BuildCommandsTest.runs(block) || block.language().equals("diagram"));
 
         assertThat(left)
                 .as("blocks of %s without a test: write one, and add it to EveryBlockTest.TESTS", page)

@@ -1,6 +1,7 @@
 package dev.suil.cli.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.internal.secret.Age;
@@ -55,9 +56,16 @@ public record ExampleWorld(SuilCommand suil, Path scratch, List<EmbeddedNode> ho
             SuilCommand.Result failed = suil.run("apply", "--all", "--confirm");
             assertThat(failed.exit()).as(failed.all()).isEqualTo(1);
         }
-        Files.createFile(scratch.resolve("web-01/mended"));
-        Files.createFile(scratch.resolve("web-02/mended"));
+        Files.createFile(scratch.resolve("web-01/fixed"));
+        Files.createFile(scratch.resolve("web-02/fixed"));
         return new ExampleWorld(suil, scratch, hosts);
+    }
+
+    /** Skips the test if the command needs more than this machine offers. */
+    static void assumeCanRun(String line) {
+        assumeTrue(
+                !line.startsWith("suil import host") || Files.isWritable(Path.of("/var/lib/dpkg")),
+                "the hosts are folders of this machine, so the import needs root on Debian");
     }
 
     /** Programs that hosts have, but that may be missing or forbidden on the machine that runs the tests. */
@@ -84,7 +92,7 @@ public record ExampleWorld(SuilCommand suil, Path scratch, List<EmbeddedNode> ho
                         "resources:",
                         "  - file: '{{ root }}/port'",
                         "    content: '{{ port }} {{ password }}'",
-                        "  - command: test -e {{ root }}/mended && touch {{ root }}/done",
+                        "  - command: test -e {{ root }}/fixed && touch {{ root }}/done",
                         "    creates: '{{ root }}/done'")
                 .module("nginx", "templates/nginx.conf", "listen {{ port }};")
                 .module(

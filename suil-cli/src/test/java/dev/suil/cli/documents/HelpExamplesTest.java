@@ -1,7 +1,6 @@
 package dev.suil.cli.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.arguments.Definition.Example;
@@ -31,9 +30,7 @@ final class HelpExamplesTest {
     @ParameterizedTest
     @MethodSource("examples")
     void exampleOfTheHelpDoesWhatItSays(String line) throws Exception {
-        assumeTrue(
-                !line.startsWith("suil import host") || Files.isWritable(Path.of("/var/lib/dpkg")),
-                "the hosts are folders of this machine: it must be a Debian, and the user root");
+        ExampleWorld.assumeCanRun(line);
         try (ExampleWorld world = ExampleWorld.in(scratch)) {
             SuilCommand suil = line.equals("suil init")
                     ? new SuilCommand(
