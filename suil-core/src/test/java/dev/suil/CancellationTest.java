@@ -80,7 +80,7 @@ class CancellationTest {
     }
 
     @Test
-    void anInterruptedThreadEndsWhileALookupReadsTheNodesThatAreSeen() {
+    void interruptedThreadStopsWhileALookupReadsNodesInScope() {
         Thread caller = Thread.currentThread();
         Tripwire tripwire = new Tripwire("data/more/", 20, caller::interrupt);
         OpenWorkspace opened = Suil.open(folder, folder.resolve("cache"), List.of(tripwire));
@@ -92,7 +92,7 @@ class CancellationTest {
     }
 
     @Test
-    void anInterruptedThreadBeginsNothing() {
+    void interruptedThreadStartsNoWork() {
         OpenWorkspace opened = Suil.open(folder);
         Directory directory = opened.resolve(Run.node("n1"));
         Thread.currentThread().interrupt();
@@ -114,7 +114,7 @@ class CancellationTest {
     }
 
     @Test
-    void aSourceThatIsInterruptedIsNotAProblemOfTheData() {
+    void interruptedSourceIsNotADataError() {
         LayerSource blocking = new LayerSource() {
             @Override
             public Set<String> names(String folder) {
@@ -138,7 +138,7 @@ class CancellationTest {
     }
 
     @Test
-    void anInterruptionAfterwardsDoesNotReachWhoUsesTheDirectoryLater() throws InterruptedException {
+    void laterInterruptionDoesNotAffectOtherUsersOfTheDirectory() throws InterruptedException {
         Directory[] resolved = new Directory[1];
         Thread other = new Thread(() -> {
             resolved[0] = Suil.resolve(folder, Run.node("n1").scope(Run.Scope.WORKSPACE));

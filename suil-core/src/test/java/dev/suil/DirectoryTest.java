@@ -43,7 +43,7 @@ class DirectoryTest {
     }
 
     @Test
-    void aProbedNodeGetsItsLayersAndModulesOfThatOs() {
+    void probedNodeGetsTheLayersAndModulesOfItsOs() {
         workspace
                 .file("data/os/debian/12.yaml", "app: {user: www-data}\napt: {mirror: deb.example.com}\n")
                 .file("modules/app/requires.yaml", "all: [base]\ndebian: [apt]\ndebian/12: [backports]\n")
@@ -66,7 +66,7 @@ class DirectoryTest {
     }
 
     @Test
-    void probingReadsNothingOfOtherNodesAgain() throws IOException {
+    void probingDoesNotReadOtherNodesAgain() throws IOException {
         workspace
                 .file("data/modules/app.yaml", "app: {peers: !LOOKUP {field: app.address}}\n")
                 .file("data/os/debian/12.yaml", "app: {address: !replace 198.51.100.1}\n");
@@ -86,7 +86,7 @@ class DirectoryTest {
     }
 
     @Test
-    void aNodeWhoseLayersAreWrongOnItsOsIsRefusedWithThePlace() {
+    void aNodeWhoseLayersAreWrongOnItsOsIsRefusedWithTheLocation() {
         workspace.file("data/os/debian/12.yaml", "app: [1]\n");
         Directory directory = resolve(Run.all());
         assertThat(problems(() -> directory.probed(A, BOOKWORM))).first().satisfies(problem -> {
@@ -97,7 +97,7 @@ class DirectoryTest {
     }
 
     @Test
-    void aProbedNodeSaysThePhaseThatItNowBelongsTo() {
+    void probedNodeReportsItsNewPhase() {
         workspace.file("data/os/debian/12.yaml", "app: {first: yes}\n");
         Directory directory = resolve(Run.all());
         assertThat(directory.node(A).orElseThrow().phase()).isEqualTo("main");
@@ -112,14 +112,14 @@ class DirectoryTest {
     }
 
     @Test
-    void aPlanIsThePhasesThatHaveNodesInOrder() {
+    void planListsNonEmptyPhasesInOrder() {
         Directory directory = resolve(Run.all());
         assertThat(directory.phases()).extracting(Directory.Phase::name).containsExactly("first", "empty", "main");
         assertThat(names(directory)).containsExactly("first: " + C, "main: " + A, "main: " + B);
     }
 
     @Test
-    void aProgramSaysPhasesByPredicates() {
+    void programDefinesPhasesWithPredicates() {
         Run run = Run.all()
                 .phases(List.of(
                         PhaseRule.of("second half", node -> node.name().compareTo(B) > 0),
@@ -135,7 +135,7 @@ class DirectoryTest {
     }
 
     @Test
-    void aNodeThatNoPhaseOfTheProgramTakesIsAProblem() {
+    void nodeThatMatchesNoPhaseOfTheProgramIsAProblem() {
         Run run = Run.all()
                 .phases(List.of(PhaseRule.of("webs", node -> node.role().equals("web"))));
         assertThat(problems(() -> resolve(run))).singleElement().satisfies(problem -> {
@@ -146,7 +146,7 @@ class DirectoryTest {
     }
 
     @Test
-    void aPredicateNarrowsWhatIsTouchedAndNotWhatIsSeen() {
+    void predicateNarrowsTheTargetsButNotTheLookupScope() {
         workspace.file("data/modules/app.yaml", "app: {peers: !LOOKUP {field: app.address}}\n");
         Directory directory = resolve(Run.all()
                 .where(node -> node.role().equals("web"))
@@ -164,14 +164,14 @@ class DirectoryTest {
     }
 
     @Test
-    void aNodeWhoseOsMustBeReadFirstIsNotJudgedByWhatIsKnownYet() {
+    void predicateDoesNotExcludeAProvisionalNode() {
         Run run = Run.all().where(node -> node.find("app.user", String.class).isPresent());
         assertThat(resolve(run).nodes()).isEmpty();
         assertThat(Suil.open(folder).resolveProvisionally(run).nodes()).hasSize(3);
     }
 
     @Test
-    void aDirectoryPutTogetherByHandHasNoLayersOfAnOs() {
+    void manuallyBuiltDirectoryHasNoOsLayers() {
         Directory resolved = resolve(Run.all());
         Directory byHand = new ResolvedRun(
                 resolved.run(), resolved.phases(), resolved.nodes(), resolved.seen(), resolved.warnings());

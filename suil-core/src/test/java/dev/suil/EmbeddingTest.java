@@ -30,7 +30,7 @@ class EmbeddingTest {
     Path folder;
 
     @Test
-    void theFirstProgramCompilesAndPrintsAValueWithItsPlace() throws Exception {
+    void theFirstProgramCompilesAndPrintsAValueWithItsLocation() throws Exception {
         String page = Files.readString(ROOT.resolve("docs/embedding.md"));
         String promised = first(page, "prints:\n\n((?:    [^\n]*\n)+)");
 
@@ -57,7 +57,7 @@ class EmbeddingTest {
     }
 
     @Test
-    void theJarsThatComeAlongAreTheOnesThatAreListed() throws IOException {
+    void transitiveDependenciesMatchTheList() throws IOException {
         String page = Files.readString(ROOT.resolve("docs/development/dependencies.md"));
         String table = first(page, "## What suil-core brings along\n(.*?)\n## ");
         List<String> listed = Pattern.compile("(?m)^\\| `([^`]+)` \\|")

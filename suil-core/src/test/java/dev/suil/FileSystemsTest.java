@@ -64,7 +64,7 @@ class FileSystemsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aWorkspaceThereResolvesToTheSame(Kind kind) throws IOException {
+    void workspaceResolvesTheSameOnAnotherFileSystem(Kind kind) throws IOException {
         try (FileSystem system = kind.open(folder)) {
             OpenWorkspace there = Suil.open(copyOfTheExample(system));
             OpenWorkspace here = Suil.open(EXAMPLE);
@@ -97,7 +97,7 @@ class FileSystemsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aMissingValueIsMissingThereToo(Kind kind) throws IOException {
+    void missingValueIsReportedOnAnotherFileSystem(Kind kind) throws IOException {
         try (FileSystem system = kind.open(folder)) {
             Path workspace = copyOfTheExample(system);
             assertThat(problem(() -> Suil.open(system.getPath("elsewhere"))).code())

@@ -74,7 +74,7 @@ class GitModulesResolveTest {
     }
 
     @Test
-    void itsDataAndWhatItRequiresCount() throws IOException {
+    void dataAndRequirementsOfAGitModuleAreUsed() throws IOException {
         Path module = installed();
 
         Node node = resolve().nodes().get(0);

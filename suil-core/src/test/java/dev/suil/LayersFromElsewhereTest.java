@@ -74,7 +74,7 @@ class LayersFromElsewhereTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"data/nodes/" + B, "data/roles/web", "data/modules/app", "modules/app/data/main"})
-    void aLayerThatIsThereAsYamlAndAsJsonIsAProblemThatNamesBoth(String layer) {
+    void layerInBothYamlAndJsonIsAProblemThatNamesBothFiles(String layer) {
         workspace
                 .file("data/modules/app.yaml", "app: {}\n")
                 .file("modules/app/data/main.yaml", "app: {}\n")
@@ -98,7 +98,7 @@ class LayersFromElsewhereTest {
     }
 
     @Test
-    void aJsonErrorIsReportedAtItsPlace() {
+    void aJsonErrorIsReportedAtItsLocation() {
         workspace.file("data/nodes/" + A + ".json", "{\n  \"role\": \"web\",\n  \"role\": \"db\"\n}\n");
         assertThat(problems(() -> Suil.resolve(folder, Run.all())).get(0))
                 .hasToString("data/nodes/" + A + ".json:3:3: role: duplicate key 'role' [yaml.duplicate-key]"
@@ -128,7 +128,7 @@ class LayersFromElsewhereTest {
     }
 
     @Test
-    void aSourceBringsNodesRolesAndFacts() {
+    void sourceProvidesNodesRolesAndFacts() {
         Cmdb cmdb = new Cmdb(Map.of(
                 "data/nodes/" + A + ".yaml",
                 "{\"role\": \"cache\", \"app\": {\"port\": 81}}",
@@ -172,7 +172,7 @@ class LayersFromElsewhereTest {
     }
 
     @Test
-    void aNameThatASourceMakesUpIsCheckedAsThatOfAFile() {
+    void namesFromASourceAreValidatedLikeFileNames() {
         Cmdb cmdb = new Cmdb(Map.of("data/nodes/-x.yaml", "role: web\n"));
         assertThat(problems(() -> Suil.open(folder, folder.resolve("cache"), List.of(cmdb))
                         .resolve(Run.all())))

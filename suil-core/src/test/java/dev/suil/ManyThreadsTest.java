@@ -66,7 +66,7 @@ class ManyThreadsTest {
     }
 
     @Test
-    void allGetWhatEachWouldGetAlone() throws Exception {
+    void concurrentCallsGiveTheSameResultsAsSequentialCalls() throws Exception {
         List<String> alone = new ArrayList<>();
         for (Run run : RUNS) {
             alone.add(told(Suil.open(folder), run));

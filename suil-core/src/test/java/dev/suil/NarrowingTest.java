@@ -51,7 +51,7 @@ final class NarrowingTest {
     }
 
     @Test
-    void bothWaysOnArePossible() {
+    void eitherExplicitScopeIsAccepted() {
         assertThat(narrowed(Run.node("web-1").scope(Run.Scope.WORKSPACE))).isEmpty();
         assertThat(narrowed(Run.node("web-1").scope(Run.Scope.RUN))).isEmpty();
     }

@@ -33,7 +33,7 @@ final class PhaseCommandsTest {
     }
 
     @Test
-    void itRunsOnNodesOutsideTheRunWithTheDataOfTheChangedNode() throws IOException {
+    void commandRunsOnNodesOutsideTheRunWithTheDataOfTheChangedNode() throws IOException {
         phase("{on: {role: lb}, command: 'disable {{ web.backend }}/{{ node.name }} {{ os.family }}'}");
 
         NodeCommand command = before();
@@ -44,7 +44,7 @@ final class PhaseCommandsTest {
     }
 
     @Test
-    void everyKeyOfAConditionSelects() throws IOException {
+    void everyConditionKeyWorksAsASelector() throws IOException {
         for (String on : new String[] {
             "node: 'lb-0*'", "module: proxy", "field: proxy.active", "{field: proxy.peers.0, equals: shop}"
         }) {

@@ -59,7 +59,7 @@ class RefreshTest {
         "modules/app/module.yaml, 'resources: []\n'",
         "data/common.yaml, 'deployment: {ssh_user: root}\n'"
     })
-    void aChangedOrNewFileIsSeenAfterARefreshAlone(String file, String content) {
+    void changedOrNewFileIsSeenOnlyAfterARefresh(String file, String content) {
         OpenWorkspace opened = Suil.open(folder);
         Directory before = opened.resolve(Run.all());
         workspace.file(file, content);
@@ -73,7 +73,7 @@ class RefreshTest {
     }
 
     @Test
-    void nodesComeAndGo() throws IOException {
+    void refreshFindsAddedAndRemovedNodes() throws IOException {
         OpenWorkspace opened = Suil.open(folder);
         opened.resolve(Run.all());
         Files.delete(folder.resolve("data/nodes/" + A + ".yaml"));
@@ -95,7 +95,7 @@ class RefreshTest {
     }
 
     @Test
-    void inputsAreTheFilesThatCount() {
+    void inputsListTheRelevantFiles() {
         OpenWorkspace opened = Suil.open(folder);
         opened.resolve(Run.node(A));
         assertThat(opened.inputs())

@@ -33,7 +33,7 @@ class ResolveTest {
     }
 
     @Test
-    void aProbedOsBringsTheLayersThatOnlyTheNodeKnows() {
+    void probedOsAddsItsLayers() {
         OpenWorkspace opened = Suil.open(folder);
         Node before = opened.resolve(Run.role("web")).node("a.example.com").orElseThrow();
         assertThat(before.provisional()).isTrue();
@@ -53,7 +53,7 @@ class ResolveTest {
     }
 
     @Test
-    void aLookupThatAnOsLayerMayAnswerIsLetPassUntilTheOsIsKnown() {
+    void lookupThatMayNeedAnOsLayerIsDeferredUntilTheOsIsKnown() {
         workspace.file("data/modules/app.yaml", "app: {peers: !LOOKUP {field: app.address}}\n");
         OpenWorkspace opened = Suil.open(folder);
 
@@ -65,7 +65,7 @@ class ResolveTest {
     }
 
     @Test
-    void anOpenWorkspaceIsAsItWasWhenItWasFirstAsked() {
+    void openWorkspaceKeepsTheDataThatItFirstRead() {
         workspace
                 .file("facts/a.example.com/suil.yaml", "{family: debian, release: '12'}\n")
                 .file("data/modules/app.yaml", "app: {nodes: !LOOKUP {field: app.address}}\n");
@@ -81,7 +81,7 @@ class ResolveTest {
     }
 
     @Test
-    void aProblemThatNodesShareIsReportedOnceWithTheFirstOfThem() {
+    void sharedProblemIsReportedOnceForTheFirstNode() {
         workspace
                 .file("data/modules/app.yaml", "app: {list: [1]}\n")
                 .file("data/roles/web.yaml", "modules: [app]\napp: {list: {x: 1}}\n");
@@ -91,7 +91,7 @@ class ResolveTest {
     }
 
     @Test
-    void aNodeThatIsOnlySeenReportsJustWhatALookupMeets() {
+    void nodeOutsideTheRunReportsOnlyProblemsThatALookupHits() {
         workspace
                 .file("data/nodes/b.example.com.yaml", "role: web\napp: {bad: {x: 1}, good: 1}\n")
                 .file("data/modules/app.yaml", "app: {bad: [1]}\nasks: {good: !LOOKUP {field: app.good}}\n")
@@ -115,7 +115,7 @@ class ResolveTest {
     }
 
     @Test
-    void manyNodesAreResolvedSideBySideInTheOrderOfTheirNames() {
+    void manyNodesAreResolvedInParallelInTheOrderOfTheirNames() {
         for (int i = 0; i < 300; i++) {
             workspace.file("data/nodes/n%03d.example.com.yaml".formatted(i), "role: web\napp: {i: " + i + "}\n");
         }

@@ -48,7 +48,7 @@ final class ShellPlanTest {
     }
 
     @Test
-    void thePlanSaysWhatWouldChangeAndReadsWithoutScripts() throws IOException {
+    void planListsChangesAndIsReadableWithoutScripts() throws IOException {
         NodePlan plan = open().plan("a", ShellPlanTest::shell);
 
         assertThat(plan.toString())
@@ -59,7 +59,7 @@ final class ShellPlanTest {
     }
 
     @Test
-    void aHostThatIsAsItShouldBeHasAnEmptyPlan() throws IOException {
+    void convergedHostHasAnEmptyPlan() throws IOException {
         String hostname = new String(shell("uname -n"), StandardCharsets.UTF_8).strip();
         Files.writeString(root.resolve("motd"), "hello from " + hostname);
 

@@ -49,7 +49,7 @@ class TypedValuesTest {
     record Bare(List<String> items) {}
 
     @Test
-    void aValueComesAsTheTypeThatIsAskedFor() {
+    void valueIsConvertedToTheRequestedType() {
         assertThat(node().get("nginx.port", int.class)).isEqualTo(8080);
         assertThat(node().get("nginx.port", String.class)).isEqualTo("8080");
         assertThat(node().get("nginx.version", String.class)).isEqualTo("1.10");
@@ -59,12 +59,12 @@ class TypedValuesTest {
     }
 
     @Test
-    void aValueWithItsPlaceIsAskedForAsSuch() {
+    void valueCanBeRequestedWithItsOrigin() {
         assertThat(node().get("nginx.port", Value.class).origin()).isEqualTo(new Origin(NODE, 3, 9));
     }
 
     @Test
-    void theConfigurationOfAModuleComesAsARecord() {
+    void moduleConfigurationIsBoundToARecord() {
         assertThat(node().config("nginx", Nginx.class))
                 .isEqualTo(new Nginx(
                         8080,
@@ -88,7 +88,7 @@ class TypedValuesTest {
     }
 
     @Test
-    void aListComesItemByItem() {
+    void listIsConvertedItemByItem() {
         assertThat(node().list("nginx.sites", Site.class))
                 .extracting(Site::name)
                 .containsExactly("one", "two");
@@ -106,7 +106,7 @@ class TypedValuesTest {
     }
 
     @Test
-    void aMissingValueIsReportedAtThePlaceOfWhatShouldHoldIt() {
+    void missingValueIsReportedAtItsParent() {
         Problem problem = only(() -> node().get("nginx.prot", int.class));
         assertThat(problem.place()).isEqualTo(new Origin(NODE, 3, 3));
         assertThat(problem)
@@ -121,7 +121,7 @@ class TypedValuesTest {
     }
 
     @Test
-    void aWrongTypeIsReportedAtItsPlace() {
+    void aWrongTypeIsReportedAtItsLocation() {
         Problem problem = only(() -> node().get("nginx.version", int.class));
         assertThat(problem.place()).isEqualTo(new Origin(NODE, 4, 12));
         assertThat(problem.node()).isEqualTo("a.example.com");
@@ -129,7 +129,7 @@ class TypedValuesTest {
     }
 
     @Test
-    void everythingThatDoesNotFitARecordIsReportedTogether() {
+    void allBindingErrorsOfARecordAreReportedTogether() {
         workspace.file(NODE, "role: web\nnginx: {port: x, tls: maybe, prot: 1}\n");
         assertThat(problems(() -> node().config("nginx", Nginx.class)))
                 .extracting(problem -> problem.path() + " " + problem.place())
@@ -138,14 +138,14 @@ class TypedValuesTest {
     }
 
     @Test
-    void aModuleThatTheNodeDoesNotHaveIsReportedWithTheNearest() {
+    void unknownModuleOfANodeGetsASuggestion() {
         assertThat(only(() -> node().config("nginks", Nginx.class)))
                 .hasToString("node a.example.com: nginks: the node has no module 'nginks' [module.config]"
                         + "\n  did you mean 'nginx'?");
     }
 
     @Test
-    void aPathThatIsNoneIsTheProgramsMistake() {
+    void invalidPathIsAProgrammingError() {
         assertThatIllegalArgumentException().isThrownBy(() -> node().get("nginx..port", int.class));
     }
 

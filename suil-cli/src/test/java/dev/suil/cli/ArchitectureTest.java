@@ -36,28 +36,28 @@ final class ArchitectureTest {
             "UnknownHostException");
 
     @ArchTest
-    static final ArchRule onlyTheYamlPackageKnowsTheYamlLibrary = onlyIn("org.snakeyaml..", "dev.suil.internal.yaml..");
+    static final ArchRule onlyTheYamlPackageUsesTheYamlLibrary = onlyIn("org.snakeyaml..", "dev.suil.internal.yaml..");
 
     @ArchTest
-    static final ArchRule onlyTheTemplatePackageKnowsTheTemplateLibrary =
+    static final ArchRule onlyTheTemplatePackageUsesTheTemplateLibrary =
             onlyIn("io.pebbletemplates..", "dev.suil.internal.template..");
 
     @ArchTest
-    static final ArchRule onlyTheSecretPackageKnowsTheAgeLibrary =
+    static final ArchRule onlyTheSecretPackageUsesTheAgeLibrary =
             onlyIn("com.exceptionfactory.jagged..", "dev.suil.internal.secret..");
 
     @ArchTest
-    static final ArchRule onlyTheMinaTransportAndTheEmbeddedNodeKnowTheSshLibrary =
+    static final ArchRule onlyTheMinaTransportAndTheEmbeddedNodeUseTheSshLibrary =
             onlyIn("org.apache.sshd..", "dev.suil.ssh.internal.transport.mina..", "dev.suil.testkit..");
 
     @ArchTest
-    static final ArchRule onlyTheArgumentsPackageKnowsPicocli = onlyIn("picocli..", "dev.suil.cli.arguments..");
+    static final ArchRule onlyTheArgumentsPackageUsesPicocli = onlyIn("picocli..", "dev.suil.cli.arguments..");
 
     @ArchTest
     static final ArchRule onlyArbitrariesNeedJqwik = onlyIn("net.jqwik..", "dev.suil.testkit.arbitraries..");
 
     @ArchTest
-    static final ArchRule coreConnectsToNothing = noClasses()
+    static final ArchRule coreOpensNoConnection = noClasses()
             .that(belongTo("suil-core"))
             .should()
             .dependOnClassesThat(describe(
@@ -76,13 +76,13 @@ final class ArchitectureTest {
             .haveNameMatching("java\\.lang\\.(Process|ProcessBuilder|ProcessHandle|Runtime)(\\$.*)?");
 
     @ArchTest
-    static final ArchRule coreKnowsNothingOfTheOtherModules = noClasses()
+    static final ArchRule coreDoesNotDependOnOtherModules = noClasses()
             .that(belongTo("suil-core"))
             .should()
             .dependOnClassesThat(resideInAnyPackage("dev.suil.ssh..", "dev.suil.cli..", "dev.suil.testkit.."));
 
     @ArchTest
-    static final ArchRule sshKnowsNothingOfWhatIsAboveIt = noClasses()
+    static final ArchRule sshDoesNotDependOnHigherModules = noClasses()
             .that(belongTo("suil-ssh"))
             .should()
             .dependOnClassesThat(resideInAnyPackage("dev.suil.cli..", "dev.suil.testkit.."));
@@ -101,7 +101,7 @@ final class ArchitectureTest {
             .callMethod(Runtime.class, "halt", int.class);
 
     @ArchTest
-    static final ArchRule nothingIsKeptInStatics =
+    static final ArchRule noStateIsKeptInStaticFields =
             fields().that().areStatic().should().beFinal().because("two runs in one program must not meet");
 
     @ArchTest

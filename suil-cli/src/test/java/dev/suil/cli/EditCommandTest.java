@@ -85,7 +85,7 @@ final class EditCommandTest {
     }
 
     @Test
-    void plainTextIsInAPrivatePlaceAndGoesWithTheEditorsOwnFiles() throws IOException {
+    void plainTextIsInAPrivateFolderAndIsDeletedWithTheEditorFiles() throws IOException {
         edit("stat -c '%a' \"$1\" \"$(dirname \"$1\")\" >\"$HOME/modes\"; echo \"$1\" >\"$HOME/path\";"
                 + " cp \"$1\" \"$1~\"; env >\"$HOME/env\"; cat \"$1\" >\"$HOME/seen\"");
 
@@ -100,7 +100,7 @@ final class EditCommandTest {
     }
 
     @Test
-    void textThatIsWrongChangesNothingAndShowsNoSecret() throws IOException {
+    void invalidEditChangesNothingAndShowsNoSecret() throws IOException {
         SuilCommand.Result result = edit("sed -i 's/!SECRET \"old word\"/*old/' \"$1\"");
 
         assertThat(result.exit()).isEqualTo(ExitCode.DATA);
@@ -179,7 +179,7 @@ final class EditCommandTest {
     }
 
     @Test
-    void fileThatIsNotThereIsWrongUsage() {
+    void missingFileIsAUsageError() {
         assertThat(suil("true").run("edit", "data/none.yaml").exit()).isEqualTo(ExitCode.USAGE);
     }
 

@@ -44,7 +44,7 @@ final class HostileHostTest {
         }
     }
 
-    static Stream<Arguments> ofTenHostsNineAreApplied() {
+    static Stream<Arguments> oneHostileHostDoesNotStopTheOtherNine() {
         String endless = "tr '\\0' x </dev/zero";
         // Valid answers with many lines, which need ten times their size as objects.
         String manyLines =
@@ -61,7 +61,7 @@ final class HostileHostTest {
 
     @ParameterizedTest
     @MethodSource
-    void ofTenHostsNineAreApplied(String program, String answer, String message) throws Exception {
+    void oneHostileHostDoesNotStopTheOtherNine(String program, String answer, String message) throws Exception {
         for (int i = 0; i < HOSTS; i++) {
             host(i == 3 ? program : "", answer);
         }

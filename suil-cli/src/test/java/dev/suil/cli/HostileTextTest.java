@@ -109,7 +109,7 @@ final class HostileTextTest {
                 "exec --all -- cat lines",
                 "exec --all --json -- cat lines",
             })
-    void hostOutputIsOnlyText(String command) throws IOException {
+    void hostOutputCannotControlTheTerminal(String command) throws IOException {
         String printed = suil(command);
 
         check(printed);
@@ -120,7 +120,7 @@ final class HostileTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"runs show -v", "runs show --json", "runs show --html"})
-    void recordedHostOutputIsOnlyText(String command) throws IOException {
+    void recordedHostOutputCannotControlTheTerminal(String command) throws IOException {
         suil("apply --all --module site --confirm");
 
         String printed = suil(command);

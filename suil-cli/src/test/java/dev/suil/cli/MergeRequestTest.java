@@ -70,7 +70,7 @@ final class MergeRequestTest {
     }
 
     @Test
-    void itIsAppliedAndRefusedOnceASecretIsAnother() throws IOException {
+    void savedPlanIsAppliedButIsRefusedAfterASecretChanges() throws IOException {
         ok("apply", "--role", "web", "--dry-run", "--out", "plan.json");
         write("data/roles/web.yaml", "modules: [web]\nweb: {password: " + secret("another one") + "}\n");
 
@@ -89,7 +89,7 @@ final class MergeRequestTest {
     }
 
     @Test
-    void markdownHasOneTableLongDiffsFoldedAndNothingOfTheCiLog() {
+    void markdownHasOneTableAndFoldedDiffsAndNoCiLog() {
         SuilCommand.Result result = suil().with("GITHUB_ACTIONS", "true")
                 .run("apply", "--role", "web", "--dry-run", "--format", "markdown");
 

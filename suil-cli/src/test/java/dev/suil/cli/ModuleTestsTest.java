@@ -67,7 +67,7 @@ class ModuleTestsTest {
     }
 
     @Test
-    void aModuleThatIsThereIsNotWrittenOver() throws IOException {
+    void existingModuleIsNotOverwritten() throws IOException {
         suil.run("new-module", "hello");
         Path file = workspace.resolve("modules/hello/module.yaml");
         Files.writeString(file, "mine");
@@ -78,7 +78,7 @@ class ModuleTestsTest {
     }
 
     @Test
-    void anUnexpectedResultIsReportedWithItsCaseAndPlace() {
+    void unexpectedResultIsReportedWithItsCaseAndLocation() {
         module("resources:", "  - file: /a", "    content: x", "    notify: reload b");
 
         Result result = test("one:", "  want:", "    changes: [file /b]", "    handlers: []");
@@ -94,7 +94,7 @@ class ModuleTestsTest {
     }
 
     @Test
-    void aStateIsDefinedByFactsByOutputsOrByWhatWasApplied() {
+    void stateComesFromFactsOrOutputsOrAnEarlierApply() {
         module(
                 "resources:",
                 "  - file: /a",
@@ -130,7 +130,7 @@ class ModuleTestsTest {
     }
 
     @Test
-    void aMistakeInACaseIsAProblemOfTheCase() {
+    void mistakeInACaseIsReportedForThatCase() {
         module("resources:", "  - command: touch /b", "    creates: /b", "  - file: '{{ path }}'");
 
         assertThat(test("one:", "  config: {path: /a}", "  state: {command: {/b: {done: no}}, file: /a}")
@@ -144,7 +144,7 @@ class ModuleTestsTest {
     }
 
     @Test
-    void aModuleThatProbesIsDeclaredByWhatTheCaseSays() {
+    void caseSuppliesTheFactsThatAModuleProbes() {
         TestWorkspace.empty().module("m", "M.java", """
                         import dev.suil.module.Resources;
                         import dev.suil.resource.*;
@@ -183,7 +183,7 @@ class ModuleTestsTest {
     }
 
     @Test
-    void aMistakeInATestIsAProblemAtItsPlace() {
+    void aMistakeInATestIsReportedAtItsLocation() {
         module("resources:", "  - file: /a", "    content: x");
 
         Result result = test("one:", "  cofig: {}", "two:", "  state: {fle: {}}", "  want: nothing");

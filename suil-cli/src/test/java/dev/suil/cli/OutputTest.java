@@ -19,7 +19,7 @@ final class OutputTest {
     private Path folder = Path.of("");
 
     @Test
-    void aReaderThatGoesAwayIsNotWorthAWord() {
+    void closedPipeIsNotReported() {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
 
         assertThat(help(failing("Broken pipe"), err)).isEqualTo(ExitCode.OK);

@@ -49,25 +49,25 @@ final class PagerTest {
     }
 
     @Test
-    void aPipeGetsAllAtOnce() {
+    void pipedOutputIsNotPaged() {
         assertThat(nodes(false, 5, "cat >paged").lines()).hasSize(9);
         assertThat(workspace.resolve("paged")).doesNotExist();
     }
 
     @Test
-    void aPagerThatIsNotThereOrIsCatLeavesItToSuil() {
+    void outputIsPrintedDirectlyIfThePagerIsMissingOrIsCat() {
         assertThat(nodes(true, 5, "/no/such/pager").lines()).hasSize(9);
         assertThat(nodes(true, 5, "cat").lines()).hasSize(9);
         assertThat(nodes(true, 5, "").lines()).hasSize(9);
     }
 
     @Test
-    void aPagerThatIsLeftEarlyIsNotAFailure() {
+    void quittingThePagerEarlyIsNotAFailure() {
         assertThat(nodes(true, 5, "head -n 1 >paged")).isEmpty();
     }
 
     @Test
-    void thePagerKnowsNoKeys() throws IOException {
+    void pagerDoesNotReceiveSecretKeys() throws IOException {
         assertThat(nodes(true, 5, "env >paged")).isEmpty();
 
         assertThat(paged()).contains("LESS=FRX").doesNotContain("AGE-SECRET-KEY");

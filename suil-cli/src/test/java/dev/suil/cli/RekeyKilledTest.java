@@ -35,7 +35,7 @@ final class RekeyKilledTest {
     private Path site;
 
     @Test
-    void everyFileIsWholeWithItsOldOrItsNewSecretsWheneverItIsKilled() throws Exception {
+    void killedRekeyLeavesEveryFileCompleteWithOldOrNewSecrets() throws Exception {
         Age.NewKey key = Age.newKey();
         List<String> texts = write(Recipients.parse(key.recipient()));
         long whole = rekey(key, key.recipient(), Long.MAX_VALUE);

@@ -42,7 +42,7 @@ final class SecretCommandsTest {
     }
 
     @Test
-    void aFileIsEncryptedToItsLastByte() throws IOException {
+    void everyByteOfAFileIsEncrypted() throws IOException {
         Files.writeString(folder.resolve("server.key"), "-----BEGIN X-----\nabc\n-----END X-----\n");
 
         String encrypted = run("encrypt --file server.key", "not read").out();
@@ -52,7 +52,7 @@ final class SecretCommandsTest {
     }
 
     @Test
-    void aValueIsDecryptedWhereItIs() throws IOException {
+    void valueIsDecryptedByFileAndKeyPath() throws IOException {
         String encrypted = run("encrypt", "a b").out().strip();
         Files.writeString(
                 folder.resolve("a.yaml"),
@@ -68,7 +68,7 @@ final class SecretCommandsTest {
     }
 
     @Test
-    void rekeyChangesWhoCanOpenAndADryRunDoesNot() throws IOException {
+    void rekeyChangesTheRecipientsAndADryRunDoesNot() throws IOException {
         Age.NewKey next = Age.newKey();
         String encrypted = run("encrypt", "a b").out().strip();
         String text = "# c\r\napp:   " + encrypted + " # d\r\n";
@@ -90,7 +90,7 @@ final class SecretCommandsTest {
     }
 
     @Test
-    void whoIsAddedToTheRecipientsOfTheWorkspaceOpensSecretsAfterRekey() throws IOException {
+    void newRecipientCanDecryptSecretsAfterRekey() throws IOException {
         Age.NewKey colleague = Age.newKey();
         Map<String, String> mine = Map.of("SUIL_AGE_KEY", key.identity());
         Map<String, String> theirs = Map.of("SUIL_AGE_KEY", colleague.identity());
@@ -116,7 +116,7 @@ final class SecretCommandsTest {
     }
 
     @Test
-    void messagesLeadThroughTheReplacementOfAKey() throws IOException {
+    void messagesGuideTheUserThroughKeyReplacement() throws IOException {
         Age.NewKey next = Age.newKey();
         Map<String, String> old = Map.of("SUIL_AGE_KEY", key.identity());
         Path data = Files.createDirectories(folder.resolve("data"));
@@ -160,13 +160,13 @@ final class SecretCommandsTest {
     }
 
     @Test
-    void aPlainValueIsWrongData() {
+    void unencryptedValueIsADataError() {
         assertThat(run("decrypt", "a b").exit()).isEqualTo(ExitCode.DATA);
         assertThat(run("decrypt", "!ENC[YWJj]").exit()).isEqualTo(ExitCode.DATA);
     }
 
     @Test
-    void aSettingThatIsNotAKeyIsWrongUsageAndNotShown() {
+    void invalidKeySettingIsAUsageErrorAndIsNotShown() {
         Outcome encrypt = run("encrypt", "x", Map.of("SUIL_AGE_RECIPIENT", key.identity()));
         Outcome decrypt = run("decrypt", "!ENC[YWJj]", Map.of("SUIL_AGE_KEY", key.identity() + "x"));
 

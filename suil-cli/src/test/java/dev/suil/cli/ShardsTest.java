@@ -42,7 +42,7 @@ final class ShardsTest {
     }
 
     @Test
-    void everyNodeIsTouchedByOneOfThreeProcessesAndTheirRecordsAreOneRun() throws Exception {
+    void threeShardsHandleEachNodeOnceAndRecordOneRun() throws Exception {
         TestWorkspace workspace = workspace();
         broken(true);
         List<Process> processes = new ArrayList<>();

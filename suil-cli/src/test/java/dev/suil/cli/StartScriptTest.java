@@ -38,13 +38,13 @@ final class StartScriptTest {
     }
 
     @Test
-    void argumentsArriveAsTheyAre() throws Exception {
+    void argumentsArePassedUnchanged() throws Exception {
         assertThat(start(script, "a b", "", "*", "'\"$x").lines())
                 .containsSubsequence("dev.suil.cli.Main", "a b", "", "*", "'\"$x");
     }
 
     @Test
-    void inAnInstallationTheProgramIsBesideBin() throws Exception {
+    void installedScriptFindsTheProgramNextToBin() throws Exception {
         Files.move(Path.of(jar()), home().resolve("suil-cli.jar"));
         Files.createDirectory(home().resolve("lib"));
 
@@ -67,7 +67,7 @@ final class StartScriptTest {
     }
 
     @Test
-    void theArchiveIsMadeOnceAndMadeAgainWhenTheProgramIsNewer() throws Exception {
+    void archiveIsCreatedOnceAndRecreatedWhenTheProgramIsNewer() throws Exception {
         start(script);
         assertThat(rehearsals()).isEqualTo(1);
         assertThat(start(script).text()).contains("-XX:SharedArchiveFile=");
@@ -98,7 +98,7 @@ final class StartScriptTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1.8.0_392", "11.0.2", "16"})
-    void anOldJavaIsRefusedWithWhatIsNeeded(String version) throws Exception {
+    void oldJavaIsRefusedWithTheRequiredVersion(String version) throws Exception {
         java(version, "");
 
         Started started = start(script);
@@ -108,7 +108,7 @@ final class StartScriptTest {
     }
 
     @Test
-    void aJavaHomeWithoutJavaIsNamed() throws Exception {
+    void javaHomeWithoutJavaIsReported() throws Exception {
         Started started = start(script, folder, Map.of("JAVA_HOME", "/nowhere"));
 
         assertThat(started.exit()).isEqualTo(1);
@@ -116,7 +116,7 @@ final class StartScriptTest {
     }
 
     @Test
-    void ifNothingIsBuiltAndNoSourcesAreItSaysSo() throws Exception {
+    void missingProgramWithoutSourcesIsReported() throws Exception {
         Files.delete(Path.of(jar()));
 
         Started started = start(script);
@@ -126,7 +126,7 @@ final class StartScriptTest {
     }
 
     @Test
-    void itBuildsWhatIsMissingOnceAndShowsTheLogIfThatFails() throws Exception {
+    void missingProgramIsBuiltOnceAndAFailedBuildShowsItsLog() throws Exception {
         Files.delete(Path.of(jar()));
         Files.createFile(home().resolveSibling("pom.xml"));
         maven("echo broken; exit 1");

@@ -41,7 +41,7 @@ final class UsageTest {
                 "init here",
                 "encrypt one two"
             })
-    void wrongUsageExits2AndSaysSomethingOnStandardErrorAlone(String line) {
+    void usageErrorExitsWith2AndPrintsOnlyToStandardError(String line) {
         SuilCommand.Result result = run(line);
 
         assertThat(result.exit()).isEqualTo(ExitCode.USAGE);
@@ -50,7 +50,7 @@ final class UsageTest {
     }
 
     @Test
-    void anUnknownCommandSuggestsTheNearest() {
+    void unknownCommandGetsASuggestion() {
         assertThat(run("aply").err()).contains("'aply'").contains("did you mean 'apply'?");
     }
 
@@ -66,13 +66,13 @@ final class UsageTest {
     }
 
     @Test
-    void anUnknownOptionSuggestsTheNearest() {
+    void unknownOptionGetsASuggestion() {
         assertThat(run("config --rol web").err()).contains("'--rol'").contains("did you mean '--role'?");
     }
 
     @ParameterizedTest
     @MethodSource("commands")
-    void everyCommandHasAHelpAndALineInTheOverview(String name) {
+    void everyCommandHasHelpAndALineInTheOverview(String name) {
         SuilCommand.Result asked = run("help " + name);
 
         assertThat(asked.exit()).isEqualTo(ExitCode.OK);

@@ -17,7 +17,7 @@ class EntriesTest {
     private static final Origin HERE = new Origin("f", 1, 1);
 
     @Property
-    void everyKeyIsFoundWhereItIsAndNoOther(@ForAll @IntRange(max = 40) int size) {
+    void onlyPresentKeysAreFound(@ForAll @IntRange(max = 40) int size) {
         Entries<Scalar> entries = numbered(0, size);
         for (int i = 0; i < size; i++) {
             assertThat(entries.indexOf("k" + i)).isEqualTo(i);
@@ -27,7 +27,7 @@ class EntriesTest {
     }
 
     @Property
-    void whatIsBuiltOnOthersIsAsIfItWereBuiltAgain(
+    void derivedEntriesEqualEntriesBuiltFromScratch(
             @ForAll @IntRange(max = 30) int size,
             @ForAll @Size(max = 12) List<@IntRange(max = 45) Integer> touched,
             @ForAll @Size(max = 6) List<@IntRange(max = 30) Integer> removed) {

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 class ToJavaTest {
 
     @Test
-    void valuesBecomeMapsListsAndScalarsOfJava() {
+    void valuesBecomeJavaMapsListsAndScalars() {
         assertThat(java("a: [1, x, true, null]\nb: {c: 1.10}\n"))
                 .isEqualTo(Map.of("a", Arrays.asList(1L, "x", true, null), "b", Map.of("c", new BigDecimal("1.10"))));
     }
 
     @Test
-    void numbersThatJsonDoesNotHaveAreStrings() {
+    void numbersThatJsonCannotRepresentBecomeStrings() {
         assertThat(java("[0644, 18446744073709551616, 0x1F, .inf, -3]"))
                 .isEqualTo(List.of("0644", new BigInteger("18446744073709551616"), 31L, ".inf", -3L));
     }

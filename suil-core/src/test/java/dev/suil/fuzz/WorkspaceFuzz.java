@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WorkspaceFuzz {
 
     @Test
-    void brokenWorkspacesEndInValuesOrProblems(@TempDir Path folder) throws IOException {
+    void brokenWorkspacesGiveValuesOrProblems(@TempDir Path folder) throws IOException {
         Path workspace = folder.resolve("workspace");
         Fuzzing.workspaces(texts -> wrong(texts, workspace));
     }

@@ -18,7 +18,7 @@ final class CommandTest {
     /** A quote needs four bytes once it is quoted, and a letter may need up to four. */
     @ParameterizedTest
     @ValueSource(strings = {"x", "'", "\u00fc", "\u65e5"})
-    void oneThatDoesNotIsRefusedBeforeAnyHostIsAsked(String letter) {
+    void oversizedCommandIsRefusedBeforeConnecting(String letter) {
         int length = letter.equals("x") ? 200_000 : 60_000;
 
         for (boolean shell : new boolean[] {true, false}) {

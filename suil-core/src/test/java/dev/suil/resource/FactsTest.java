@@ -15,7 +15,7 @@ import net.jqwik.api.constraints.Size;
 final class FactsTest {
 
     @Property(tries = 200)
-    void theLastChangeOfAFactHoldsWhateverElseWasChanged(
+    void lastChangeOfAFactWinsRegardlessOfOtherChanges(
             @ForAll @Size(max = 60) List<@Size(max = 5) List<@IntRange(max = 40) Integer>> changes) {
         Map<Fact<?, ?>, Object> expected = new HashMap<>(Map.of(path(0), FileState.ABSENT));
         Facts facts = Facts.of(expected);

@@ -34,12 +34,12 @@ class ModeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "rw", "u", "u+q", "z+x", "u+x,", "u+x go-w", "0888", "17777"})
-    void otherTextIsNotAMode(String text) {
+    void invalidModeIsRejected(String text) {
         assertThat(Mode.parse(text)).isEmpty();
     }
 
     @Test
-    void aModeThatWasAppliedChangesNothingMore() {
+    void applyingAModeIsIdempotent() {
         for (String text :
                 new String[] {"u+x,g+X", "u+X,g+x", "a-x,u+X", "u-x,go=X", "g+X,u-x", "a=X", "+X,-x", "o=t,g+s"}) {
             Mode mode = new Mode(text);

@@ -63,7 +63,7 @@ class ModuleTestTest {
     }
 
     @Test
-    void aJarIsLoadedAlsoIfTheClassPathHasTheSameClasses(@TempDir Path folder) throws IOException {
+    void jarIsLoadedEvenIfTheClassPathHasTheSameClasses(@TempDir Path folder) throws IOException {
         Path module = greeting(folder);
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(module.resolve("greeting.jar")))) {
             for (String name : List.of("Greeting", "Greeting$Configuration")) {

@@ -59,7 +59,7 @@ final class ArgumentsTest {
     }
 
     @Test
-    void nothingIsAnOptionAfterTwoDashesAndOneDashNeverIs() {
+    void doubleDashEndsOptionsAndASingleDashIsAnArgument() {
         assertThat(read("- -- --json").positionals()).containsExactly("-", "--json");
         assertThat(read("- -- --json").has("--json")).isFalse();
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class GoldenCasesTest {
 
     @TestFactory
-    Stream<DynamicTest> everyCasePrintsWhatItWants(@TempDir Path scratch) throws IOException, URISyntaxException {
+    Stream<DynamicTest> everyCasePrintsTheExpectedOutput(@TempDir Path scratch) throws IOException, URISyntaxException {
         Path root = Path.of(Objects.requireNonNull(getClass().getResource("/cases"), "no folder cases")
                 .toURI());
         List<Path> files;

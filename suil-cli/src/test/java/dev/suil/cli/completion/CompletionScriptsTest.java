@@ -49,7 +49,7 @@ final class CompletionScriptsTest {
                 "suil decrypt a:b.c|>'(decrypt) (a:b.c)'>a:b.cd>b.cd",
                 "suil config|uration>'(config)'>config>config",
             })
-    void bash(String line, String asked, String answer, String completed) throws Exception {
+    void completionWorksInBash(String line, String asked, String answer, String completed) throws Exception {
         int cursor = line.indexOf('|');
         answers(answer);
         // This is how bash splits a line: words end at white space, at = and at :.
@@ -82,7 +82,7 @@ final class CompletionScriptsTest {
     }
 
     @Test
-    void zsh() throws Exception {
+    void completionWorksInZsh() throws Exception {
         assumeTrue(isThere("zsh"), "zsh is not installed");
         answers("apply\tShow it.\nlabel.");
         String driver =
@@ -96,7 +96,7 @@ final class CompletionScriptsTest {
     }
 
     @Test
-    void fish() throws Exception {
+    void completionWorksInFish() throws Exception {
         assumeTrue(isThere("fish"), "fish is not installed");
         answers("apply\tShow it.\nautoupdate\tMove versions.");
         assertThat(shell("fish", "-N", "-c", "source ./script.fish; complete -C 'suil -C x a'"))

@@ -80,12 +80,12 @@ final class CompletionTest {
         "exec --all -- --|",
         "runs show last last last |"
     })
-    void ifNothingIsKnownNothingIsAnswered(String line) {
+    void offersNothingIfThereAreNoCandidates(String line) {
         assertThat(words(line)).isEmpty();
     }
 
     @Test
-    void anOptionThatWasGivenIsNotOfferedAgainUnlessItMayBe() {
+    void usedOptionIsOfferedAgainOnlyIfItIsRepeatable() {
         assertThat(words("apply --role web --limit x --|"))
                 .contains("--limit", "--confirm", "--verbose")
                 .doesNotContain("--role");
@@ -110,7 +110,7 @@ final class CompletionTest {
     }
 
     @Test
-    void outsideOfAWorkspaceThereAreStillCommandsAndOptions() {
+    void commandsAndOptionsAreOfferedOutsideAWorkspace() {
         SuilCommand elsewhere = SuilCommand.in(folder, folder);
         assertThat(elsewhere.run("completion", "words", "--", "config", "--ro").out())
                 .startsWith("--role\t");

@@ -28,7 +28,7 @@ final class DemoTest {
     private Path folder = Path.of("");
 
     @Test
-    void theDemonstrationAppliesFindsNothingToDoAppliesADifferenceAndLeavesNothingBehind() throws IOException {
+    void demoAppliesThenConvergesThenAppliesAChangeAndCleansUp() throws IOException {
         Map<Path, String> before = outside();
 
         SuilCommand.Result result = SuilCommand.in(folder, folder).run("demo");

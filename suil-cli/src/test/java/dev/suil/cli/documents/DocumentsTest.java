@@ -22,7 +22,7 @@ final class DocumentsTest {
     Path scratch;
 
     @TestFactory
-    Stream<DynamicTest> everyPageDoesWhatItSays() throws IOException {
+    Stream<DynamicTest> everyPageWorksAsDocumented() throws IOException {
         List<Path> pages = new ArrayList<>();
         for (Path page : Pages.all()) {
             if (FollowedPage.of(page).hasCommands()) {

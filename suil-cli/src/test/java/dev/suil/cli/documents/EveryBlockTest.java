@@ -89,7 +89,7 @@ final class EveryBlockTest {
     }
 
     @Test
-    void everyRecipeOfTheCookbookIsFollowed() throws IOException {
+    void everyCookbookRecipeIsTested() throws IOException {
         String tests = source("RealNodesCookbookTest") + source("CookbookFleet");
 
         assertThat(Pattern.compile("\n\n##+ ").splitAsStream(Pages.text(Pages.DOCS.resolve("cookbook.md"))))
@@ -109,7 +109,7 @@ final class EveryBlockTest {
                 "```sh unused.sh\nls\n```\n",
                 "```console hosts\nls\n```\n"
             })
-    void blockThatIsNotFollowedIsFound(String block) {
+    void untestedBlockIsFound(String block) {
         assertThat(notFollowed("```console\n$ suil init\n```\n\n" + block))
                 .map(CodeBlock::code)
                 .containsExactly("ls\n");

@@ -29,7 +29,7 @@ final class HelpExamplesTest {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void exampleOfTheHelpDoesWhatItSays(String line) throws Exception {
+    void helpExampleWorksAsDescribed(String line) throws Exception {
         ExampleWorld.assumeCanRun(line);
         try (ExampleWorld world = ExampleWorld.in(scratch)) {
             SuilCommand suil = line.equals("suil init")
@@ -46,7 +46,7 @@ final class HelpExamplesTest {
     }
 
     @Test
-    void everyCommandHasExamplesOfItself() {
+    void everyCommandHasItsOwnExamples() {
         for (String name : Commands.NAMES) {
             assertThat(Commands.named(name).orElseThrow().definition().examples())
                     .as(name)
@@ -56,7 +56,7 @@ final class HelpExamplesTest {
     }
 
     @Test
-    void helpShowsThem() {
+    void helpShowsTheExamples() {
         assertThat(SuilCommand.in(scratch, scratch).run("apply", "--help").out())
                 .contains(
                         "Examples:",

@@ -81,7 +81,7 @@ final class JavaInDocumentsTest {
 
     @ParameterizedTest
     @MethodSource("pieces")
-    void pieceOfJavaCompilesAndRuns(String piece) throws Exception {
+    void javaSnippetCompilesAndRuns(String piece) throws Exception {
         StringBuilder known = new StringBuilder();
         for (List<String> one : KNOWN) {
             if (!Pattern.compile("\\b" + one.get(0) + " =").matcher(piece).find()) {

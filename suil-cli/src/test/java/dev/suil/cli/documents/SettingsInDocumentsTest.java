@@ -30,7 +30,7 @@ final class SettingsInDocumentsTest {
     Path scratch;
 
     @Test
-    void settingsOfAnEditorKnowEverySchema() throws IOException {
+    void editorSettingsListEverySchema() throws IOException {
         String page = Pages.text(Pages.DOCS.resolve("reference/cli.md"));
         JsonNode settings = new ObjectMapper().readTree(fence(page, "json"));
         TreeSet<String> names = new TreeSet<>();
@@ -52,7 +52,7 @@ final class SettingsInDocumentsTest {
     }
 
     @Test
-    void inventoryScriptPrintsWhatAnsibleTakes() throws Exception {
+    void inventoryScriptPrintsAnAnsibleInventory() throws Exception {
         List<String> words =
                 started(fence(Pages.text(Pages.DOCS.resolve("reference/cli.md")), "sh inventory.sh"), Map.of());
         assertThat(words).startsWith("-C", "/path/to/workspace");
@@ -67,7 +67,7 @@ final class SettingsInDocumentsTest {
     }
 
     @Test
-    void jobOfKubernetesAppliesItsPart() throws Exception {
+    void kubernetesJobAppliesItsShard() throws Exception {
         String page = Pages.text(Pages.DOCS.resolve("sharding.md"));
         JsonNode container = new ObjectMapper()
                 .valueToTree(new Load(LoadSettings.builder().build()).loadFromString(fence(page, "yaml")))

@@ -103,7 +103,7 @@ final class SnippetsTest {
     }
 
     @Test
-    void usageIsThatOfTheHelp() throws IOException {
+    void documentedUsageMatchesTheHelp() throws IOException {
         assertThat(printed(in(shop()), "suil --help"))
                 .contains(Pages.block("reference/cli.md", "[-C DIR]").strip());
     }

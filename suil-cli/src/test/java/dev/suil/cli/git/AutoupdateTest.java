@@ -48,7 +48,7 @@ class AutoupdateTest {
     }
 
     @Test
-    void theHighestVersionIsTakenWhateverElseIsATag() throws IOException {
+    void highestVersionIsChosenAndOtherTagsAreIgnored() throws IOException {
         releases("v1.9.0", "v1.10.0", "1.2.0", "v2.0.0-rc.1", "latest", "v3", "2024-01-01", "v1.10");
 
         assertThat(versionAfter("v1.9.0")).isEqualTo("v1.10.0");
@@ -66,7 +66,7 @@ class AutoupdateTest {
     }
 
     @Test
-    void nothingButTheVersionAndItsPinChanges() throws IOException {
+    void onlyTheVersionAndItsPinChange() throws IOException {
         String old = repository.release("v1.0.0");
         String now = repository.release("v1.1.0");
         String before = "\uFEFF# ours\r\nmodules:\r\n  m:   # the ünit \uD83D\uDE00\r\n    git: \"" + repository.url()
@@ -86,7 +86,7 @@ class AutoupdateTest {
     }
 
     @Test
-    void whatCannotBeEditedInPlaceIsReportedAndNothingIsWritten() throws IOException {
+    void entryThatCannotBeEditedInPlaceIsReportedAndNothingIsWritten() throws IOException {
         releases("v1.0.0", "v1.1.0");
         for (String version : List.of("|-\n      v1.0.0", "\"\\x761.0.0\"")) {
             String before = "modules:\n  m:\n    git: " + repository.url() + "\n    version: " + version + "\n";
@@ -101,7 +101,7 @@ class AutoupdateTest {
     }
 
     @Test
-    void ifARepositoryCannotBeAskedNothingMoves() throws IOException {
+    void unreachableRepositoryPreventsAllUpdates() throws IOException {
         releases("v1.0.0", "v1.1.0");
         String before = "modules:\n  m: {git: '" + repository.url()
                 + "', version: v1.0.0}\n  away: {git: 'file:///nowhere/x', version: v1.0.0}\n";

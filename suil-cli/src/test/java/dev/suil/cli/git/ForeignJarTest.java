@@ -75,7 +75,7 @@ class ForeignJarTest {
     }
 
     @Test
-    void aForeignTypeAndAJavaModuleComeWithInstall() throws IOException {
+    void installFetchesAThirdPartyTypeAndAJavaModule() throws IOException {
         Repository repository = Repository.in(folder.resolve("marks"));
         jar(repository.folder().resolve("marks.jar"));
         repository.file("tests/main.yaml", "new:\n  config: {path: /a}\n  want: {changes: [mark /a]}\n");
@@ -118,7 +118,7 @@ class ForeignJarTest {
     }
 
     @Test
-    void aJarOfTypesAloneIsMoreThanData() throws IOException {
+    void jarWithOnlyTypesIsNotReportedAsDataOnly() throws IOException {
         Path workspace = TestWorkspace.empty()
                 .role("web", "modules: [types, user]")
                 .node("a.example.com", "role: web")

@@ -58,7 +58,7 @@ class InstallTest {
     }
 
     @Test
-    void aTagIsInstalledAndThenNeedsTheRepositoryNoMore() throws IOException {
+    void installedTagWorksWithoutTheRepository() throws IOException {
         String commit = repository.release("v1.0.0");
         modules("git: '" + repository.url() + "', version: v1.0.0");
         assertThat(suil.run("config", "--all").err()).contains("run suil install");
@@ -75,7 +75,7 @@ class InstallTest {
     }
 
     @Test
-    void theCacheIsItsUsersAloneAndHoldsNoRepository() throws IOException {
+    void cacheIsPrivateAndContainsNoRepository() throws IOException {
         repository.release("v1");
         modules("git: '" + repository.url() + "', version: v1");
 
@@ -90,7 +90,7 @@ class InstallTest {
     }
 
     @Test
-    void aCommitIsInstalledThoughNoTagOrTipIsIt() throws IOException {
+    void commitIsInstalledEvenIfNoTagOrBranchPointsToIt() throws IOException {
         String commit = repository.commit();
         repository.file("more", "").commit();
         modules("git: '" + repository.url() + "', version: " + commit);
@@ -112,7 +112,7 @@ class InstallTest {
     }
 
     @Test
-    void aTagThatIsNotThereIsReportedWithTheHighestThatIs() throws IOException {
+    void missingTagIsReportedWithTheHighestExistingTag() throws IOException {
         for (String tag : List.of("v1.9.0", "v1.10.0", "latest", "2024-01-01")) {
             repository.release(tag);
         }
@@ -125,7 +125,7 @@ class InstallTest {
     }
 
     @Test
-    void aTagThatMovedIsNotTakenAgainstItsPin() throws IOException {
+    void movedTagIsRefusedIfItDoesNotMatchThePin() throws IOException {
         String pinned = repository.release("v1.0.0");
         modules("git: '" + repository.url() + "', version: v1.0.0, commit: " + pinned);
         assertThat(suil.run("install").exit()).isZero();
@@ -193,7 +193,7 @@ class InstallTest {
     }
 
     @Test
-    void pinKeepsTheCodeThatWasInstalledThoughItsTagWasMoved() throws IOException {
+    void pinKeepsTheCodeThatWasInstalledEvenThoughItsTagWasMoved() throws IOException {
         String installed = repository.release("v1.0.0");
         modules("git: '" + repository.url() + "', version: v1.0.0");
         suil.run("install");
@@ -211,7 +211,7 @@ class InstallTest {
     }
 
     @Test
-    void aModuleMayBeAFolderOfItsRepositoryButNothingOutsideOfIt() throws IOException {
+    void moduleCanBeASubfolderButCannotBeOutsideItsRepository() throws IOException {
         repository.file("sub/module.yaml", "resources: []\n").file("sub/data/main.yaml", "nginx: {port: 81}\n");
         Files.createSymbolicLink(repository.folder().resolve("out"), folder);
         Files.createSymbolicLink(repository.folder().resolve("sub/fine"), Path.of("module.yaml"));
@@ -229,7 +229,7 @@ class InstallTest {
     }
 
     @Test
-    void aRepositoryOfSeveralModulesSaysWhichThereAre() throws IOException {
+    void repositoryWithSeveralModulesListsThem() throws IOException {
         Repository several = Repository.in(folder.resolve("several"))
                 .file("nginx/module.yaml", "resources: []\n")
                 .file("redis/module.yaml", "resources: []\n");
@@ -246,7 +246,7 @@ class InstallTest {
     }
 
     @Test
-    void submodulesComeWithIt() throws IOException {
+    void submodulesAreInstalledToo() throws IOException {
         Repository shared = Repository.in(folder.resolve("shared"));
         shared.file("motd", "hello\n").commit();
         submodule("ssh://git.example.com" + shared.folder(), shared);
@@ -260,7 +260,7 @@ class InstallTest {
     }
 
     @Test
-    void aSubmoduleCopiesNoRepositoryOfThisMachine() throws IOException {
+    void submoduleCannotCopyALocalRepository() throws IOException {
         Repository secret = Repository.in(folder.resolve("private"));
         secret.file("id", "PRIVATE KEY\n").commit();
         for (String address : List.of(secret.url(), secret.folder().toString(), "../private")) {
@@ -325,7 +325,7 @@ class InstallTest {
     }
 
     @Test
-    void oneRepositoryThatCannotBeReachedKeepsNoOtherFromBeingInstalled() throws IOException {
+    void unreachableRepositoryDoesNotBlockOtherInstalls() throws IOException {
         repository.release("v1");
         Files.writeString(workspace.resolve("modules.yaml"), """
                 modules:
@@ -343,7 +343,7 @@ class InstallTest {
     }
 
     @Test
-    void aPrivateRepositoryIsReadOverSshWithTheUsersKeyAndNothingIsEverAsked() throws IOException {
+    void privateRepositoryIsReadOverSshWithTheUserKeyAndNoPrompt() throws IOException {
         Assumptions.assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         repository.release("v1");
         try (OpenSshServer server = OpenSshServer.start()) {

@@ -41,18 +41,18 @@ final class PickersTest {
         "wx~d!, db",
         "^[1;5Aapp!, app"
     })
-    void theListNarrowsWithWhatIsTypedAndTheArrowsChoose(String keys, String role) {
+    void typingFiltersTheListAndArrowKeysSelect(String keys, String role) {
         assertThat(filtering(keys)).hasValue(role);
     }
 
     @ParameterizedTest
     @CsvSource({"^", "we^", "''", "nothing!"})
-    void escapeAndTheEndOfTheInputLeaveWithoutAChoice(String keys) {
+    void escapeAndEndOfInputCancelTheChoice(String keys) {
         assertThat(filtering(keys)).isEmpty();
     }
 
     @Test
-    void noMoreIsPaintedThanTheTerminalHasRoomFor() {
+    void pickerFitsTheTerminal() {
         List<Choice> many = IntStream.range(100, 200)
                 .mapToObj(i -> new Choice("role-" + i, "1 node"))
                 .toList();
@@ -74,12 +74,12 @@ final class PickersTest {
 
     @ParameterizedTest
     @CsvSource({"web, web", "2, db", "inn, web-inner", "we|2, web-inner", "nowhere|1, app", "we|app, app"})
-    void onAPlainTerminalANumberANameOrAPartOfOneIsTyped(String lines, String role) {
+    void plainTerminalAcceptsANumberOrAFullOrPartialName(String lines, String role) {
         assertThat(plain(lines.replace('|', '\n') + "\n")).hasValue(role);
     }
 
     @Test
-    void anEmptyLineAndTheEndOfTheInputLeave() {
+    void emptyLineAndEndOfInputCancelTheChoice() {
         assertThat(plain("\n")).isEmpty();
         assertThat(plain("")).isEmpty();
     }

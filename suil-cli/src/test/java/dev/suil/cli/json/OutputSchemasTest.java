@@ -96,7 +96,7 @@ final class OutputSchemasTest {
         "import, import ansible hosts --json",
         "runs-list, runs --json"
     })
-    void aCommandPrintsWhatItsSchemaSays(String schema, String line) throws IOException {
+    void commandOutputMatchesItsSchema(String schema, String line) throws IOException {
         SuilCommand.Result result = suil(line);
 
         assertThat(result.exit()).as(result.all()).isZero();
@@ -104,7 +104,7 @@ final class OutputSchemasTest {
     }
 
     @Test
-    void aWorkspaceThatIsLaidOutIsReportedAsItsSchemaSays() throws IOException {
+    void initOutputMatchesItsSchema() throws IOException {
         Path empty = Files.createDirectory(folder.resolve("empty"));
 
         SuilCommand.Result result =
@@ -121,7 +121,7 @@ final class OutputSchemasTest {
         "values, config --all web.ports --json",
         "explain, explain --all web.ports --json"
     })
-    void resultsHaveProblemsBesideThem(String schema, String line) throws IOException {
+    void resultsIncludeTheirProblems(String schema, String line) throws IOException {
         write("data/nodes/web-03.example.com.yaml", "role: [");
 
         SuilCommand.Result result = suil(line);
@@ -151,7 +151,7 @@ final class OutputSchemasTest {
     }
 
     @Test
-    void everyLineOfARunIsAnEventAndItsRecordsAreAsTheirSchemasSay() throws IOException {
+    void runEventsAndRecordsMatchTheirSchemas() throws IOException {
         try (EmbeddedNode node = EmbeddedNode.start()) {
             StringBuilder data = new StringBuilder("role: app\ndeployment:\n  ssh_config_file: /dev/null\n");
             node.deployment().forEach((name, value) -> data.append("  " + name + ": " + value + "\n"));
@@ -212,7 +212,7 @@ final class OutputSchemasTest {
     }
 
     @Test
-    void everySchemaIsOneAndSaysWhatItIsOf() throws IOException {
+    void everySchemaHasATitleAndADescription() throws IOException {
         try (Stream<Path> files = Files.list(FOLDER)) {
             for (Path file : files.toList()) {
                 JsonNode schema = JSON.readTree(file.toFile());

@@ -20,7 +20,7 @@ final class NeedlesTest {
     private final Needles needles = shapes.needles();
 
     @Test
-    void findsEachSecretInEachSpelling() {
+    void findsEachSecretInEachEncoding() {
         shapes.texts().forEach((name, text) -> {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
             for (String spelling : new String[] {
@@ -40,7 +40,7 @@ final class NeedlesTest {
     }
 
     @Test
-    void findsWhatIsAcrossTwoChunksOfAFile(@TempDir Path folder) throws IOException {
+    void findsASecretThatSpansTwoChunksOfAFile(@TempDir Path folder) throws IOException {
         Needles one = Needles.of(Map.of("one", "abcdefghijkl"));
         Path file = folder.resolve("large");
         for (int at = (1 << 20) - 14; at <= (1 << 20) + 2; at++) {
@@ -50,7 +50,7 @@ final class NeedlesTest {
     }
 
     @Test
-    void findsNothingWhereNothingIs() {
+    void findsNothingIfThereIsNoSecret() {
         assertThat(needles.in("password: ***\n-----BEGIN PRIVATE KEY-----\n$6$saltsalt$"))
                 .isEmpty();
     }

@@ -54,7 +54,7 @@ class NixosTest {
     }
 
     @Test
-    void evaluationErrorHasThePlaceOfTheResourceAndNamesEveryNode() throws IOException {
+    void evaluationErrorHasTheLocationOfTheResourceAndNamesEveryNode() throws IOException {
         node(ONE, "fault: eval");
         node(TWO, "fault: eval");
         assertThat(site.run(3, "apply --all --confirm"))
@@ -111,7 +111,7 @@ class NixosTest {
     }
 
     @Test
-    void hookOfNixCanPushWhatWasBuilt(@TempDir Path folder) throws Exception {
+    void nixHookCanPushTheBuildResult(@TempDir Path folder) throws Exception {
         node(ONE, "notes: " + folder);
         Files.writeString(folder.resolve("hook"), "#!/bin/sh\necho $DRV_PATH >>" + folder + "/pushed\n");
         NixSite.local("chmod +x " + folder + "/hook");
@@ -170,7 +170,7 @@ class NixosTest {
     }
 
     @Test
-    void flakeHasTheSystemsByLongOrShortName() throws IOException {
+    void flakeSystemsAreFoundByLongOrShortName() throws IOException {
         site.module("{nixos: system, flake: .}");
         site.write("modules/system/flake.nix", """
                 { outputs = _: { nixosConfigurations = {

@@ -81,7 +81,7 @@ final class RealNodesApplyTest {
     }
 
     @Test
-    void layerOfTheReleaseShowsInAFile() {
+    void releaseLayerAffectsAFile() {
         assertThat(nodes.shell(ONE, "cat /etc/motd")).contains("debian 12, supported until 2028-06-30");
     }
 

@@ -30,7 +30,7 @@ final class RealNodesAptTest {
     }
 
     @Test
-    void theIndexIsRenewedOnceAnApplyThoughAPackageIsNotThere() {
+    void indexIsUpdatedOncePerApplyEvenIfAPackageIsMissing() {
         SuilCommand.Result result = apply("""
                 resources:
                   - package: tree
@@ -47,7 +47,7 @@ final class RealNodesAptTest {
     }
 
     @Test
-    void sourcesThatCameMeanwhileAreReadAndAnIndexThatIsGoneIsFetched() {
+    void newSourcesAreReadAndADeletedIndexIsFetchedAgain() {
         SuilCommand.Result result = apply("""
                 resources:
                   - package: tree
@@ -79,7 +79,7 @@ final class RealNodesAptTest {
     }
 
     @Test
-    void newestVersionsThatCannotBeLookedUpWouldFail() {
+    void failedLookupOfTheNewestVersionIsReportedAsWouldFail() {
         nodes.shell(
                 HOST,
                 "apt-get -q update && apt-get install -y tree >/dev/null 2>&1;"
@@ -122,7 +122,7 @@ final class RealNodesAptTest {
     }
 
     @Test
-    void aRepositoryWithAnotherKeyThanInAnotherFileIsRefused() {
+    void repositoryWithADifferentKeyInAnotherFileIsRefused() {
         nodes.shell(HOST, "sed -i 's/^deb /deb [signed-by=\\/etc\\/other.asc] /' /etc/apt/sources.list");
 
         SuilCommand.Result result = apply("""
@@ -138,14 +138,14 @@ final class RealNodesAptTest {
     }
 
     @Test
-    void whatAptNeverHeardOfIsAbsentAlsoIfThatIsForced() {
+    void unknownPackageCountsAsAbsentEvenWithForce() {
         SuilCommand.Result result = apply("resources: [{package: no-such-thing, absent: yes}]\n", "--force");
 
         assertThat(result.exit()).as(result.all()).isZero();
     }
 
     @Test
-    void anotherWhoLetsAptWorkIsWaitedForAndNotTakenForAnInterruption() {
+    void concurrentAptRunIsAwaitedAndNotTreatedAsInterrupted() {
         nodes.shell(HOST, packageWith("slow", "until [ -e /run/go ]; do sleep 0.1; done"));
         nodes.shell(
                 HOST,
@@ -176,7 +176,7 @@ final class RealNodesAptTest {
     }
 
     @Test
-    void whatNeedsARemovedPackageIsReportedBefore() {
+    void dependentsOfAPackageAreReportedBeforeItIsRemoved() {
         nodes.shell(HOST, "apt-get update -q && apt-get install -y htop >/dev/null 2>&1");
 
         SuilCommand.Result dry =

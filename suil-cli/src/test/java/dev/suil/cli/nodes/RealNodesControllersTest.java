@@ -29,7 +29,7 @@ final class RealNodesControllersTest {
     }
 
     @Test
-    void theSecondIsRefusedByTheNameOfTheFirstAndGoesOnOnceThatWasKilled() throws Exception {
+    void secondControllerIsRefusedAndNamesTheFirstUntilTheFirstIsKilled() throws Exception {
         ExampleSite here = site("here");
         ExampleSite elsewhere = site("elsewhere");
         nodes.shell(HOST, "rm -f /run/hold-go");

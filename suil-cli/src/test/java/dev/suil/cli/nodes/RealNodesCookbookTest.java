@@ -216,7 +216,7 @@ final class RealNodesCookbookTest {
     }
 
     @Test
-    void personCanApplyWithOwnKeysUntilRemoved() throws IOException {
+    void userCanApplyWithTheirOwnKeysUntilRemoved() throws IOException {
         encryptTheGreeting();
         sh("ssh-keygen -t ed25519 -N '' -C ann -f ~/ann.ssh; umask 077; suil keygen >~/ann.age");
         fleet = fleet.with(

@@ -33,7 +33,7 @@ final class RealNodesDoasTest {
     }
 
     @Test
-    void whatSudoWouldDoDoasDoesOnceItsFilePermitsIt() {
+    void doasWorksLikeSudoOnceItsConfigurationPermitsIt() {
         ExampleSite site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/roles/note.yaml", "modules: [note]\n")
                 .file("modules/note/module.yaml", """
@@ -65,7 +65,7 @@ final class RealNodesDoasTest {
     }
 
     @Test
-    void doasThatAsksGetsThePassword() {
+    void doasGetsThePasswordWhenItPrompts() {
         nodes.shell(HOST, "echo 'permit admin' >/etc/doas.conf");
         ExampleSite site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/roles/note.yaml", "modules: [note]\n")

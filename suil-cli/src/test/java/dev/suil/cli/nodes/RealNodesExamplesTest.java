@@ -91,7 +91,7 @@ final class RealNodesExamplesTest {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void exampleIsAppliedAndThenThereIsNothingToDo(List<String> example) {
+    void exampleIsAppliedAndConverges(List<String> example) {
         prepare(example.get(0));
         String items = example.get(1);
         for (Map.Entry<String, String> other : instead.entrySet()) {

@@ -51,7 +51,7 @@ final class RealNodesFamiliesTest {
     }
 
     @Test
-    void dnfInstallsVersionsUpAndDownAndRemoves() {
+    void dnfInstallsUpgradesDowngradesAndRemoves() {
         become("ID=rocky\nVERSION_ID=9\n");
         applied("{package: suil-tool, version: 1.0-1}", "suil-tool-1.0-1.noarch");
         applied("{upgrade: all}", "suil-tool-1.1-1.noarch");
@@ -66,7 +66,7 @@ final class RealNodesFamiliesTest {
     }
 
     @Test
-    void zypperInstallsVersionsUpAndDownAndRemoves() {
+    void zypperInstallsUpgradesDowngradesAndRemoves() {
         become("ID=sles\nVERSION_ID=15.5\n");
         applied("{package: suil-tool, version: 1.0-1}", "suil-tool-1.0-1.noarch");
         applied("{upgrade: all}", "suil-tool-1.1-1.noarch");
@@ -81,7 +81,7 @@ final class RealNodesFamiliesTest {
     }
 
     @Test
-    void pacmanInstallsAndRaisesAndRemoves() {
+    void pacmanInstallsUpgradesAndRemoves() {
         become("ID=arch\n");
         run("pacman.sh", "1.0-1");
         applied("{package: suil-tool}", "suil-tool 1.0-1");

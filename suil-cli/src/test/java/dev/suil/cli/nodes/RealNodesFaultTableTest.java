@@ -42,7 +42,7 @@ final class RealNodesFaultTableTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> everyStepAgainstEveryFault(@TempDir Path scratch) throws Exception {
+    Stream<DynamicTest> everyFaultIsHandledAtEveryStep(@TempDir Path scratch) throws Exception {
         RealNodes nodes = RealNodes.orSkip();
         List<Host> hosts = nodes.named("fault-");
         assumeTrue(!hosts.isEmpty(), "needs hosts called fault-*, with small disks");

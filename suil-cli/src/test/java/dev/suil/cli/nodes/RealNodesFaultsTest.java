@@ -45,7 +45,7 @@ final class RealNodesFaultsTest {
     }
 
     @Test
-    void sudoGetsTheTerminalThatItInsistsOn() {
+    void sudoGetsATerminalIfItRequiresOne() {
         nodes.shell(HOST, "echo 'Defaults requiretty, use_pty, timestamp_timeout=0' >/etc/sudoers.d/zz");
         sudoTakesItsPasswordFromTheSettings();
     }
@@ -82,7 +82,7 @@ final class RealNodesFaultsTest {
     }
 
     @Test
-    void changedHostKeyIsRefusedAlsoIfNewHostsAreAccepted() {
+    void changedHostKeyIsRefusedEvenIfNewHostsAreAccepted() {
         ExampleSite site = noteAs("deploy");
         nodes.script("rekey", HOST);
         SuilCommand.Result result = site.suil()
@@ -172,7 +172,7 @@ final class RealNodesFaultsTest {
     }
 
     @Test
-    void fileThatDoesNotPassItsValidationIsNotPutInPlace() {
+    void fileThatFailsValidationIsNotInstalled() {
         ExampleSite site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/roles/checked.yaml", "modules: [checked]\nchecked: {text: good}\n")
                 .file("modules/checked/module.yaml", """
@@ -192,7 +192,7 @@ final class RealNodesFaultsTest {
     }
 
     @Test
-    void unitThatAGeneratorEnablesSaysSoInPlaceOfDifferingForEver() {
+    void unitEnabledByAGeneratorIsReportedInsteadOfDifferingForever() {
         // Create a unit that a generator enables at every start of the service manager, like the unit of a console.
         nodes.shell(
                 HOST,

@@ -38,7 +38,7 @@ final class RealNodesFleetTest {
     }
 
     @Test
-    void noMoreNodesRunACommandAtOnceThanAskedFor() throws IOException {
+    void commandRespectsTheParallelLimit() throws IOException {
         SuilCommand suil = site("").suil();
         CompletableFuture<SuilCommand.Result> exec = CompletableFuture.supplyAsync(() -> suil.run(
                 "exec",
@@ -88,7 +88,7 @@ final class RealNodesFleetTest {
     }
 
     @Test
-    void aNodeThatFailsLetsNothingMoreStartAndTheRestIsARunOfItsOwn() throws IOException {
+    void failedNodeStopsTheRunAndTheRestCanBeRetried() throws IOException {
         ExampleSite site = site("");
         nodes.shell(ONE, "touch /run/fleet-broken");
         SuilCommand.Result first = apply(site, "--all");

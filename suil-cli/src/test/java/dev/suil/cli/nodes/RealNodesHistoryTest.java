@@ -54,7 +54,7 @@ final class RealNodesHistoryTest {
     }
 
     @Test
-    void afterAnnsApplyBobHasNothingToDoAndWritesNothing() throws Exception {
+    void secondUserHasNothingToDoAndWritesNothing() throws Exception {
         String before = nodes.shell(HOST, STATE);
 
         assertThat(run("bob", "apply", "--role", "web", "--confirm")).contains("1 unchanged: nothing to do");
@@ -63,7 +63,7 @@ final class RealNodesHistoryTest {
     }
 
     @Test
-    void anEditOfTheModuleChangesNothingForEitherOfThem() throws Exception {
+    void moduleEditChangesNothingForEitherUser() throws Exception {
         String file = "modules/greeting/module.yaml";
         site.file(
                 file,
@@ -80,7 +80,7 @@ final class RealNodesHistoryTest {
     }
 
     @Test
-    void historyIsTheSameForBoth() throws Exception {
+    void bothUsersSeeTheSameHistory() throws Exception {
         String history = run("ann", "history");
 
         assertThat(history)

@@ -106,7 +106,7 @@ final class RealNodesHostileUserTest {
 
     @Test
     @Order(1)
-    void rootIsNotLedToOtherFolders() {
+    void rootCannotBeRedirectedToOtherFolders() {
         site.file("modules/www/module.yaml", MODULE);
         String before = etc();
         for (int call = 1; call <= CALLS; call++) {
@@ -147,7 +147,7 @@ final class RealNodesHostileUserTest {
 
     @Test
     @Order(3)
-    void aLinkOnTheWayIsRefusedAndItsOwnerNamed() {
+    void linkInThePathIsRefusedAndItsOwnerIsNamed() {
         site.file("modules/www/module.yaml", "resources:\n  - file: /srv/www/conf/x.conf\n    content: x\n");
         nodes.shell(HOST, "runuser -u www -- ln -s /etc/apt/apt.conf.d /srv/www/conf");
 
@@ -160,7 +160,7 @@ final class RealNodesHostileUserTest {
 
     @Test
     @Order(4)
-    void aDryRunShowsNoFileOfRootToWhichAUserMadeALink() {
+    void dryRunDoesNotRevealARootFileThroughAUserLink() {
         site.file("modules/www/module.yaml", "resources:\n  - line: /srv/www/etc/shadow\n    text: x\n");
         nodes.shell(HOST, "runuser -u www -- ln -s /etc /srv/www/etc");
 

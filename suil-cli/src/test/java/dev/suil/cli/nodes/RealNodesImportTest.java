@@ -59,7 +59,7 @@ final class RealNodesImportTest {
     }
 
     @Test
-    void aFreshHostServesTheSame() throws Exception {
+    void freshHostServesTheSameContent() throws Exception {
         write("data/recipients.txt", key.recipient() + "\n");
 
         String imported = run("import", "host", OLD, "--module", "shop");

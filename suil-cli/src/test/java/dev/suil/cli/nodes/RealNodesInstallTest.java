@@ -18,7 +18,7 @@ final class RealNodesInstallTest {
     private final RealNodes nodes = RealNodes.orSkip(HERE, THERE);
 
     @Test
-    void whatIsInstalledAppliesToAnotherHost() throws IOException {
+    void installedSuilAppliesToAnotherHost() throws IOException {
         Path deb = RealNodes.built("suil_", ".deb");
         Path tar = RealNodes.built("suil-", ".tar.gz");
         nodes.reset(HERE, THERE);

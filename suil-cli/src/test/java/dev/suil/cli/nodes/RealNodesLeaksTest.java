@@ -53,7 +53,7 @@ final class RealNodesLeaksTest {
     private Path scratch;
 
     @Test
-    void secretsReachTheFilesThatTheyAreForAndNothingElse() throws Exception {
+    void secretsAppearOnlyInTheirTargetFiles() throws Exception {
         assumeTrue(isThere("strace"), "needs strace");
         nodes.reset(HOST);
         String password = nodes.host(HOST).password();

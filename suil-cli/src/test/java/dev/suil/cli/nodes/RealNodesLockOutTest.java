@@ -151,7 +151,7 @@ final class RealNodesLockOutTest {
 
     @ParameterizedTest
     @MethodSource("lockOuts")
-    void withoutConfirmationItLocksOut(LockOut change) {
+    void changeWithoutConfirmationLocksTheUserOut(LockOut change) {
         module(change.module());
 
         SuilCommand.Result result = apply("no", "--node", ONE);
@@ -163,7 +163,7 @@ final class RealNodesLockOutTest {
 
     @ParameterizedTest
     @MethodSource("lockOuts")
-    void theHostIsAsBeforeAndTheNextOneIsNotTouched(LockOut change) {
+    void hostIsRestoredAndTheNextHostIsNotTouched(LockOut change) {
         String before = nodes.shell(ONE, STATE);
         Traffic two = nodes.traffic(TWO);
         module(change.module());
@@ -188,7 +188,7 @@ final class RealNodesLockOutTest {
 
     /** The commands represent other programs, such as the scripts of a package and a service that writes. */
     @Test
-    void anUndoSparesWhatOthersDidMeanwhile() {
+    void undoKeepsConcurrentChangesByOthers() {
         nodes.shell(ONE, "mkdir -p /srv/volume /srv/app; echo 1 >/srv/volume/rows; echo 1 >/srv/app/log");
         module("""
                 resources:
@@ -212,7 +212,7 @@ final class RealNodesLockOutTest {
     }
 
     @Test
-    void theHostUndoesWhatAKilledSuilLeft() throws Exception {
+    void hostUndoesTheChangesOfAKilledApply() throws Exception {
         String before = nodes.shell(ONE, STATE);
         killedInTheMiddle("5");
 
@@ -227,7 +227,7 @@ final class RealNodesLockOutTest {
     }
 
     @Test
-    void theHostUndoesItAlsoIfItRebootsMeanwhile() throws Exception {
+    void hostUndoesTheChangesEvenAfterAReboot() throws Exception {
         String before = nodes.shell(ONE, STATE);
         killedInTheMiddle("600");
 
@@ -238,7 +238,7 @@ final class RealNodesLockOutTest {
     }
 
     @Test
-    void theNextApplyKeepsWhatAKilledSuilLeft() throws Exception {
+    void nextApplyKeepsTheChangesOfAKilledApply() throws Exception {
         killedInTheMiddle("600");
 
         SuilCommand.Result next = site.suil().run(ExampleSite.applyArguments("--node", ONE));

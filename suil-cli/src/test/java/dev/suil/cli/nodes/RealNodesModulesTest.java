@@ -40,7 +40,7 @@ final class RealNodesModulesTest {
     }
 
     @Test
-    void everyModuleChangesSomethingAtFirstAndNothingThen() {
+    void everyModuleChangesTheHostOnlyOnTheFirstApply() {
         assertThat(first.out())
                 .contains(
                         WEB + ": nginx: ",
@@ -76,14 +76,14 @@ final class RealNodesModulesTest {
     }
 
     @Test
-    void backupIsMadeOfWhatIsNamed() {
+    void backupContainsTheListedPaths() {
         assertThat(nodes.shell(APP, "systemctl is-active suil-backup.timer")).isEqualTo("active");
         nodes.shell(APP, "systemctl start suil-backup");
         assertThat(nodes.shell(APP, "tar -tzf /srv/backup/nightly/*.tar.gz")).contains("opt/hello/bin/hello");
     }
 
     @Test
-    void whoMayBecomeRootDoes() {
+    void permittedUserCanBecomeRoot() {
         assertThat(nodes.shell(APP, "su -s /bin/sh ann -c 'sudo -n id -u'")).isEqualTo("0");
         assertThat(nodes.shell(APP, "sshd -T | grep -i '^passwordauthentication'"))
                 .isEqualToIgnoringCase("passwordauthentication no");

@@ -47,7 +47,7 @@ final class RealNodesNarrowedTest {
     }
 
     @Test
-    void theCloneThatAppliedBothRefusesBeforeItConnects() throws Exception {
+    void cloneThatAppliedBothHostsRefusesBeforeItConnects() throws Exception {
         Traffic before = nodes.traffic(WEB);
 
         assertRefused(clone("ann").run("apply", "--node", WEB, "--confirm"));
@@ -56,7 +56,7 @@ final class RealNodesNarrowedTest {
     }
 
     @Test
-    void withTheWholeWorkspaceInViewNothingIsLost() throws Exception {
+    void workspaceScopeLosesNoValues() throws Exception {
         SuilCommand.Result result = clone("bob").run("apply", "--node", WEB, "--scope", "workspace", "--confirm");
 
         assertThat(result.exit()).as(result.all()).isZero();
@@ -64,7 +64,7 @@ final class RealNodesNarrowedTest {
     }
 
     @Test
-    void whoInsistsWritesTheShorterFileAndIsNotAskedAgain() throws Exception {
+    void explicitRunScopeWritesTheShorterFileAndIsNeededOnlyOnce() throws Exception {
         SuilCommand.Result insisted = clone("bob").run("apply", "--node", WEB, "--scope", "run", "--confirm");
         SuilCommand.Result again = clone("carol").run("apply", "--node", WEB, "--confirm");
 
@@ -74,7 +74,7 @@ final class RealNodesNarrowedTest {
     }
 
     @Test
-    void aRunThatWroteTheFileAndFailedLaterCounts() throws Exception {
+    void fileIsProtectedEvenIfTheRunThatWroteItFailedLater() throws Exception {
         SuilCommand.Result shorter = clone("ann").run("apply", "--node", WEB, "--scope", "run", "--confirm");
         assertThat(shorter.exit()).as(shorter.all()).isZero();
         SuilCommand.Result failed = clone("ann").run("apply", "--all", "--confirm", "--set", "peers.fail=yes");

@@ -53,7 +53,7 @@ class RealNodesNixosFaultsTest extends NixHosts {
 
     @ParameterizedTest
     @CsvSource({"auto, boot test", "switch, switch test"})
-    void anotherInitIsActivatedByAReboot(String goal, String calls) throws IOException {
+    void changedInitIsActivatedByAReboot(String goal, String calls) throws IOException {
         node(ONE, "version: 2, fault: init, goal: " + goal);
         site.run(0, APPLY);
         assertThat(activations(ONE)).isEqualTo(calls);
@@ -72,7 +72,7 @@ class RealNodesNixosFaultsTest extends NixHosts {
     }
 
     @Test
-    void hostThatIsLostByARebootStopsTheRunWhateverItAllows() throws IOException {
+    void hostLostInARebootStopsTheRunDespiteAllowedFailures() throws IOException {
         node(ONE, "kernel: 6.1.9, fault: network");
         try {
             assertThat(site.run(1, APPLY + " --keep-going --timeout 20")).contains("rebooted", "1 not reached");
@@ -82,7 +82,7 @@ class RealNodesNixosFaultsTest extends NixHosts {
     }
 
     @Test
-    void hostThatAnswersWithoutEndFailsAlone() throws IOException {
+    void endlessOutputFailsOnlyThatHost() throws IOException {
         node(ONE, "version: 13");
         nodes.shell(ONE, "cd /usr/local/bin && echo 'exec yes' >nix-daemon && chmod +x nix-daemon");
         try {
@@ -102,7 +102,7 @@ class RealNodesNixosFaultsTest extends NixHosts {
     }
 
     @Test
-    void stagedKernelThatIsTakenBackCausesNoReboot() throws IOException {
+    void revertedStagedKernelCausesNoReboot() throws IOException {
         node(ONE, "kernel: 6.1.9");
         site.run(0, APPLY + " --handlers later");
         node(ONE, "");

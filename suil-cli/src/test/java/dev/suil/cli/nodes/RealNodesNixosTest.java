@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RealNodesNixosTest extends NixHosts {
 
     @Test
-    void newVersionIsOneGenerationAndOneSwitchOverOneConnectionAndItsConfirmation() throws IOException {
+    void newVersionNeedsOneGenerationOneSwitchAndOneConnectionPlusConfirmation() throws IOException {
         int generations = generations(ONE);
         RealNodes.Traffic before = nodes.traffic(ONE);
         node(ONE, "version: 2");
@@ -51,7 +51,7 @@ class RealNodesNixosTest extends NixHosts {
     }
 
     @Test
-    void anotherKernelIsBootedInsteadOfSwitched() throws IOException {
+    void changedKernelCausesARebootInsteadOfASwitch() throws IOException {
         node(ONE, "kernel: 6.1.9");
         assertThat(site.run(0, APPLY)).containsSubsequence("handler activate nixos", "handler reboot", "handler check");
         assertThat(activations(ONE)).isEqualTo("boot test");
@@ -103,7 +103,7 @@ class RealNodesNixosTest extends NixHosts {
     }
 
     @Test
-    void oneNodeGetsTheSameSystemAsInARunOfAll() throws IOException {
+    void singleNodeRunBuildsTheSameSystemAsAFullRun() throws IOException {
         site.node("vm", "connector: none", "version: 7");
         node(ONE, "notes: !LOOKUP {field: system.version, format: '{node}'}");
         node(TWO, "version: 1");

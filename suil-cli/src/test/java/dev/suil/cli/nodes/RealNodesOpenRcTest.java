@@ -75,7 +75,7 @@ final class RealNodesOpenRcTest {
     }
 
     @Test
-    void whatIsNotThereIsStoppedAndDisabledAndCannotBeStarted() {
+    void missingServiceCountsAsStoppedAndDisabledAndCannotBeStarted() {
         declare("resources:\n  - service: never-heard-of\n    running: no\n    enabled: no\n");
         assertThat(site.apply("--node", HOST).all()).contains("nothing to do");
         assertThat(site.apply("--node", HOST, "--force").exit()).isZero();

@@ -89,7 +89,7 @@ final class RealNodesQuietApplyTest {
     }
 
     @Test
-    void aNewResourceRestartsNothingButWhatItNotifies() {
+    void newResourceRestartsOnlyTheServicesItNotifies() {
         String before = started(FIRST);
         site.file("modules/web/module.yaml", WEB + "  - file: /etc/motd\n    content: hello\n");
 

@@ -45,7 +45,7 @@ final class RealNodesReadyFleetTest {
     Path scratch;
 
     @Test
-    void allModulesServeTogetherAndARestartChangesNothing() throws IOException {
+    void allModulesWorkTogetherAndARestartChangesNothing() throws IOException {
         nodes.script("reset", "--all");
         ExampleSite site = fleet();
         site.apply("--all", "--parallel", "3");
@@ -83,7 +83,7 @@ final class RealNodesReadyFleetTest {
 
     /** The authority of the tour's web server is a real one. Here, the host has one for tests. */
     @Test
-    void theWebServerOfTheTourServes() throws IOException {
+    void webServerFromTheTourResponds() throws IOException {
         nodes.reset(CANARY);
         Map<String, Node> prepared = TypeSteps.read(Files.readString(READY.resolve("nginx.yaml")));
         nodes.shell(

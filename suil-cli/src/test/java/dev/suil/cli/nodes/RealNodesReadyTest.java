@@ -56,7 +56,7 @@ final class RealNodesReadyTest {
 
     @ParameterizedTest
     @MethodSource("modules")
-    void moduleServesFollowsItsDataAndLeavesWhatSuilLists(String module) throws IOException {
+    void moduleWorksAndFollowsDataChangesAndItsLeftoversAreListed(String module) throws IOException {
         Map<String, Node> test = TypeSteps.read(Files.readString(FILES.resolve(module + ".yaml")));
         assertThat(KEYS).containsAll(test.keySet());
         List<String> hosts = HOSTS.entrySet().stream()

@@ -16,7 +16,7 @@ final class RealNodesRebootTest {
     private final RealNodes nodes = RealNodes.orSkip(HOST);
 
     @Test
-    void aHostIsRebootedOnceAndTheRunGoesOn(@TempDir Path scratch) {
+    void aHostIsRebootedOnceAndTheRunContinues(@TempDir Path scratch) {
         nodes.shell(HOST, "rm -f /etc/kernel-note /etc/after-note");
         ExampleSite site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/roles/kernel.yaml", "modules: [kernel, after]\n")
@@ -48,7 +48,7 @@ final class RealNodesRebootTest {
     }
 
     @Test
-    void anUpgradeRestartsTheHostOnlyIfItAsksForThat(@TempDir Path scratch) {
+    void upgradeRebootsTheHostOnlyIfRequired(@TempDir Path scratch) {
         ExampleSite site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/roles/upgrades.yaml", "modules: [upgrade]\n")
                 .file("modules/upgrade/module.yaml", "resources: [{upgrade: all, reboot: yes}]\n")

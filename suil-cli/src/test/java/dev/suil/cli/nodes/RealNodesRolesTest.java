@@ -31,7 +31,7 @@ final class RealNodesRolesTest {
     }
 
     @Test
-    void theHostIsAsTheRolesWouldLeaveIt() throws IOException {
+    void hostEndsInTheStateThatTheRolesWouldProduce() throws IOException {
         nodes.reset(HOST);
         ExampleSite site =
                 ExampleSite.copy(ROLES, scratch, nodes.host(HOST)).node(nodes.host(HOST), "server", "deploy");

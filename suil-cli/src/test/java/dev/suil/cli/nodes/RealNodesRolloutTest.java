@@ -89,7 +89,7 @@ final class RealNodesRolloutTest {
     }
 
     @Test
-    void aDeadHostHidesNoOther() throws IOException {
+    void deadHostDoesNotHideOtherHosts() throws IOException {
         nodes.script("cut", ONE, "unreachable");
         site("welcome", 80);
 

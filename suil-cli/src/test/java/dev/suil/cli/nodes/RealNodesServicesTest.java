@@ -26,7 +26,7 @@ final class RealNodesServicesTest {
     }
 
     @Test
-    void aServiceThatFailsIsQuoted() {
+    void outputOfAFailedServiceIsShown() {
         SuilCommand.Result result = apply("""
                 resources:
                   - file: /etc/systemd/system/dies.service
@@ -42,7 +42,7 @@ final class RealNodesServicesTest {
     }
 
     @Test
-    void aServiceThatIsGoneNeedsNoRestart() {
+    void removedServiceNeedsNoRestart() {
         SuilCommand.Result first = apply("""
                 resources:
                   - file: /etc/systemd/system/dies.service
@@ -57,7 +57,7 @@ final class RealNodesServicesTest {
     }
 
     @Test
-    void aScriptOfInitDIsEnabledAndDisabled() {
+    void initScriptIsEnabledAndDisabled() {
         nodes.shell(HOST, """
                 printf '#!/bin/sh\\n### BEGIN INIT INFO\\n# Provides: old\\n# Required-Start:\\n# Required-Stop:\\n# Default-Start: 2 3 4 5\\n# Default-Stop: 0 1 6\\n### END INIT INFO\\n' >/etc/init.d/old
                 chmod 755 /etc/init.d/old && systemctl daemon-reload""");

@@ -51,7 +51,7 @@ final class RealNodesSoakTest {
     private final Map<Fault, Integer> struck = new EnumMap<>(Fault.class);
 
     @Test
-    void whateverStrikesEveryRunEndsAndIsRecordedAndAllConvergesAtTheEnd(@TempDir Path scratch) throws Exception {
+    void everyRunUnderFaultsEndsAndIsRecordedAndTheHostsConverge(@TempDir Path scratch) throws Exception {
         int runs = Integer.getInteger("suil.soak", 0);
         assumeTrue(runs > 0, "takes long: -Dsuil.soak=200");
         assumeTrue(!hosts.isEmpty(), "needs hosts called soak-*");

@@ -59,7 +59,7 @@ final class RealNodesTriggersTest {
 
     @Test
     @Order(1)
-    void theUserIsMadeWithThePasswordOfTheData() {
+    void userIsCreatedWithTheConfiguredPassword() {
         assertThat(apply()).contains("database user shop");
 
         assertThat(login(FIRST)).isEqualTo("in");
@@ -81,7 +81,7 @@ final class RealNodesTriggersTest {
 
     @Test
     @Order(3)
-    void anotherPasswordInTheDataReachesTheDatabase() {
+    void changedPasswordReachesTheDatabase() {
         password(SECOND);
 
         SuilCommand.Result dry = suil().run("apply", "--node", HOST, "--dry-run");
@@ -96,7 +96,7 @@ final class RealNodesTriggersTest {
 
     @Test
     @Order(4)
-    void aUserThatWasDroppedIsMadeAgain() {
+    void droppedUserIsCreatedAgain() {
         nodes.shell(HOST, "runuser -u postgres -- psql -c 'DROP ROLE shop'");
 
         apply();
@@ -108,7 +108,7 @@ final class RealNodesTriggersTest {
     /** The command itself searches the host while it has the secret. */
     @Test
     @Order(5)
-    void aSecretIsInNoListOfProcessesAndInNoFileThatIsKept() {
+    void secretAppearsInNoProcessListAndNoStoredFile() {
         password("s3cret-of-the-test");
         site.file("modules/shop/module.yaml", """
                 resources:

@@ -58,7 +58,7 @@ final class RealNodesTypesTest {
     }
 
     @Test
-    void everyStepDoesWhatItsDryRunSaysAndIsThenDone() {
+    void everyStepMatchesItsDryRunAndConverges() {
         int last = types.values().stream()
                 .mapToInt(type -> type.steps().size())
                 .max()
@@ -82,7 +82,7 @@ final class RealNodesTypesTest {
     }
 
     @Test
-    void everyTypeIsUndoneIfTheApplyLocksOut() {
+    void everyTypeIsUndoneAfterALockOut() {
         String host = HOSTS.get(0);
         Map<String, Step> steps = declare(0);
         Map<String, String> before = states(host, steps);

@@ -107,7 +107,7 @@ final class RealNodesWouldFailTest {
     }
 
     @Test
-    void oneDryRunNamesEveryMistakeWithItsPlaceAndShowsTheRest() {
+    void oneDryRunNamesEveryMistakeWithItsLocationAndShowsTheRest() {
         site.file("modules/app/module.yaml", MISTAKES);
 
         SuilCommand.Result dry = site.suil().run("apply", "--dry-run", "--role", "shop");

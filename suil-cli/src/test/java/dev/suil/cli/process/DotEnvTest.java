@@ -31,19 +31,19 @@ final class DotEnvTest {
                 "A=# comment ~ ``",
                 "\uFEFFA=b ~ b",
             })
-    void aLineSetsItsName(String line, String value) {
+    void lineSetsAVariable(String line, String value) {
         assertThat(DotEnv.parse(List.of(line), ".env")).isEqualTo(Map.of("A", value));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "   ", "# A=b", "  # A=b"})
-    void emptyLinesAndCommentsSayNothing(String line) {
+    void emptyLinesAndCommentsAreIgnored(String line) {
         assertThat(DotEnv.parse(List.of(line), ".env")).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"AGE-SECRET", "A b=c", "=b", "1A=b", "A='b", "A=\"b", "A='b' c", "A=\"b\\\""})
-    void anyOtherLineIsRefusedWithItsNumberAndWithoutWhatItHolds(String line) {
+    void invalidLineIsReportedByNumberWithoutItsContent(String line) {
         assertThatThrownBy(() -> DotEnv.parse(List.of("# first", line), ".env"))
                 .isInstanceOf(CommandException.class)
                 .hasMessageStartingWith(".env:2: ")

@@ -29,7 +29,7 @@ final class SettingsTest {
     }
 
     @Test
-    void aNameThatTheEnvironmentSetsToNothingIsNotSet() throws IOException {
+    void emptyEnvironmentVariableCountsAsUnset() throws IOException {
         dotEnv("SUIL_SUDO_PASSWORD=low\n");
 
         assertThat(Settings.read(Map.of("SUIL_SUDO_PASSWORD", ""), workspace, workspace)
@@ -49,7 +49,7 @@ final class SettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SUIL_CACHE_DIR", "SUIL_PAGER", "SUIL_DEBUG"})
-    void dotEnvSaysWhatItCannotSet(String name) throws IOException {
+    void forbiddenSettingInDotEnvIsReported(String name) throws IOException {
         dotEnv(name + "=x\n");
 
         assertThatThrownBy(() -> Settings.read(Map.of(), workspace, workspace))
@@ -69,7 +69,7 @@ final class SettingsTest {
 
     @ParameterizedTest
     @CsvSource({"/a, /x, /a", "'', /x, /x/suil", "'', '', /home/me/.cache/suil", "'', x, /home/me/.cache/suil"})
-    void theCacheIsWhereTheFirstSettingSays(String own, String xdg, Path cache) {
+    void cacheFolderComesFromTheFirstVariableThatIsSet(String own, String xdg, Path cache) {
         Map<String, String> env = Map.of("SUIL_CACHE_DIR", own, "XDG_CACHE_HOME", xdg, "HOME", "/home/me");
 
         assertThat(Settings.read(env, workspace, workspace).cache()).isEqualTo(cache);
@@ -83,7 +83,7 @@ final class SettingsTest {
     }
 
     @Test
-    void keysComeFromTheSettingAndFromTheFileThatAnotherNames() throws IOException {
+    void keysComeFromTheKeySettingAndTheKeyFile() throws IOException {
         Files.writeString(workspace.resolve("key.txt"), "# made today\nAGE-SECRET-KEY-2\n");
 
         Settings settings = Settings.read(
@@ -93,7 +93,7 @@ final class SettingsTest {
     }
 
     @Test
-    void aKeyFileThatIsNotThereIsWrongUsage() {
+    void missingKeyFileIsAUsageError() {
         Settings settings = Settings.read(Map.of("SUIL_AGE_KEY_FILE", "gone.txt"), workspace, workspace);
 
         assertThatThrownBy(settings::ageKeys)

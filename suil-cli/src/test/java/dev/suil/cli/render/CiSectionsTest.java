@@ -30,7 +30,7 @@ final class CiSectionsTest {
     }
 
     @Test
-    void gitHubFoldsThePhaseIfNodesRunSideBySide() {
+    void gitHubFoldsThePhaseIfNodesRunInParallel() {
         assertThat(log(Map.of("GITHUB_ACTIONS", "true"), 2))
                 .isEqualTo("::group::phase main\n<NodeStarted><NodeEnded>::endgroup::\n");
     }
@@ -43,7 +43,7 @@ final class CiSectionsTest {
     }
 
     @Test
-    void elsewhereThereAreNoSections() {
+    void otherEnvironmentsGetNoSections() {
         assertThat(log(Map.of(), 1)).isEqualTo("<NodeStarted><NodeEnded>");
     }
 

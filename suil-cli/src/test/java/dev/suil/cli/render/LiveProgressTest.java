@@ -20,7 +20,7 @@ final class LiveProgressTest {
     private Terminal.Size size = new Terminal.Size(24, 80);
 
     @Test
-    void eachNodeAtWorkHasALineBelowWhatIsPrinted() {
+    void eachActiveNodeHasALineBelowTheOutput() {
         LiveProgress live = live(24, 40);
 
         live.on(new RunEvent.NodeStarted("a"));
@@ -37,7 +37,7 @@ final class LiveProgressTest {
     }
 
     @Test
-    void nodesThatFindNoRoomAreCounted() {
+    void nodesThatDoNotFitAreCounted() {
         LiveProgress live = live(6, 40);
         for (String node : new String[] {"a", "b", "c", "d"}) {
             written.reset();
@@ -48,7 +48,7 @@ final class LiveProgressTest {
     }
 
     @Test
-    void whoIsDoneHasNoLineAndInTheEndThereIsNone() {
+    void linesOfFinishedNodesAreRemoved() {
         LiveProgress live = live(24, 40);
         live.on(new RunEvent.NodeStarted("a"));
         live.on(new RunEvent.NodeStarted("b"));
@@ -61,7 +61,7 @@ final class LiveProgressTest {
     }
 
     @Test
-    void aLongNameLeavesRoomForWhatIsDoneThere() {
+    void longNameLeavesRoomForTheCurrentStep() {
         LiveProgress live = live(24, 40);
         live.on(new RunEvent.NodeStarted("a.very.long.name.example.com"));
         written.reset();
@@ -72,7 +72,7 @@ final class LiveProgressTest {
     }
 
     @Test
-    void linesThatANarrowerTerminalHasBrokenAreTakenAwayWhole() {
+    void linesWrappedByANarrowerTerminalAreFullyErased() {
         LiveProgress live = live(24, 40);
         live.on(new RunEvent.NodeStarted("a"));
         live.on(new RunEvent.OperationStarted("a", "nginx", "file /x", "write /a/long/path/to/something"));

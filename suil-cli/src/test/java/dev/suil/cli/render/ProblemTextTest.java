@@ -22,7 +22,7 @@ final class ProblemTextTest {
     private Path workspace = Path.of("");
 
     @Test
-    void aProblemIsItsPlaceTheLineTheOtherPlaceAndWhatToDo() throws IOException {
+    void problemShowsItsLocationSourceLineRelatedLocationAndHint() throws IOException {
         file("a: 1\r\n  b: [x]\n");
 
         assertThat(text(problem(2, 6).withPath(KeyPath.of("app", "b")).withNode("n.example.com")))
@@ -47,14 +47,14 @@ final class ProblemTextTest {
 
     @ParameterizedTest
     @CsvSource({"9, 1", "1, 99", "0, 0"})
-    void aPlaceThatTheFileDoesNotHaveShowsNoLine(int line, int column) throws IOException {
+    void locationOutsideTheFileShowsNoLine(int line, int column) throws IOException {
         file("a: 1\n");
 
         assertThat(text(problem(line, column))).doesNotContain("^");
     }
 
     @Test
-    void aFileThatIsNotThereShowsNoLine() {
+    void missingFileShowsNoLine() {
         assertThat(text(problem(1, 1))).doesNotContain("^");
     }
 
@@ -69,7 +69,7 @@ final class ProblemTextTest {
     }
 
     @Test
-    void aLongLineIsCutOnBothSidesAndSaysSo() throws IOException {
+    void longLineIsTruncatedAndMarkedOnBothSides() throws IOException {
         file("x".repeat(500) + "!" + "y".repeat(500));
 
         assertThat(text(problem(1, 501)).lines().toList().get(1))
@@ -96,7 +96,7 @@ final class ProblemTextTest {
     }
 
     @Test
-    void theLineOfTheOtherPlaceIsShownToo() throws IOException {
+    void theLineOfTheOtherLocationIsShownToo() throws IOException {
         file("a: [1]\na: 2\n");
 
         assertThat(text(problem(2, 1).withOther(new Origin("f.yaml", 1, 1)))).contains("""
@@ -122,7 +122,7 @@ final class ProblemTextTest {
     }
 
     @Test
-    void thePayloadOfASecretIsLeftOutAndTheCaretStaysRight() throws IOException {
+    void secretPayloadIsOmittedAndTheCaretStaysAligned() throws IOException {
         file("a: {password: !ENC[c2VjcmV0], b: x}\n");
 
         assertThat(text(problem(1, 31)).lines().toList().subList(1, 3))
@@ -140,7 +140,7 @@ final class ProblemTextTest {
     }
 
     @Test
-    void onATerminalThePlaceAndTheCaretStandOut() throws IOException {
+    void onATerminalTheLocationAndTheCaretStandOut() throws IOException {
         file("a: 1\n");
 
         assertThat(new ProblemText(workspace, new Colours(true), () -> 200).of(List.of(problem(1, 4))))

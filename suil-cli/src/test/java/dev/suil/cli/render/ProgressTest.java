@@ -40,7 +40,7 @@ final class ProgressTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     @Test
-    void changeIsShownWithItsPlaceAndDiff() {
+    void changeIsShownWithItsLocationAndDiff() {
         tell(0, false, planned(DIFF, MODE), new RunEvent.HandlerPlanned("a", "nginx", "reload nginx", false), next());
 
         assertThat(out()).isEqualTo("""
@@ -74,7 +74,7 @@ final class ProgressTest {
     }
 
     @Test
-    void whatIsDecidedDuringTheApplyIsNotShownAsAChange() {
+    void undecidedResourceIsNotShownAsAChange() {
         RunEvent.ResourcePlanned perhaps = new RunEvent.ResourcePlanned(
                 "a", "web", new ResourceId("file", "/x"), null, List.of(MODE), List.of("remove /x"), true);
 
@@ -95,7 +95,7 @@ final class ProgressTest {
     }
 
     @Test
-    void aNarrowTerminalHasTheSameInMoreLinesAndThePlacesOnlyIfTheyFit() {
+    void narrowTerminalWrapsLinesAndShowsLocationsOnlyIfTheyFit() {
         RunListener listener = text(0, new Colours(false), 40, Diffs.NONE, false);
 
         listener.on(planned(DIFF, MODE));
@@ -111,7 +111,7 @@ final class ProgressTest {
     }
 
     @Test
-    void aLongNoticeIsCutUnlessAllOfItIsWanted() {
+    void longNoticeIsTruncatedUnlessFullOutputIsRequested() {
         RunEvent notice = new RunEvent.Notice("a", "many:" + "\n  one".repeat(3000));
 
         tell(0, false, notice);
@@ -125,7 +125,7 @@ final class ProgressTest {
     }
 
     @Test
-    void aLongDiffIsCutUnlessAllOfItIsWanted() {
+    void longDiffIsTruncatedUnlessFullOutputIsRequested() {
         String lines = IntStream.range(0, 100)
                 .mapToObj(i -> "+line " + i + " of many\n")
                 .collect(Collectors.joining());
@@ -144,7 +144,7 @@ final class ProgressTest {
     }
 
     @Test
-    void manyNodesAreNamedByHowTheyCameOutWithTheirTimes() {
+    void manyNodesAreGroupedByResultWithTheirTimes() {
         Map<String, NodeResult> nodes = new LinkedHashMap<>();
         RunListener listener = text(0, new Colours(false), 60, Diffs.SHORT, false);
         for (int i = 10; i < 25; i++) {
@@ -171,7 +171,7 @@ final class ProgressTest {
     }
 
     @Test
-    void coloursAreForATerminalAlone() {
+    void coloursAreUsedOnlyOnATerminal() {
         tell(0, false, planned(DIFF), next());
         assertThat(out()).doesNotContain("\u001B");
 
@@ -181,7 +181,7 @@ final class ProgressTest {
 
     @ParameterizedTest
     @CsvSource({"-1, unknown", "-2, too long", "7, status 7"})
-    void aFailedOperationShowsHowAndWhatItPrintedOnStandardError(int status, String how) {
+    void failedOperationShowsItsStatusAndStandardError(int status, String how) {
         tell(0, false, new RunEvent.OperationEnded("a", "m", "file /x", "write /x", status, "one\ntwo\n", TOOK));
 
         assertThat(out()).isEmpty();
@@ -221,7 +221,7 @@ final class ProgressTest {
     }
 
     @Test
-    void aNodeThatFailedForAnotherReasonThanItsLastFailedOperationSaysWhy() {
+    void nodeFailureWithASeparateCauseShowsThatCause() {
         tell(
                 0,
                 false,
@@ -232,7 +232,7 @@ final class ProgressTest {
     }
 
     @Test
-    void whatFollowedAReportedFailureIsShown() {
+    void consequenceOfAReportedFailureIsShown() {
         String message = "file /x: 'write /x' failed with status 1\nthe host undid these changes";
 
         tell(
@@ -252,7 +252,7 @@ final class ProgressTest {
     }
 
     @Test
-    void quietReportsFailuresAndTheEndAlone() {
+    void quietShowsOnlyFailuresAndTheSummary() {
         tell(
                 -1,
                 false,
@@ -267,7 +267,7 @@ final class ProgressTest {
     }
 
     @Test
-    void aModuleWithoutCodeSaysSoAndOneThatIsAsItShouldBeOnlyWhenAsked() {
+    void dataOnlyModuleIsShownAndAnUnchangedModuleOnlyOnRequest() {
         tell(0, false, new RunEvent.ModuleUnchanged("a", "m", true), new RunEvent.ModuleUnchanged("a", "n", false));
         assertThat(err()).isEqualTo("a: m: data only, nothing to do\n");
 
@@ -284,7 +284,7 @@ final class ProgressTest {
         "NOT_REACHED, 1 not reached",
         "INTERRUPTED, 1 interrupted"
     })
-    void theEndCountsHowNodesCameOut(NodeResult result, String text) {
+    void summaryCountsNodesByResult(NodeResult result, String text) {
         tell(0, false, ended(result));
 
         assertThat(out()).startsWith(text);

@@ -44,7 +44,7 @@ public abstract class Screens {
     }
 
     @Test
-    void aRoleIsChosenItsRunShownItsChangesShownAndApplied() throws IOException {
+    void userPicksARoleAndReviewsAndAppliesItsChanges() throws IOException {
         try (Site site = site(folder);
                 Screen screen = Screen.start(folder, 80, 30, "screen", site.workspace())) {
             screen.showing("2 of 2\nrole:");
@@ -67,7 +67,7 @@ public abstract class Screens {
     }
 
     @Test
-    void aRoleThatLooksUpOthersIsShownWithTheWholeWorkspaceInSight() throws IOException {
+    void roleWithLookupsIsShownWithWorkspaceScope() throws IOException {
         try (Site site = site(folder)) {
             Files.writeString(
                     site.workspace().resolve("data/roles/database.yaml"),
@@ -84,7 +84,7 @@ public abstract class Screens {
 
     @ParameterizedTest
     @ValueSource(strings = {"screen", "dumb"})
-    void ctrlCLeavesAQuestionWithTheCursorOnALineOfItsOwn(String term) throws IOException {
+    void ctrlCCancelsAQuestionAndMovesTheCursorToANewLine(String term) throws IOException {
         try (Site site = site(folder);
                 Screen screen = Screen.start(folder, 80, 30, term, site.workspace())) {
             screen.showing("web ").send("C-c").showing("\n(exit 130)");
@@ -92,7 +92,7 @@ public abstract class Screens {
     }
 
     @Test
-    void onADumbTerminalTheSameIsTyped() throws IOException {
+    void dumbTerminalAcceptsTypedChoices() throws IOException {
         try (Site site = site(folder);
                 Screen screen = Screen.start(folder, 80, 30, "dumb", site.workspace())) {
             screen.showing("to quit:")
@@ -119,7 +119,7 @@ public abstract class Screens {
     }
 
     @Test
-    void ofThreeNodesOneFailsAndTheLastIsNotReached() throws IOException {
+    void oneOfThreeNodesFailsAndTheLastIsNotReached() throws IOException {
         try (Site site = site(folder);
                 Screen screen = Screen.start(
                         folder,

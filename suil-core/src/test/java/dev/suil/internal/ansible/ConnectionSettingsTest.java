@@ -31,7 +31,7 @@ final class ConnectionSettingsTest {
                 "ansible_ssh_common_args | -o ProxyCommand=\"ssh -p 2222 -W %h:%p ops@jump\" | {SSH_PROXY_JUMP=ops@jump:2222}",
                 "ansible_ssh_common_args | -o 'ProxyCommand ssh jump -W %h:%p' | {SSH_PROXY_JUMP=jump}"
             })
-    void variableMeansTheSameSettings(String name, String value, String keys) {
+    void variableIsConvertedToEquivalentSettings(String name, String value, String keys) {
         ConnectionSettings settings = settings(name, value);
 
         assertThat(new TreeMap<>(settings.keys())).hasToString(keys);
@@ -48,7 +48,7 @@ final class ConnectionSettingsTest {
                 "ansible_ssh_common_args | -A -o ProxyCommand='nc -X 5 %h %p' | {SSH_FORWARD_AGENT=true}",
                 "ansible_ssh_common_args | -L 80:localhost:80 | {}"
             })
-    void variableWithoutTheSameSettingsIsIncomplete(String name, String value, String keys) {
+    void variableWithoutEquivalentSettingsIsIncomplete(String name, String value, String keys) {
         ConnectionSettings settings = settings(name, value);
 
         assertThat(new TreeMap<>(settings.keys())).hasToString(keys);

@@ -47,7 +47,7 @@ final class HostPatternTest {
     }
 
     @Test
-    void manyRangesDoNotNeedAllMemory() {
+    void manyRangesDoNotExhaustMemory() {
         assertThat(HostPattern.of("x[0:99999][0:99999][0:99999]").names()).isEmpty();
     }
 }

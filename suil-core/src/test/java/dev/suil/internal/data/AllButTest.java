@@ -13,7 +13,7 @@ import net.jqwik.api.constraints.IntRange;
 class AllButTest {
 
     @Property
-    void isAsIfTheItemsHadBeenTakenOut(
+    void equalsTheListWithoutTheExcludedItems(
             @ForAll List<Integer> all, @ForAll @IntRange(max = 20) int one, @ForAll @IntRange(max = 20) int other) {
         int from = Math.min(Math.min(one, other), all.size());
         int to = Math.min(Math.max(one, other), all.size());
@@ -25,7 +25,7 @@ class AllButTest {
     }
 
     @Property
-    void doesNotChangeWithTheListItCameFrom(@ForAll List<Integer> all) {
+    void ignoresLaterChangesToTheSourceList(@ForAll List<Integer> all) {
         List<Integer> source = new ArrayList<>(all);
         AllBut<Integer> left = new AllBut<>(source, 0, 0);
         source.add(1);

@@ -24,14 +24,14 @@ class TruthTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0", "no", "No", "NO", "off", "OFF", "false", "False"})
-    void wordsForNoAreFalseHoweverTheyAreWritten(String word) {
+    void negativeWordsAreFalseInAnySpelling(String word) {
         assertThat(Truth.of(Scalar.text(word, HERE))).isFalse();
         assertThat(Truth.ofObject(word)).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"yes", "on", "true", "n", "none", "null", "00", " ", "nope"})
-    void everyOtherTextIsTrue(String word) {
+    void everyOtherStringIsTrue(String word) {
         assertThat(Truth.of(Scalar.text(word, HERE))).isTrue();
         assertThat(Truth.ofObject(word)).isTrue();
     }
@@ -97,13 +97,13 @@ class TruthTest {
     }
 
     @Test
-    void booleansAreWhatTheySay() {
+    void booleansKeepTheirValue() {
         assertThat(Truth.of(new Scalar(Scalar.Type.BOOLEAN, "True", HERE))).isTrue();
         assertThat(Truth.of(new Scalar(Scalar.Type.BOOLEAN, "FALSE", HERE))).isFalse();
     }
 
     @Test
-    void aSecretIsTrueSinceOnlyItsPlainTextCouldTellOtherwise() {
+    void secretIsTrueWithoutBeingDecrypted() {
         assertThat(Truth.of(Secret.of(new byte[] {1}, HERE))).isTrue();
     }
 }

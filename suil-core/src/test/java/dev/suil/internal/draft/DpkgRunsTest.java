@@ -21,7 +21,7 @@ final class DpkgRunsTest {
     }
 
     @Test
-    void aFileFromTheTimeOfARunComesFromAPackage() {
+    void fileWrittenDuringADpkgRunComesFromAPackage() {
         // The log has the time of New York, which is five hours behind.
         DpkgRuns runs = runs(
                 "unpacked\tbase.list\t1700000000.5",
@@ -36,7 +36,7 @@ final class DpkgRunsTest {
     }
 
     @Test
-    void inTheLastSecondOnlyFilesThatAScriptNamesDo() {
+    void fileFromTheLastSecondOfARunCountsOnlyIfAScriptNamesIt() {
         DpkgRuns runs = runs(
                 "unpacked\tnginx.list\t" + NOON + ".0",
                 "run\t2026-01-01T12:00:00\t2026-01-01T12:00:10\t= 2026-01-01T12:00:00=nginx:all");
@@ -46,7 +46,7 @@ final class DpkgRunsTest {
     }
 
     @Test
-    void withoutALogFilesFromTheInstallationDoIfAScriptNamesThem() {
+    void withoutALogAnInstallationFileCountsIfAScriptNamesIt() {
         DpkgRuns runs = runs("unpacked\tbase.list\t" + NOON + ".0", "unpacked\tnginx.list\t" + (NOON + 90000) + ".0");
 
         assertThat(runs.wrote(file(NOON + 60), true)).isTrue();
@@ -57,7 +57,7 @@ final class DpkgRunsTest {
     }
 
     @Test
-    void aHostThatSendsNonsenseHasNoRuns() {
+    void invalidHostOutputGivesNoRuns() {
         assertThat(runs("unpacked\tx\tyesterday", "run\tnow\tlater\t= x y=z").wrote(file(NOON), false))
                 .isFalse();
     }

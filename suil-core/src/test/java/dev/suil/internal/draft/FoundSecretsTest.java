@@ -86,7 +86,7 @@ final class FoundSecretsTest {
     }
 
     @Test
-    void aFileThatCannotBeReadInPartsIsSecretAsAWhole() {
+    void fileThatCannotBeSplitIsEntirelySecret() {
         assertThat(FoundSecrets.isWhole("/etc/x", "-----BEGIN RSA PRIVATE KEY-----\n", true))
                 .isTrue();
         assertThat(FoundSecrets.isWhole("/etc/x", "password: |\n  a\n  b\n", true))

@@ -75,7 +75,7 @@ final class HostDraftTest {
     }
 
     @Test
-    void aSecretIsCutOutOfEveryFileThatHasIt() {
+    void secretIsRemovedFromEveryFileThatContainsIt() {
         ModuleDraft draft = draft(
                 DEBIAN
                         + entry("/etc/shop.conf", "600", "shop", "host=db\npassword=tr0ub4dor\n")
@@ -104,7 +104,7 @@ final class HostDraftTest {
     }
 
     @Test
-    void aHostCannotChooseAFileOutsideOfTheModule() {
+    void aHostCannotChooseAFileOutsideTheModule() {
         ModuleDraft draft = draft(
                 DEBIAN
                         + Stream.of(
@@ -145,7 +145,7 @@ final class HostDraftTest {
                 "end\nend\n",
                 "content\tx\t=?\nend\n"
             })
-    void anotherAnswerIsAnError(String output) {
+    void unexpectedAnswerIsAnError(String output) {
         assertThatExceptionOfType(FactException.class).isThrownBy(() -> draft(output, null));
     }
 

@@ -38,7 +38,7 @@ class ExportsTest {
     private static final Secret SECRET = Secret.of(new byte[] {1}, HERE);
 
     @Test
-    void expressionsAreAskedWhatConfigPrints() throws IOException {
+    void expressionsReceiveTheOutputOfConfig() throws IOException {
         assertThat(export("[.nodes[] | {name, role, phase, os}]"))
                 .isEqualTo("[{\"name\":\"a\",\"role\":\"web\",\"phase\":\"main\",\"os\":null}]");
         assertThat(export(".run")).isEqualTo("{\"all\":true}");
@@ -46,7 +46,7 @@ class ExportsTest {
     }
 
     @Test
-    void dataOfModulesThatTheNodeDoesNotHaveIsSeen() throws IOException {
+    void dataOfModulesThatTheNodeDoesNotUseIsVisible() throws IOException {
         assertThat(export(".nodes[0].config | keys")).isEqualTo("[\"app\"]");
         assertThat(export(".nodes[0].data.other.port")).isEqualTo("53");
     }
@@ -88,7 +88,7 @@ class ExportsTest {
                 "debug_scope",
                 "get_search_list"
             })
-    void nothingBesidesTheInputCanBeReached(String expression) {
+    void expressionsCanAccessOnlyTheirInput(String expression) {
         assertThat(problems(Map.of("x", expression)))
                 .singleElement()
                 .extracting(Problem::code)
@@ -96,7 +96,7 @@ class ExportsTest {
     }
 
     @Test
-    void everyBadExpressionIsReportedAtItsPlaceInJqsWords() {
+    void everyInvalidExpressionIsReportedWithItsLocationAndTheJqMessage() {
         Map<String, String> expressions = new LinkedHashMap<>();
         expressions.put("syntax", ".nodes[");
         expressions.put("good", ".run");
@@ -140,7 +140,7 @@ class ExportsTest {
                 "\"ab\" | gsub(\"^ *\"; \"\")",
                 "\"example.com\" | gsub(\"^(www\\\\.)?\"; \"\")"
             })
-    void anExpressionWithoutEndIsEnded(String expression) {
+    void endlessExpressionIsStopped(String expression) {
         Map<String, Scalar> expressions = Map.of("x", Scalar.text(expression, HERE));
         assertThatThrownBy(() -> Exports.evaluate(directory(), expressions, Duration.ofMillis(200)))
                 .isInstanceOfSatisfying(
@@ -152,7 +152,7 @@ class ExportsTest {
     }
 
     @Test
-    void valuesWithoutEndAreCountedToAThousand() {
+    void endlessResultsStopAtAThousand() {
         assertThat(problems(Map.of("x", "range(infinite)")))
                 .extracting(Problem::message)
                 .containsExactly("the expression gives more than 1000 values");
@@ -232,7 +232,7 @@ class ExportsTest {
                 "def f: def g: f; g; f",
                 "def f: if . == null then f else f end; f"
             })
-    void aFunctionThatCallsItselfForeverEndsInAProblemThatSaysSo(String expression) {
+    void infiniteRecursionIsReported(String expression) {
         assertThat(problems(Map.of("x", expression))).singleElement().satisfies(problem -> {
             assertThat(problem.code()).isEqualTo(ProblemCode.EXPORT_BAD);
             assertThat(problem.message()).contains("calls itself endlessly");

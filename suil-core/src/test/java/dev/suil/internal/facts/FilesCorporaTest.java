@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class FilesCorporaTest extends FactsCorpora {
 
     @Test
-    void usersWithTheirGroupsAndPasswords() throws IOException {
+    void parsesUsersWithTheirGroupsAndPasswords() throws IOException {
         for (String host : List.of("ubuntu-18.04", "centos-7.7")) {
             JsonNode shadow = json(host, "shadow");
             List<String> lines = Files.exists(raw(host, "passwd"))
@@ -106,7 +106,7 @@ class FilesCorporaTest extends FactsCorpora {
     }
 
     @Test
-    void groups() throws IOException {
+    void parsesGroups() throws IOException {
         for (String host : List.of("ubuntu-18.04", "centos-7.7")) {
             newNode().file("/etc/group", Files.readString(raw(host, "group")));
             Map<String, JsonNode> wanted = byName(json(host, "group"), "group_name");
@@ -125,7 +125,7 @@ class FilesCorporaTest extends FactsCorpora {
     }
 
     @Test
-    void settingsOfTheKernel() throws IOException {
+    void parsesKernelSettings() throws IOException {
         for (String host : List.of("ubuntu-18.04", "centos-7.7")) {
             newNode().moves("/proc/sys");
             Map<String, StringBuilder> values = new LinkedHashMap<>();
@@ -161,7 +161,7 @@ class FilesCorporaTest extends FactsCorpora {
     }
 
     @Test
-    void statOfFiles() throws IOException {
+    void parsesStatOutput() throws IOException {
         Pattern access = Pattern.compile(
                 "Access: \\((\\d+)/(.)\\S+\\)\\s+Uid: \\(\\s*(\\d+)/\\s*(\\S+)\\)\\s+Gid: \\(\\s*(\\d+)/\\s*(\\S+)\\)");
         for (String host : List.of("ubuntu-18.04", "centos-7.7")) {
@@ -244,7 +244,7 @@ class FilesCorporaTest extends FactsCorpora {
     }
 
     @Test
-    void mounts() throws IOException {
+    void parsesMounts() throws IOException {
         for (Path file : Stream.concat(files(outputs, "mount"), Stream.of(facts.resolve("server.Mounts/mounts.json")))
                 .toList()) {
             JsonNode json = JSON.readTree(file.toFile());

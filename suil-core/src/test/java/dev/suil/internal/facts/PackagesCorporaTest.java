@@ -19,7 +19,7 @@ class PackagesCorporaTest extends FactsCorpora {
     private static final String PRINT = "BEGIN { for (i = 2; i < ARGC; i++) ARGV[i] = \"\" } { print }\n";
 
     @Test
-    void packagesOfDpkg() throws IOException {
+    void parsesDpkgPackages() throws IOException {
         Pattern listed = Pattern.compile("(.)(.) +(\\S+) +(\\S+) +(\\S+) .*");
         Pattern apt = Pattern.compile("([^/]+)/\\S+ (\\S+) (\\S+) \\[installed.*");
         for (Path file : Stream.concat(
@@ -76,7 +76,7 @@ class PackagesCorporaTest extends FactsCorpora {
     }
 
     @Test
-    void packagesOfOtherManagers() throws IOException {
+    void parsesPackagesOfOtherManagers() throws IOException {
         int shortened = 0;
         for (Path file : files("apk.ApkPackages")) {
             StringBuilder database = new StringBuilder();

@@ -29,7 +29,7 @@ class ServicesCorporaTest extends FactsCorpora {
     private static final String PRINT = "BEGIN { for (i = 2; i < ARGC; i++) ARGV[i] = \"\" } { print }\n";
 
     @Test
-    void unitsOfSystemd() throws IOException {
+    void parsesSystemdUnits() throws IOException {
         for (String host : List.of("ubuntu-18.04")) {
             Map<String, JsonNode> units = byName(json(host, "systemctl"), "unit");
             units(units.values().stream()
@@ -85,7 +85,7 @@ class ServicesCorporaTest extends FactsCorpora {
     }
 
     @Test
-    void servicesOfOpenRc() throws IOException {
+    void parsesOpenRcServices() throws IOException {
         for (Path file : files("openrc.OpenrcStatus")) {
             JsonNode sample = JSON.readTree(file.toFile());
             List<String> services = texts(sample.get("output")).stream()

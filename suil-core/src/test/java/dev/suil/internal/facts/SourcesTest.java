@@ -499,13 +499,13 @@ class SourcesTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    void answerMeansWhatItSays(Sample<?, ?> sample) {
+    void validAnswerIsParsed(Sample<?, ?> sample) {
         assertThat(sample.parse(sample.output().getBytes(UTF_8))).isEqualTo(sample.meaning());
     }
 
     @ParameterizedTest
     @MethodSource("samples")
-    void answerThatIsCutOffIsNeverTakenForAbsence(Sample<?, ?> sample) {
+    void truncatedAnswerIsNeverTreatedAsAbsence(Sample<?, ?> sample) {
         byte[] whole = sample.output().getBytes(UTF_8);
         for (int length = 0; length < whole.length; length++) {
             byte[] part = Arrays.copyOf(whole, length);
@@ -515,7 +515,7 @@ class SourcesTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    void answerThatIsSomethingElseIsRefusedAndNotRepeated(Sample<?, ?> sample) {
+    void unexpectedAnswerIsRefusedAndNotEchoed(Sample<?, ?> sample) {
         for (String other : List.of("sh: stat: not found\n", "s3cret\n\n", "\u0000\n", sample.output() + "s3cret\n")) {
             assertThatExceptionOfType(FactException.class)
                     .as(other)

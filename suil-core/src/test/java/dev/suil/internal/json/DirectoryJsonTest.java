@@ -33,7 +33,7 @@ class DirectoryJsonTest {
     private static final Mapping EMPTY = new Mapping(Entries.empty(), HERE);
 
     @Test
-    void aDirectoryIsPrintedWhole() throws IOException {
+    void completeDirectoryIsPrinted() throws IOException {
         Node node = node(
                 "web-01.example.com",
                 new OsFacts("debian", "12", "debian", null, "x86_64"),
@@ -114,7 +114,7 @@ class DirectoryJsonTest {
     }
 
     @Test
-    void aRunOfAllSaysWhatItSeesAndSets() throws IOException {
+    void fullRunPrintsItsScopeAndOverrides() throws IOException {
         assertThat(config(Run.all().scope(Run.Scope.WORKSPACE).set("a.b=1")).replaceAll("\\s", ""))
                 .startsWith("{\"run\":{\"all\":true,\"scope\":\"workspace\",\"set\":[\"a.b=1\"]},");
     }
@@ -129,7 +129,7 @@ class DirectoryJsonTest {
     }
 
     @Test
-    void aProblemHasEveryFieldAndNullIfThereIsNothingToSay() throws IOException {
+    void problemHasEveryFieldWithNullForMissingValues() throws IOException {
         Problem full = Problem.of(ProblemCode.MERGE_TYPE_MISMATCH, new Origin("data/a.yaml", 3, 5), "no")
                 .withNode("n")
                 .withPath(KeyPath.of("app", "a.b"))

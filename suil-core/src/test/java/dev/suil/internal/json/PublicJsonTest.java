@@ -32,7 +32,7 @@ class PublicJsonTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"0", "-0", "7", "-12", "18446744073709551616", "1.10", "-0.50", "1e3", "1E+3", "1.5e-10", "0.0"})
-    void aNumberThatJsonHasIsPrintedAsWritten(String text) throws IOException {
+    void validJsonNumberIsPrintedAsWritten(String text) throws IOException {
         assertThat(json(new Scalar(Scalar.Type.FLOAT, text, HERE))).isEqualTo(text);
     }
 
@@ -44,12 +44,12 @@ class PublicJsonTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0644", "-07", "+1", ".5", "1.", "+.5e3", "1.e3", ".inf", "-.INF", ".nan", "00", "-"})
-    void aNumberThatJsonHasNotIsPrintedAsItsText(String text) throws IOException {
+    void numberThatJsonCannotRepresentIsPrintedAsAString(String text) throws IOException {
         assertThat(json(new Scalar(Scalar.Type.FLOAT, text, HERE))).isEqualTo('"' + text + '"');
     }
 
     @Test
-    void otherScalarsArePrintedAsWhatTheyAre() throws IOException {
+    void otherScalarsKeepTheirType() throws IOException {
         Value list = new Sequence(
                 List.of(
                         Scalar.text("yes\n\"é\"", HERE),
@@ -77,7 +77,7 @@ class PublicJsonTest {
     }
 
     @Property
-    void everyValueIsValidJsonAndTheTreeSaysTheSame(@ForAll("values") Value value) throws IOException {
+    void everyValueIsValidJsonAndMatchesTheTree(@ForAll("values") Value value) throws IOException {
         String text = json(value);
         assertThat(JsonMapper.builder()
                         .disable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)

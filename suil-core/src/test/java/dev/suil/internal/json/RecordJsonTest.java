@@ -18,7 +18,7 @@ final class RecordJsonTest {
             @Nullable String ended, boolean interrupted, List<Step> steps, Map<String, List<String>> modules) {}
 
     @Test
-    void componentsAreByNameInOrderWithoutThoseThatAreNull() throws IOException {
+    void nonNullComponentsAreWrittenByNameInOrder() throws IOException {
         Run run = new Run(
                 null,
                 true,

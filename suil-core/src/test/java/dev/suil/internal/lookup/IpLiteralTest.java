@@ -10,7 +10,7 @@ class IpLiteralTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"192.0.2.1", "0.0.0.0", "255.255.255.255", "192.0.2.0/24", "10.0.0.0/0"})
-    void isIpv4(String text) {
+    void recognisesIpv4(String text) {
         assertThat(IpLiteral.is(text, Ip.V4)).isTrue();
         assertThat(IpLiteral.is(text, Ip.V6)).isFalse();
     }
@@ -29,7 +29,7 @@ class IpLiteralTest {
                 "1:2:3:4:5:6:192.0.2.1",
                 "1:2:3:4:5:6:7::"
             })
-    void isIpv6(String text) {
+    void recognisesIpv6(String text) {
         assertThat(IpLiteral.is(text, Ip.V6)).isTrue();
         assertThat(IpLiteral.is(text, Ip.V4)).isFalse();
     }
@@ -61,7 +61,7 @@ class IpLiteralTest {
                 "-1",
                 " 192.0.2.1"
             })
-    void isNotAnAddress(String text) {
+    void rejectsInvalidAddresses(String text) {
         assertThat(IpLiteral.is(text, Ip.V4)).isFalse();
         assertThat(IpLiteral.is(text, Ip.V6)).isFalse();
         assertThat(IpLiteral.is(text, Ip.ANY)).isTrue();

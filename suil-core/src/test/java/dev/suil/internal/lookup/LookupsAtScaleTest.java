@@ -33,7 +33,7 @@ class LookupsAtScaleTest {
 
     @ParameterizedTest
     @EnumSource(Self.class)
-    void everyNodeIsReadOnceHoweverManyAsk(Self self) {
+    void everyNodeIsReadOnceForAnyNumberOfLookups(Self self) {
         for (int size : List.of(100, 1000)) {
             reads.set(0);
             askEach(fleet(size), self);
@@ -42,7 +42,7 @@ class LookupsAtScaleTest {
     }
 
     @Test
-    void thoseWhoAskForAllShareOneList() {
+    void lookupsOfAllNodesShareOneList() {
         List<Sequence> answers = askEach(fleet(100), Self.INCLUDE);
         assertThat(answers)
                 .allSatisfy(answer -> assertThat(answer.items())
@@ -51,7 +51,7 @@ class LookupsAtScaleTest {
     }
 
     @Test
-    void thoseWhoAskForTheOthersGetAllButTheirOwnInOrder() {
+    void lookupsOfOtherNodesOmitTheCurrentNodeAndKeepTheOrder() {
         List<Node> fleet = fleet(50);
         List<Sequence> answers = askEach(fleet, Self.EXCLUDE);
         List<Value> all = askEach(fleet, Self.INCLUDE).get(0).items();

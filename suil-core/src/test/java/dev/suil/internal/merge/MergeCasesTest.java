@@ -88,7 +88,7 @@ class MergeCasesTest {
     private static final Origin HERE = new Origin("f", 1, 1);
 
     @Test
-    void casesOfOurKindsGiveWhatTheirToolGivesOrDifferByDecision(TestReporter reporter) throws IOException {
+    void supportedCasesMatchTheirOriginalToolOrDifferOnPurpose(TestReporter reporter) throws IOException {
         Path folder = Corpora.folder("merge-cases");
         List<Path> files;
         try (Stream<Path> all = Files.walk(folder)) {

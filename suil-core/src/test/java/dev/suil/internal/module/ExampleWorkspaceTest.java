@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ExampleWorkspaceTest {
 
     @Test
-    void theExampleOfTheDocumentationHasNothingWrongAndNothingOdd(@TempDir Path cache) {
+    void documentedExampleHasNoErrorsOrWarnings(@TempDir Path cache) {
         Checked checked = Suil.open(Path.of("../docs/example"), cache).check();
 
         assertThat(checked.problems()).isEmpty();

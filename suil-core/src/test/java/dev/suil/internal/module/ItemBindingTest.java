@@ -52,7 +52,7 @@ class ItemBindingTest {
             run_handlers: later | later | 'run_handlers' takes yes or no, not 'later'
             authorized_key: ann | authorized_key | 'authorized_key' needs 'key'
             """)
-    void aWrongFieldIsReportedAtItsPlace(String fields, String at, String message) {
+    void aWrongFieldIsReportedAtItsLocation(String fields, String at, String message) {
         List<Problem> problems = Workspace.problems(() -> declare("- {" + fields + "}", "word: many"));
 
         assertThat(problems).extracting(Problem::message).containsExactly(message);
@@ -91,7 +91,7 @@ class ItemBindingTest {
     }
 
     @Test
-    void whatATemplateLeavesEmptyIsNotSet() {
+    void fieldThatRendersEmptyIsNotSet() {
         assertThat(declare("- {group: a, gid: '{{ empty }}', system: '{{ empty }}'}", "empty: ''"))
                 .extracting(DeclaredResource::resource)
                 .isEqualTo(declare("- {group: a}", "{}").stream()
@@ -100,7 +100,7 @@ class ItemBindingTest {
     }
 
     @Test
-    void theOwnerOfAGroupIsNotThatOfAnAbsentFile() {
+    void groupOwnerDoesNotApplyToAnAbsentFile() {
         assertThat(declare("- {owner: web, resources: [{file: /a, absent: yes}, {file: /b, content: ''}]}", "{}"))
                 .extracting(one -> one.resource().id().toString())
                 .containsExactly("file /a", "file /b");
@@ -119,7 +119,7 @@ class ItemBindingTest {
     }
 
     @Test
-    void theOwnerOfAGroupIsNotThatOfADatabase() {
+    void groupOwnerDoesNotApplyToADatabase() {
         assertThat(declare("- {owner: web, resources: [{postgresql_database: shop}]}", "{}"))
                 .extracting(DeclaredResource::resource)
                 .isEqualTo(declare("- {postgresql_database: shop}", "{}").stream()
@@ -134,7 +134,7 @@ class ItemBindingTest {
     }
 
     @Test
-    void aListThatATemplateLeavesEmptyIsNotSetAndAnEmptyListIs() {
+    void listThatRendersEmptyIsUnsetButAnExplicitEmptyListIsSet() {
         List<?> none = declare("- {postgresql_user: ann}", "{}").stream()
                 .map(DeclaredResource::resource)
                 .toList();

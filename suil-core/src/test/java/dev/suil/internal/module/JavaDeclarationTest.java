@@ -61,7 +61,7 @@ class JavaDeclarationTest {
     }
 
     @Test
-    void aResourceIsDeclaredByItsFieldsInTheOrderInWhichItIsNamed() {
+    void resourcesAreDeclaredWithTheirFieldsInCallOrder() {
         module("""
                         var first = resources.file("/etc/first");
                         resources.packages("tree", "less").notifies("again");
@@ -86,7 +86,7 @@ class JavaDeclarationTest {
     }
 
     @Test
-    void allThatIsWrongWithDeclaredResourcesIsFound() {
+    void allErrorsInDeclaredResourcesAreReported() {
         module("""
                         resources.file("/etc/first").mode("rwx");
                         resources.file("relative");
@@ -110,7 +110,7 @@ class JavaDeclarationTest {
     }
 
     @Test
-    void whatTheConfigurationLeavesOutIsNotAValueOfAField() {
+    void missingConfigurationValueIsRefusedAsAFieldValue() {
         module("""
                         resources.file("/etc/x").content((String) configuration.get("text")).mode("0644");
                         resources.file((String) configuration.get("path"));
@@ -124,7 +124,7 @@ class JavaDeclarationTest {
     }
 
     @Test
-    void aCheckOfTheModuleReportsThePlaceInTheDataAndItsOwn() {
+    void moduleCheckReportsLocationsInTheDataAndTheCode() {
         module("""
                         resources.problem("ports.1", "the port is taken");
                         resources.problem("", "too little is said");
@@ -144,7 +144,7 @@ class JavaDeclarationTest {
     }
 
     @Test
-    void whatAModuleProbesForIsAskedBeforeItDeclares() {
+    void probesAreReadBeforeTheModuleDeclaresResources() {
         workspace.file("modules/x/X.java", """
                         import dev.suil.module.Resources;
                         import dev.suil.resource.*;

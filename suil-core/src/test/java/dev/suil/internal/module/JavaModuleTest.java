@@ -108,7 +108,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void anotherLoadTakesTheCompiledClassesAndChangedSourcesAreCompiledAgain() throws IOException {
+    void compiledClassesAreReusedUntilTheSourcesChange() throws IOException {
         workspace.load("m");
         Path entry = compiled().get(0);
         Files.writeString(entry.resolve("mark"), "still here");
@@ -122,7 +122,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void theCacheIsForItsUserAloneAndNothingHalfMadeStaysInIt() throws IOException {
+    void cacheIsPrivateAndKeepsNoPartialResults() throws IOException {
         workspace.file("modules/m/src/Note.java", "class {").problems("m", "{}");
 
         assertThat(compiled()).isEmpty();
@@ -137,7 +137,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void everyCompileErrorIsAProblemAtItsPlaceInTheCompilersWords() {
+    void everyCompileErrorIsReportedWithItsLocationAndTheCompilerMessage() {
         workspace.file(
                 "modules/m/src/Note.java",
                 "package greeting;\n\tclass Note { Foo x; }\nclass Y { int i = \"ä\" + 1; }\n");
@@ -176,7 +176,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void anExceptionOfTheModuleIsAProblemAtItsLine() {
+    void anExceptionOfTheModuleIsReportedAtItsLine() {
         module("        throw new IllegalArgumentException(\"odd: \" + configuration.get(\"a\"));");
 
         assertThat(workspace.problems("x", "a: 1.10"))
@@ -189,7 +189,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void whatAClassThrowsWhenItIsLoadedIsReportedToo() {
+    void exceptionDuringClassLoadingIsReported() {
         workspace.file("modules/x/X.java", """
                         public class X implements dev.suil.module.Module<java.util.Map> {
                             static final int PORT = Integer.parseInt("none");
@@ -206,7 +206,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void anExceptionOfTheModuleIsNotShownOnceItMayHoldAPlainText() {
+    void moduleExceptionIsHiddenIfItMayContainASecret() {
         module("        throw new IllegalArgumentException(\"odd: \" + configuration.get(\"token\"));");
 
         assertThat(Workspace.problems(
@@ -237,7 +237,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void everyViolationOfTheConfigurationRecordIsReportedAtItsPlaceInTheData() {
+    void everyViolationOfTheConfigurationRecordIsReportedAtItsLocationInTheData() {
         assertThat(workspace.problems("m", """
                         nmae: a
                         loud: perhaps
@@ -279,7 +279,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void aJarIsAModuleByItsService() throws IOException {
+    void jarProvidesItsModuleAsAService() throws IOException {
         module("        resources.handler(\"from jar\", dev.suil.resource.Operation.of(\"x\", \"true\"));")
                 .load("x");
         Path classes = compiled().get(0);

@@ -56,7 +56,7 @@ class ModuleLoaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"../m", "a/b", "", ".git", "-x", "role", "modules"})
-    void aNameThatIsNoneReachesNoFolder(String name) {
+    void invalidNameReadsNoFolder(String name) {
         workspace.file("m/module.yaml", "").file("modules/a/b/module.yaml", "");
 
         assertThat(problems(name)).extracting(Problem::code).containsExactly(ProblemCode.WORKSPACE_NAME);
@@ -72,7 +72,7 @@ class ModuleLoaderTest {
     }
 
     @Test
-    void theDigestIsOfTheCodeAlone() {
+    void digestCoversOnlyTheCode() {
         workspace.file("modules/m/module.yaml", "").file("modules/m/files/a", "1");
         String digest = workspace.load("m").digest();
 
@@ -97,7 +97,7 @@ class ModuleLoaderTest {
     }
 
     @Test
-    void theDigestDependsOnNamesAndContentsAndNotOnWhereOrInWhichOrderTheyWereWritten() {
+    void digestDependsOnNamesAndContentsButNotOnLocationOrWriteOrder() {
         workspace.file("modules/a/module.yaml", "").file("modules/a/x", "1").file("modules/a/y", "2");
         workspace.file("modules/b/y", "2").file("modules/b/x", "1").file("modules/b/module.yaml", "");
         workspace.file("modules/c/module.yaml", "").file("modules/c/x", "2").file("modules/c/y", "1");
@@ -154,7 +154,7 @@ class ModuleLoaderTest {
     }
 
     @Test
-    void aCheckoutOfAnotherVersionOrPinIsAnotherFolder() {
+    void eachVersionAndPinHasItsOwnCheckoutFolder() {
         assertThat(List.of(
                         git("").checkout(folder),
                         git(", commit: " + COMMIT).checkout(folder),
@@ -190,7 +190,7 @@ class ModuleLoaderTest {
     }
 
     @Test
-    void anErrorInModulesYamlIsReportedBesides() {
+    void errorInModulesYamlIsAlsoReported() {
         workspace.file("modules.yaml", "moduls: {}\n").file("modules/m/module.yaml", "x: 1\n");
 
         assertThat(problems("m"))

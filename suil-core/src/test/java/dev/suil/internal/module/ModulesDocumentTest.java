@@ -46,7 +46,7 @@ class ModulesDocumentTest {
     }
 
     @Test
-    void theModuleThatIsDataDeclaresItsPages() throws IOException {
+    void yamlModuleDeclaresItsPages() throws IOException {
         Mapping data = (Mapping) Objects.requireNonNull(YamlReader.readLayer(
                         Files.readAllBytes(folder.resolve("modules/hello/data/main.yaml")), "data/main.yaml")
                 .root());
@@ -69,7 +69,7 @@ class ModulesDocumentTest {
     }
 
     @Test
-    void theModulesFileIsRightButForWhatIsStillToBeInstalled() throws IOException {
+    void modulesFileIsValidExceptForUninstalledModules() throws IOException {
         Matcher file = Pattern.compile("## From a repository\n\n```yaml\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(DOCUMENT));
         assertThat(file.find()).isTrue();
@@ -81,7 +81,7 @@ class ModulesDocumentTest {
     }
 
     @Test
-    void theModuleInJavaDeclaresItsGreetings() {
+    void javaModuleDeclaresItsGreetings() {
         assertThat(declare("greeting", Workspace.configuration("text: Hello\nloud: yes\nnames: [a, b]"))
                         .resources())
                 .extracting(one -> one.resource().id().toString())

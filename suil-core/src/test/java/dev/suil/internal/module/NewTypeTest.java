@@ -33,7 +33,7 @@ class NewTypeTest {
     private Path folder;
 
     @Test
-    void theTypeOfTheDocumentationIsCompleteAndPlans() throws IOException, ClassNotFoundException {
+    void documentedTypeIsCompleteAndProducesAPlan() throws IOException, ClassNotFoundException {
         Matcher java = Pattern.compile("```java\n(package .*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(Path.of("..", "docs", "architecture.md")));
         assertThat(java.find()).isTrue();

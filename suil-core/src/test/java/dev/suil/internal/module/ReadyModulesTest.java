@@ -92,7 +92,7 @@ class ReadyModulesTest {
     }
 
     @Test
-    void manualSaysWhatTheModulesTake() throws IOException {
+    void manualDocumentsTheModuleSettings() throws IOException {
         String page = Files.readString(PAGE);
         int first = page.indexOf("\n## ") + 1;
         StringBuilder text = new StringBuilder(page.substring(0, first));

@@ -49,7 +49,7 @@ class TemplateFilesTest {
     }
 
     @Test
-    void listsAndMappingsCanBeWalked() {
+    void listsAndMappingsCanBeIterated() {
         assertThat(render(
                         "{% for s in sites %}{{ loop.index }}{{ s.name }} {% if loop.last %}of {{ loop.length }} {% endif %}{% endfor %}"
                                 + "{% for e in ports %}{{ e.key }}={{ e.value }} {% endfor %}"
@@ -70,7 +70,7 @@ class TemplateFilesTest {
 
     /** Without the schema, each of these names would need a {@code default}. */
     @Test
-    void whatTheSchemaKnowsIsNeverMissing() {
+    void keyDeclaredInTheSchemaIsNeverMissing() {
         workspace.file("modules/m/schema.yaml", """
                 properties:
                   title: {type: string}
@@ -105,7 +105,7 @@ class TemplateFilesTest {
         "~, no",
         "text, yes"
     })
-    void conditionsUseTheOneTruth(String value, String answer) {
+    void conditionsUseTheCommonTruthRules(String value, String answer) {
         String template = "{% if v %}yes{% else %}no{% endif %}"
                 + " {% if not v %}no{% else %}yes{% endif %}"
                 + " {% if v and true %}yes{% elseif true %}no{% endif %}"
@@ -118,7 +118,7 @@ class TemplateFilesTest {
     }
 
     @Test
-    void inAConditionWhatIsAbsentIsNotTrue() {
+    void absentValueIsFalseInACondition() {
         assertThat(render(
                         "{% if site.tls %}a{% elseif site.tls.on == 'x' and site %}b{% else %}c{% endif %}{{ site.q ? 1 : 2 }}",
                         "site: {}"))
@@ -146,7 +146,7 @@ class TemplateFilesTest {
     }
 
     @Test
-    void renderingLeavesNothingBehindForTheNext() {
+    void renderingKeepsNoState() {
         workspace.file("modules/m/templates/t", "{% set n = n + 1 %}{{ n }}");
         LoadedModule module = workspace.load("m");
 
@@ -182,7 +182,7 @@ class TemplateFilesTest {
                 "{% include '../module.yaml' %} | there is no template '../module.yaml' | ",
                 "{% include 't' %} | templates include each other more than 50 deep | "
             })
-    void anErrorIsAtItsLineOfTheTemplateAndNamesWhoAskedForIt(String line, String message, String hint) {
+    void errorNamesTheTemplateLineAndTheCaller(String line, String message, String hint) {
         Problem problem = problem("first\n\n" + line + "\nlast\n", "name: x");
 
         assertThat(problem.code()).isEqualTo(ProblemCode.MODULE_TEMPLATE);
@@ -207,12 +207,12 @@ class TemplateFilesTest {
                 "{{ name }}{% if 1 == host.nothing %}{% endif %} | 27",
                 "{% nosuch %}                                   | 1"
             })
-    void anUnknownNameIsAtItsColumn(String line, int column) {
+    void unknownNameIsReportedAtItsColumn(String line, int column) {
         assertThat(problem("first\n" + line, "name: x").place()).hasToString("modules/m/templates/t:2:" + column);
     }
 
     @Test
-    void anErrorInAnIncludedTemplateIsPlacedThere() {
+    void errorInAnIncludedTemplateIsReportedInThatTemplate() {
         workspace.file("modules/m/templates/part", "\n{{ nothing }}");
 
         assertThat(problem("{% include 'part' %}", "{}").place()).hasToString("modules/m/templates/part:2:4");
@@ -257,7 +257,7 @@ class TemplateFilesTest {
     }
 
     @Test
-    void aMissingTemplateIsAProblemAtTheItemWithASuggestion() {
+    void aMissingTemplateIsReportedAtTheItemWithASuggestion() {
         workspace.file("modules/m/templates/tt", "x");
 
         assertThat(workspace.problems("m", "{}"))

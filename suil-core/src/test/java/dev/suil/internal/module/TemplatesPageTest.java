@@ -21,7 +21,7 @@ class TemplatesPageTest {
     private static final Path PAGE = Path.of("..", "docs", "reference", "templates.md");
 
     @Test
-    void thePageListsWhatTheCodeKnows() throws IOException {
+    void pageMatchesTheImplementation() throws IOException {
         Map<String, Map<String, String>> tables = new LinkedHashMap<>(Templates.reference());
         tables.put("Names", ModuleScope.described());
         String page = Files.readString(PAGE);

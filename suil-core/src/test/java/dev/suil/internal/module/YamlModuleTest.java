@@ -73,7 +73,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void numbersCanBeReckonedWithAndCompared() {
+    void numbersSupportArithmeticAndComparison() {
         assertThat(thing(
                                 "{thing: a, content: '{{ port + 1 }} {% if mode > 600 %}more{% endif %}"
                                         + "{% if version == \"1.10\" %} same{% endif %}'}",
@@ -84,7 +84,7 @@ class YamlModuleTest {
 
     @ParameterizedTest
     @CsvSource({"yes, true", "No, false", "ON, true", "off, false", "true, true", "False, false", "'\"yes\"', true"})
-    void booleansAreWrittenAsPeopleWriteThem(String written, String flag) {
+    void commonBooleanSpellingsAreAccepted(String written, String flag) {
         assertThat(thing("{thing: a, wanted: " + written + "}", "{}").said()).containsEntry("wanted", flag);
         assertThat(thing("{thing: a, wanted: '{{ on }}'}", "on: " + written).said())
                 .containsEntry("wanted", flag);
@@ -110,7 +110,7 @@ class YamlModuleTest {
         "run: []",
         "content: {a: b}"
     })
-    void aValueThatAFieldDoesNotTakeIsAProblemAtThatValue(String field) {
+    void invalidFieldValueIsReportedAtThatValue(String field) {
         List<Problem> problems =
                 module("resources:\n  - thing: a\n    " + field + "\n").problems("m", "{}");
 
@@ -121,7 +121,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void aCommandIsAShellLineOrWords() {
+    void commandIsAShellLineOrAnArgumentList() {
         assertThat(thing("{thing: a, run: 'echo $HOME'}", "{}").said()).containsEntry("run", "true echo $HOME");
         assertThat(thing("{thing: a, run: [echo, 'a b']}", "{}").said()).containsEntry("run", "false echo 'a b'");
         assertThat(thing("{thing: a, run: '{{ words }}'}", "words: [echo, 1]").said())
@@ -136,7 +136,7 @@ class YamlModuleTest {
                 "'{{ environment }}'",
                 "'{{ lines }}'",
             })
-    void variablesAreAMappingOrLinesHoweverTheyAreGiven(String variables) {
+    void variablesCanBeAMappingOrLines(String variables) {
         assertThat(thing(
                                 "{thing: a, variables: " + variables + "}",
                                 "port: 0755\nenvironment: {A: x, B: 0755}\nlines: [A=x, B=0755]")
@@ -153,7 +153,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void aTypesOwnKeyMayBeACommand() {
+    void typeKeyCanContainACommand() {
         assertThat(thing("{job: [run, 'a b'], at: noon}", "{}").name()).isEqualTo("run 'a b'");
     }
 
@@ -186,7 +186,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void eachOfNothingDeclaresNothingButOfAnUnknownPathIsAProblem() {
+    void eachOverAnEmptyValueDeclaresNothingButAnUnknownPathIsAProblem() {
         module("resources: [{each: sites, thing: '{{ item }}'}]");
 
         assertThat(workspace.things("m", "sites: []")).isEmpty();
@@ -205,13 +205,13 @@ class YamlModuleTest {
         "not enabled, enabled: off, 1", "not enabled, enabled: on, 0", "a.b, a: {b: [x]}, 1", "a.b, a: {b: []}, 0",
         "os.family, a: 1, 1", "list.1, 'list: [no, yes]', 1", "list.0, 'list: [no, yes]', 0"
     })
-    void whenAsksForTheOneTruth(String when, String configuration, int declared) {
+    void whenUsesTheCommonTruthRules(String when, String configuration, int declared) {
         assertThat(module("resources: [{thing: a, when: " + when + "}]").things("m", configuration))
                 .hasSize(declared);
     }
 
     @Test
-    void whenMayAskAboutTheItem() {
+    void whenCanReferToTheItem() {
         assertThat(module("resources: [{each: sites, thing: '{{ item.name }}', when: not item.off}]")
                         .things("m", "sites: [{name: a}, {name: b, off: yes}]"))
                 .extracting(Thing::name)
@@ -219,14 +219,14 @@ class YamlModuleTest {
     }
 
     @Test
-    void whenThatIsFalseAsksForNothingElse() {
+    void falseWhenSkipsTheOtherFields() {
         assertThat(module("resources: [{when: tls.on, each: tls.certificates, thing: '{{ tls.name }}'}]")
                         .things("m", "tls: {on: no}"))
                 .isEmpty();
     }
 
     @Test
-    void notifyNamesHandlersOneOrMore() {
+    void notifyAcceptsOneOrMoreHandlers() {
         List<DeclaredResource> declared = module("""
                         resources:
                           - {thing: a, notify: "reload {{ service }}"}
@@ -319,7 +319,7 @@ class YamlModuleTest {
         "rebuild indx, did you mean 'rebuild index'?",
         "rebot, did you mean 'reboot'?"
     })
-    void notifyOfNoHandlerIsAProblemWithASuggestion(String notify, String hint) {
+    void unknownHandlerInNotifyGetsASuggestion(String notify, String hint) {
         module("resources:\n  - thing: a\n    notify: " + notify + "\nhandlers: {rebuild index: {command: x}}");
 
         assertThat(workspace.problems("m", "{}"))
@@ -328,7 +328,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void asNamesTheUserOfTheOperationsThatNameNone() {
+    void asSetsTheDefaultUserOfOperations() {
         List<DeclaredResource> declared =
                 module("resources: [{thing: a, as: '{{ user }}'}]").declare("m", "user: alice");
 
@@ -341,12 +341,12 @@ class YamlModuleTest {
     }
 
     @Test
-    void aFieldMayBeCalledLikeAnotherType() {
+    void fieldCanHaveTheNameOfAnotherType() {
         assertThat(thing("{job: x, thing: a}", "{}").name()).isEqualTo("a");
     }
 
     @Test
-    void fieldsBelowTheirTypeAreOneProblemThatSaysWhereTheyAre() {
+    void fieldsNestedUnderTheirTypeAreReportedAsOneProblem() {
         module("resources:\n  - name: x\n    thing:\n      template: t\n");
 
         assertThat(workspace.problems("m", "{}"))
@@ -356,7 +356,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void everythingThatIsWrongIsReportedAtOnceAndInItsPlace() {
+    void allErrorsAreReportedTogetherWithTheirLocations() {
         module("""
                 descripton: A module
                 resources:
@@ -391,7 +391,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void everythingThatIsWrongForANodeIsReportedAtOnceAndOnce() {
+    void allErrorsOfANodeAreReportedTogetherWithoutDuplicates() {
         module("""
                 resources:
                   - {thing: "{{ nmae }}"}
@@ -442,7 +442,7 @@ class YamlModuleTest {
                 "content: '{{ nothing }}'",
                 "wanted: '{{ token }}'"
             })
-    void noProblemShowsAPlainText(String field) {
+    void noProblemShowsADecryptedSecret(String field) {
         module("resources:\n  - thing: a\n    " + field + "\n");
 
         List<Problem> problems =

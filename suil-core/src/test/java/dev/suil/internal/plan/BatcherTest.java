@@ -42,13 +42,13 @@ final class BatcherTest {
     }
 
     @Test
-    void nothingIsMovedOverWhatIsChangedInBetween() {
+    void operationsAreNotMovedAcrossOtherChanges() {
         assertThat(join(load("a"), other("f"), load("b"), load("c")))
                 .containsExactly("a: load a", "f: write f", "b: load b c", "c: with b");
     }
 
     @Test
-    void whatComesBeforeTheFirstStaysBeforeAll() {
+    void operationBeforeTheFirstMemberRunsBeforeTheBatch() {
         PlannedResource repaired = planned("a", Operation.of("repair", "repair"), Load.of("x", List.of("a")));
 
         assertThat(join(repaired, load("b"))).containsExactly("a: repair, load a b", "b: with a");
@@ -63,7 +63,7 @@ final class BatcherTest {
     }
 
     @Test
-    void kindsAndUsersAreKeptApart() {
+    void differentKindsAndUsersAreNotBatchedTogether() {
         assertThat(join(
                         load("a"),
                         planned("b", Load.of("y", List.of("b"))),

@@ -42,7 +42,7 @@ final class ContentDiffTest {
     }
 
     @Test
-    void cutsALongDiff() {
+    void truncatesALongDiff() {
         String to = IntStream.range(0, 3_000).mapToObj(i -> "line " + i + "\n").collect(Collectors.joining());
 
         assertThat(diff(null, to))
@@ -55,7 +55,7 @@ final class ContentDiffTest {
     }
 
     @Test
-    void doesNotCompareWhatIsHuge() {
+    void doesNotCompareHugeContent() {
         assertThat(diff("a\n".repeat(100_000), "b\n".repeat(100_000)))
                 .startsWith("too long to compare: 200000 bytes")
                 .hasLineCount(1);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 final class DeclarationChecksTest {
 
     @Test
-    void twoDeclarationsForOneResourceNameBothPlaces() {
+    void twoDeclarationsForOneResourceNameBothLocations() {
         DeclaredResource other =
                 new DeclaredResource(Setting.of("a", "2"), List.of(), new Origin("modules/n/module.yaml", 9, 3));
 
@@ -42,7 +42,7 @@ final class DeclarationChecksTest {
     }
 
     @Test
-    void twoCommandsOfTheSameWordsNeedNames() {
+    void twoIdenticalCommandsNeedNames() {
         assertThat(DeclarationChecks.problems(List.of(module("m", psql("psql", "/ann"), psql("psql", "/bob")))))
                 .extracting(Problem::hint)
                 .containsExactly("give each its own 'name'");
@@ -63,7 +63,7 @@ final class DeclarationChecksTest {
     }
 
     @Test
-    void aFileThatIsWrittenAndEditedNamesBothPlaces() {
+    void aFileThatIsWrittenAndEditedNamesBothLocations() {
         DeclaredResource whole = declared(FileResource.of("/etc/x", Bytes.of("a"), Attributes.ANY));
         DeclaredResource part = new DeclaredResource(
                 new BlockResource(
@@ -95,7 +95,7 @@ final class DeclarationChecksTest {
     }
 
     @Test
-    void aHandlerThatThereIsNotIsSuggestedTheNearest() {
+    void unknownHandlerGetsASuggestion() {
         List<Problem> problems = DeclarationChecks.problems(List.of(
                 module("m", set("a", "1", "relaod web"), set("b", "1", "n/none"), set("c", "1", "gone/h")),
                 module("n")));
@@ -112,7 +112,7 @@ final class DeclarationChecksTest {
     }
 
     @Test
-    void builtInAndOtherModulesHandlersAreKnown() {
+    void builtInHandlersAndHandlersOfOtherModulesAreKnown() {
         assertThat(DeclarationChecks.problems(List.of(
                         module("m", set("a", "1", "reload web", "restart web", "reboot", "n/h", "n/reload web")),
                         module("n"))))
@@ -120,14 +120,14 @@ final class DeclarationChecksTest {
     }
 
     @Test
-    void aSecretInWhatAResourceIsAboutIsRefused() {
+    void secretInAResourceIdIsRefused() {
         assertThat(problems(declarations(set("sha256:0", "1")), declarations(set("plain", "1"))))
                 .contains("a secret in the path or name of setting sha256:0")
                 .doesNotContain("plain");
     }
 
     @Test
-    void aSecretInWhatIsReadIsRefused() {
+    void secretInAFactQueryIsRefused() {
         assertThat(problems(
                         declarations(declared(new Setting("a", "sha256:0", "1", ""))),
                         declarations(declared(new Setting("a", "plain", "1", "")))))
@@ -157,7 +157,7 @@ final class DeclarationChecksTest {
     }
 
     @Test
-    void eachResourceIsPairedWithTheOneThatIsAboutTheSame() {
+    void publicAndPrivateRenderingsArePairedByResourceId() {
         Desired desired = Desired.of(
                 "m",
                 declarations(set("a", "sha256:0"), set("b", "1"), set("c", "sha256:1")),

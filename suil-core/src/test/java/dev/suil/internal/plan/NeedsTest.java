@@ -255,7 +255,7 @@ class NeedsTest {
 
     @ParameterizedTest
     @MethodSource("mistakes")
-    void missingPrerequisiteIsReportedWithItsPlace(Mistake mistake) {
+    void missingPrerequisiteIsReportedWithItsLocation(Mistake mistake) {
         NodePlan plan = plan(mistake.resource(), file("/etc/other", ANY));
 
         assertThat(plan.problems()).singleElement().satisfies(problem -> {
@@ -269,7 +269,7 @@ class NeedsTest {
 
     @ParameterizedTest
     @MethodSource("mistakes")
-    void whatIsDeclaredBeforeOrMayComeWithAPackageIsNotAMistake(Mistake mistake) {
+    void prerequisiteMayBeDeclaredEarlierOrComeFromAPackage(Mistake mistake) {
         if (mistake.earlier() != null) {
             assertThat(plan(mistake.earlier(), mistake.resource()).problems()).isEmpty();
         }
@@ -278,7 +278,7 @@ class NeedsTest {
     }
 
     @Test
-    void allMistakesOfARunAreReportedAtOnce() {
+    void allMistakesOfARunAreReportedTogether() {
         Resource[] all = mistakes().stream()
                 .filter(mistake ->
                         !mistake.resource().id().toString().matches("(mount /srv/m|file /etc/f|command build)"))
@@ -316,7 +316,7 @@ class NeedsTest {
 
     /** An archive, a Git tree and a mount create the missing folders above them, as a directory does. */
     @Test
-    void foldersAboveANewFolderAreNotAMistake() {
+    void missingParentsOfANewFolderAreNotAMistake() {
         for (Resource made : List.of(
                 directory("/opt/app/new"),
                 new ArchiveResource(

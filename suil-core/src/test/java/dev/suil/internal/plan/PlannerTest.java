@@ -46,7 +46,7 @@ final class PlannerTest {
     }
 
     @Test
-    void changesArePlannedInOrderWithTheirPlaces() {
+    void changesArePlannedInOrderWithTheirLocations() {
         NodePlan plan = plan(
                 Setting.facts("a", "", "b", "1", "c", ""), module("m", set("c", "1"), set("b", "1"), set("a", "1")));
 
@@ -56,7 +56,7 @@ final class PlannerTest {
     }
 
     @Test
-    void laterResourcesArePlannedOnWhatEarlierOnesWillChange() {
+    void laterResourcesArePlannedAgainstThePredictedState() {
         Setting second = new Setting("second", "a", "1", "");
 
         NodePlan plan = plan(Setting.facts("a", ""), module("m", set("a", "1")), module("n", declared(second)));
@@ -66,7 +66,7 @@ final class PlannerTest {
     }
 
     @Test
-    void forceIssuesOperationsIfNothingDiffers() {
+    void forceIssuesOperationsEvenIfNothingDiffers() {
         Desired forced = module("m", set("a", "1", "h")).with(true, true);
 
         NodePlan plan = plan(Setting.facts("a", "1"), forced);
@@ -101,7 +101,7 @@ final class PlannerTest {
     }
 
     @Test
-    void anotherModulesHandlerRunsAtTheLaterOfBothEnds() {
+    void handlerOfAnotherModuleRunsAfterBothModules() {
         Facts facts = Setting.facts("a", "", "b", "");
 
         NodePlan forward = plan(facts, module("m", set("a", "1", "n/h")), module("n", set("b", "1", "h")));
@@ -125,7 +125,7 @@ final class PlannerTest {
     }
 
     @Test
-    void pendingHandlersRunThoughNothingDiffers() {
+    void pendingHandlersRunEvenThoughNothingDiffers() {
         Set<HandlerRef> owed =
                 Set.of(new HandlerRef("m", "h"), new HandlerRef("gone", "h"), new HandlerRef("m", "gone"));
 
@@ -201,7 +201,7 @@ final class PlannerTest {
     }
 
     @Test
-    void whatMatchesAndMayBeChangedByAnOperationBeforeIsUndecided() {
+    void matchingResourceIsUndecidedIfAnEarlierOperationMayChangeIt() {
         NodePlan plan = plan(
                 Setting.facts("a", "", "b", "", "c", ""),
                 module("m", declared(Setting.bringing("a", "1", "b")), set("b", ""), set("c", "")));
@@ -229,7 +229,7 @@ final class PlannerTest {
     }
 
     @Test
-    void whatDiffersAnywayIsShownAsItIsNow() {
+    void resourceThatAlreadyDiffersIsShownWithItsCurrentState() {
         NodePlan plan = plan(
                 Setting.facts("a", "", "b", "old"),
                 module("m", declared(Setting.bringing("a", "1", "b")), set("b", "new")));
@@ -264,7 +264,7 @@ final class PlannerTest {
     }
 
     @Test
-    void aModuleThatIsNotTouchedIsNotPlannedButItsHandlersCanBeReached() {
+    void unselectedModuleIsNotPlannedButItsHandlersCanBeNotified() {
         Desired m = module("m", set("a", "1", "n/h"));
         Desired n = module("n", set("b", "1"));
         Desired untouched = n.with(false, false);
@@ -276,7 +276,7 @@ final class PlannerTest {
     }
 
     @Test
-    void onlyChangesThatASecretHasAPartInAreSecret() {
+    void onlyChangesThatInvolveASecretAreSecret() {
         Desired secret = Desired.of(
                 "m",
                 declarations(set("a", "sha256:0"), set("b", "1")),

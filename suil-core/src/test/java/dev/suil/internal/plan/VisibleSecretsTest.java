@@ -46,7 +46,7 @@ class VisibleSecretsTest {
     }
 
     @Test
-    void whatACommandIsGivenMayBeSecretAndWhatDecidesWhetherItRunsToo() {
+    void commandVariablesInputAndTriggersMayBeSecret() {
         Command psql = new Command(List.of("psql"), true);
         assertThat(plan(secret -> new CommandResource(
                         "set the password",

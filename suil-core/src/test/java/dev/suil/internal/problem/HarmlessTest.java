@@ -11,7 +11,7 @@ final class HarmlessTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"\u001b[2J", "a\u0007b", "\u009b31m", "\u0000", "\u202egnp.exe", "\u2066x", "\b\b\b", "\u007f"})
-    void leavesNoControlCharacter(String text) {
+    void removesControlCharacters(String text) {
         assertThat(Harmless.of(text))
                 .matches(safe -> safe.chars().noneMatch(Character::isISOControl))
                 .doesNotContain("\u202e", "\u2066");
@@ -30,7 +30,7 @@ final class HarmlessTest {
                 "##vso[task.x]",
                 "###[x"
             })
-    void leavesNoCommandOfACiSystem(String text) {
+    void disablesCiCommands(String text) {
         assertThat(Harmless.of(text))
                 .doesNotContainPattern("(?m)^[\\p{Zs}\t]*::")
                 .doesNotContainPattern("##\\w*\\[");

@@ -9,19 +9,19 @@ import org.junit.jupiter.api.Test;
 class SuggestTest {
 
     @Test
-    void aSlipOfTheHandIsRecognised() {
+    void typoIsRecognised() {
         assertThat(Suggest.hint("deploiment", List.of("modules", "deployment")))
                 .isEqualTo("did you mean 'deployment'?");
     }
 
     @Test
-    void aWordThatIsNearNothingGetsTheFewThatAreKnown() {
+    void wordWithoutACloseMatchListsTheFewKnownWords() {
         assertThat(Suggest.hint("x", List.of("modules", "deployment"))).isEqualTo("known: modules, deployment");
         assertThat(Suggest.hint("x", List.of())).isEqualTo("there are none to choose from");
     }
 
     @Test
-    void ofManyThoseThatStartAlikeAreNamedAndTheOthersCounted() {
+    void longListShowsWordsWithTheSamePrefixAndCountsTheRest() {
         List<String> fleet = IntStream.range(0, 10_000)
                 .mapToObj(i -> (i % 1000 == 7 ? "db-" : "web-") + i + ".example.com")
                 .toList();

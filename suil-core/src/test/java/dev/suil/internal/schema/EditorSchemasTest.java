@@ -53,7 +53,7 @@ class EditorSchemasTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void everySchemaIsOne(String name) {
+    void everySchemaIsValid(String name) {
         JsonNode schema = EditorSchemas.of(name, example(), types());
         String dialect = SpecificationVersion.DRAFT_2020_12.getDialectId();
         assertThat(registry().getSchema(SchemaLocation.of(dialect)).validate(schema))
@@ -186,7 +186,7 @@ class EditorSchemasTest {
     }
 
     @Test
-    void keysAreThoseThatTheReadersKnow() {
+    void schemaKeysMatchTheKeysOfTheReaders() {
         JsonNode common = EditorSchemas.of("common", KnownNames.NONE, types());
         assertThat(keys(common)).isEqualTo(CommonFile.KEYS);
         assertThat(keys(common.at("/properties/deployment/else"))).isEqualTo(DeploymentKey.keys());
@@ -220,7 +220,7 @@ class EditorSchemasTest {
 
     @ParameterizedTest
     @FieldSource("VALUES")
-    void aDeploymentIsAcceptedAsSuilItselfAcceptsIt(String value) {
+    void schemaAcceptsTheSameDeploymentsAsSuil(String value) {
         for (String key : DeploymentKey.keys()) {
             Mapping read = (Mapping) read(key + ": " + value);
             boolean accepted = flaws("common", KnownNames.NONE, "deployment: {" + key + ": " + value + "}")
@@ -234,14 +234,14 @@ class EditorSchemasTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"{items: [1]}", "{kind: b}", "{deep: {kind: a}}", "{flag: on}", "{}", "{one: 1}", "{list: [x]}"})
-    void aPartOfWhatAModulesSchemaWantsIsAccepted(String configuration) {
+    void partialModuleConfigurationIsAccepted(String configuration) {
         assertThat(flaws("role", strict(), "app: " + configuration)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"{itms: []}", "{kind: c}", "{deep: {kind: c}}", "{deep: {knd: a}}", "{flag: so}", "{one: [a]}"})
-    void whatAModulesSchemaCanNeverAcceptIsRefused(String configuration) {
+    void valueThatAModuleSchemaCanNeverAcceptIsRefused(String configuration) {
         assertThat(flaws("role", strict(), "app: " + configuration)).isNotEmpty();
     }
 

@@ -22,7 +22,7 @@ class AgeTest {
     }
 
     @Test
-    void eachOfSeveralRecipientsOpensAlone() {
+    void eachRecipientCanDecryptIndependently() {
         Age.NewKey other = Age.newKey();
         byte[] file = Age.encrypt(bytes("x"), Recipients.parse(key.recipient() + ", " + other.recipient()));
         assertThat(Identities.parse(key.identity()).decrypt(file)).isEqualTo(bytes("x"));
@@ -30,13 +30,13 @@ class AgeTest {
     }
 
     @Test
-    void theSameTextIsEncryptedToAnotherFileEachTime() {
+    void sameTextGivesADifferentCiphertextEachTime() {
         Recipients recipients = Recipients.parse(key.recipient());
         assertThat(Age.encrypt(bytes("x"), recipients)).isNotEqualTo(Age.encrypt(bytes("x"), recipients));
     }
 
     @Test
-    void aNewKeyShowsItsPublicHalfOnly() {
+    void newKeyShowsOnlyItsPublicKey() {
         assertThat(key.toString()).isEqualTo(key.recipient()).doesNotContain(key.identity());
     }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestFactory;
 class AgeVectorsTest {
 
     @TestFactory
-    Stream<DynamicTest> everyBinaryX25519VectorIsAcceptedOrRefusedAsItShouldBe() throws IOException {
+    Stream<DynamicTest> everyBinaryX25519VectorHasTheExpectedResult() throws IOException {
         String corpora = System.getProperty("suil.corpora", "");
         assumeFalse(corpora.isEmpty(), "no corpora: set -Dsuil.corpora to their folder");
         Path folder = Path.of(corpora, "age-vectors");

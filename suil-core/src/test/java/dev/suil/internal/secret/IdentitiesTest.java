@@ -21,7 +21,7 @@ class IdentitiesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"%s %s", "%s,%s", "%s, %s\n", "%s\r\n%s", "# created today\n%s # mine\n\n# another\n%s\n"})
-    void severalKeysAreReadHoweverTheyAreParted(String form) {
+    void severalKeysAreReadWithAnySeparator(String form) {
         assertThat(Identities.parse(form.formatted(other.identity(), key.identity()))
                         .opens(file))
                 .isTrue();
@@ -31,12 +31,12 @@ class IdentitiesTest {
     }
 
     @Test
-    void onlyCommentsAreNotAKey() {
+    void commentsAloneAreNotAKey() {
         assertThat(Identities.parse(" # none\n").isEmpty()).isTrue();
     }
 
     @Test
-    void keysOfTwoSourcesAddUp() {
+    void keysFromTwoSourcesAreCombined() {
         assertThat(Identities.parse(other.identity())
                         .and(Identities.parse(key.identity()))
                         .opens(file))
@@ -44,7 +44,7 @@ class IdentitiesTest {
     }
 
     @Test
-    void failuresSayWhichOfThreeCausesTheyHave() {
+    void failuresDistinguishThreeCauses() {
         assertThat(kind(() -> Identities.none().decrypt(file))).isEqualTo(Kind.NO_KEY);
         assertThat(kind(() -> Identities.parse(other.identity()).decrypt(file))).isEqualTo(Kind.WRONG_KEY);
         assertThat(kind(() -> Identities.parse(key.identity()).decrypt(new byte[] {1, 2, 3})))
@@ -54,7 +54,7 @@ class IdentitiesTest {
     }
 
     @Test
-    void everyCutAndEveryFlippedByteIsRefused() {
+    void everyTruncationAndEveryFlippedByteIsRefused() {
         Identities identities = Identities.parse(key.identity());
         for (int i = 0; i < file.length; i++) {
             byte[] cut = Arrays.copyOf(file, i);
@@ -68,7 +68,7 @@ class IdentitiesTest {
     }
 
     @Test
-    void openingReadsTheHeaderAlone() {
+    void openingReadsOnlyTheHeader() {
         Identities identities = Identities.parse(key.identity());
         byte[] damaged = file.clone();
         damaged[damaged.length - 1] ^= 1;
@@ -86,7 +86,7 @@ class IdentitiesTest {
     }
 
     @Test
-    void withoutTheRightKeyNothingOpens() {
+    void decryptionNeedsTheRightKey() {
         assertThat(Identities.none().opens(file)).isFalse();
         assertThat(Identities.parse(other.identity()).opens(file)).isFalse();
     }
@@ -122,7 +122,7 @@ class IdentitiesTest {
     }
 
     @Test
-    void aRecipientInPlaceOfAKeyIsNamedAsSuch() {
+    void recipientUsedAsAKeyIsReported() {
         assertThatThrownBy(() -> Identities.parse(key.recipient()))
                 .hasMessage("key 1 is a public key: use its private key");
     }

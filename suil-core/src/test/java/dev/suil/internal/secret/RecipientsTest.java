@@ -14,7 +14,7 @@ class RecipientsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"%s %s", "%s,%s", " %s , %s ", "%s\n%s\n", "%s %s %1$s"})
-    void severalAreReadAndEachCountsOnce(String form) {
+    void severalRecipientsAreReadWithoutDuplicates(String form) {
         assertThat(Recipients.parse(form.formatted(first.recipient(), second.recipient()))
                         .toString())
                 .isEqualTo(first.recipient() + " " + second.recipient());
@@ -22,14 +22,14 @@ class RecipientsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "  ", ",", "# nobody"})
-    void noneIsAnError(String text) {
+    void emptyRecipientListIsAnError(String text) {
         assertThatThrownBy(() -> Recipients.parse(text))
                 .isInstanceOf(SecretException.class)
                 .hasMessageStartingWith("no recipient");
     }
 
     @Test
-    void aWrongOneIsNamed() {
+    void invalidRecipientIsNamed() {
         String wrong = first.recipient().substring(0, 30);
         assertThatThrownBy(() -> Recipients.parse(second.recipient() + " " + wrong))
                 .hasMessage("'" + wrong + "' is not a valid age public key: it is cut off or mistyped");

@@ -46,7 +46,7 @@ class RedactorTest {
     }
 
     @Test
-    void ifOneSecretHoldsAnotherTheLongerIsRedactedWhole() {
+    void secretThatContainsAnotherIsFullyRedacted() {
         assertThat(Redactor.of(List.of("pass", "password", "sword fish")).redact("password; password fish"))
                 .isEqualTo("***; ***");
     }
@@ -59,7 +59,7 @@ class RedactorTest {
     }
 
     @Test
-    void aStringThatBreaksOffLosesTheBeginningOfASecretToo() {
+    void partialSecretAtTheEndOfATruncatedStringIsRedacted() {
         Redactor redactor = Redactor.of(List.of("correct horse battery", "it's a \"staple\" of paper"));
         assertThat(redactor.redactCut("login correct ho")).isEqualTo("login ***");
         assertThat(redactor.redactCut("login correct horse batter")).isEqualTo("login ***");
@@ -69,7 +69,7 @@ class RedactorTest {
     }
 
     @Property
-    void ofTextThatBreaksOffInASecretAtMostSevenCharactersAreLeft(
+    void truncatedSecretLeaksAtMostSevenCharacters(
             @ForAll @AlphaChars @StringLength(min = 9, max = 30) String secret, @ForAll @IntRange(max = 29) int cut) {
         String begun = secret.substring(0, Math.min(cut, secret.length() - 1));
         String redacted = Redactor.of(List.of(secret)).redactCut("= " + begun);
@@ -101,12 +101,12 @@ class RedactorTest {
     }
 
     @Test
-    void theLastLineEndOfASecretNeedNotBeThere() {
+    void secretIsRedactedWithoutItsTrailingNewline() {
         assertThat(Redactor.of(List.of("hunter2\n")).redact("got hunter2.")).isEqualTo("got ***.");
     }
 
     @Test
-    void spellingsInAShellAreRedacted() {
+    void shellQuotedSecretsAreRedacted() {
         for (String secret : SECRETS) {
             Redactor redactor = Redactor.of(List.of(secret));
             assertThat(redactor.redact("echo " + Sh.quote("before " + secret + " after")))
@@ -145,7 +145,7 @@ class RedactorTest {
     }
 
     @Test
-    void spellingsThatYamlWritersChooseAreRedacted() {
+    void secretsFormattedByYamlWritersAreRedacted() {
         for (String secret : SECRETS) {
             for (ScalarStyle style : ScalarStyle.values()) {
                 for (boolean unicode : new boolean[] {true, false}) {
@@ -166,7 +166,7 @@ class RedactorTest {
     }
 
     @Test
-    void spellingsInJsonAreRedacted() throws JsonProcessingException {
+    void jsonEscapedSecretsAreRedacted() throws JsonProcessingException {
         JsonMapper plain = new JsonMapper();
         JsonMapper ascii =
                 JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
@@ -184,7 +184,7 @@ class RedactorTest {
     }
 
     @Test
-    void spellingsInYamlAreRedacted() {
+    void yamlEscapedSecretsAreRedacted() {
         for (String secret : SECRETS) {
             assertThat(Redactor.of(List.of(secret)).redact("k: '" + secret.replace("'", "''") + "'"))
                     .as(secret)
@@ -193,7 +193,7 @@ class RedactorTest {
     }
 
     @Test
-    void spellingsInAUrlAreRedacted() {
+    void urlEncodedSecretsAreRedacted() {
         for (String secret : SECRETS) {
             Redactor redactor = Redactor.of(List.of(secret));
             String form = URLEncoder.encode(secret, StandardCharsets.UTF_8);

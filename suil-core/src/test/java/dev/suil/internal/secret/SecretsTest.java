@@ -36,7 +36,7 @@ class SecretsTest {
     }
 
     @Test
-    void allThatDoNotOpenAreReportedAtOnceAndEachOnce() {
+    void undecryptableSecretsAreReportedTogetherWithoutDuplicates() {
         Secret good = secret("a", key, 1);
         Secret wrong = secret("b", other, 2);
         Secret broken = Secret.of(new byte[] {1, 2}, at(3));
@@ -63,7 +63,7 @@ class SecretsTest {
     }
 
     @Test
-    void withoutAnyKeyEachDistinctSecretLacksOne() {
+    void missingKeyIsReportedForEachDistinctSecret() {
         Secret a = secret("a", key, 1);
         List<Secrets.Use> uses = Secrets.find("n", list(a, a, secret("b", key, 2)), KeyPath.ROOT);
         assertThat(Secrets.check(uses, Identities.none()))

@@ -92,14 +92,14 @@ class ExpressionTest {
                 "7 / 2 == 3",
                 "engine == 1.1 and engine == '1.10'"
             })
-    void areTrue(String expression) {
+    void evaluatesToTrue(String expression) {
         assertThat(isTrue(expression)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"no", "false", "0", "''", "port < 1000", "tls.on", "nothing", "empty", "'no'", "'off' | lower"})
-    void areFalse(String expression) {
+    void evaluatesToFalse(String expression) {
         assertThat(isTrue(expression)).isFalse();
     }
 
@@ -175,7 +175,7 @@ class ExpressionTest {
     @ValueSource(
             strings = {"gone is defined", "gone | default(1)", "gone is defined and gone > 3", "gone.a.b | default('x')"
             })
-    void aNameMayBeUnknownBeforeDefaultAndIsDefined(String expression) {
+    void defaultAndIsDefinedAcceptUnknownNames(String expression) {
         assertThat(templates.expression(expression, PLACE).check(variables().names()))
                 .isEmpty();
     }
@@ -194,7 +194,7 @@ class ExpressionTest {
                 "'x' in port; only a list, a mapping or a string can contain something, not a number",
                 "port | join(','); 'join': needs a list, not a number"
             })
-    void aValueThatAnOperatorDoesNotTakeIsAProblemThatNamesItsKind(String expression, String message) {
+    void invalidOperandIsReportedWithItsType(String expression, String message) {
         Expression compiled = templates.expression(expression, PLACE);
 
         TemplateException refused = catchThrowableOfType(TemplateException.class, () -> compiled.isTrue(variables()));
@@ -216,7 +216,7 @@ class ExpressionTest {
                 "port >; ",
                 "port }} {{ ring;"
             })
-    void anInvalidExpressionIsAProblemWithWhatToWrite(String expression, String hint) {
+    void invalidExpressionIsReportedWithAHint(String expression, String hint) {
         TemplateException refused =
                 catchThrowableOfType(TemplateException.class, () -> templates.expression(expression, PLACE));
 
@@ -227,7 +227,7 @@ class ExpressionTest {
     }
 
     @Test
-    void loopsThatDoNotEndAreProblems() {
+    void endlessLoopsAreProblems() {
         Text loop = templates.text("{% for a in 1..99999 %}{% for b in 1..99999 %}{% endfor %}{% endfor %}", PLACE);
         Text growth = templates.text("{% set s = 'x' %}{% for a in 1..99 %}{% set s = s ~ s %}{% endfor %}", PLACE);
         Text range = templates.text("{% for a in 1..999999999 %}{% endfor %}", PLACE);
@@ -249,7 +249,7 @@ class ExpressionTest {
                 "{% set s = '\"' %}{% for a in 1..99 %}{% set s = s | json %}{% endfor %}",
                 "{{ huge * 2 }}"
             })
-    void valuesThatGrowWithoutEndAreProblems(String template) {
+    void unboundedValuesAreProblems(String template) {
         assertStopped(template);
     }
 

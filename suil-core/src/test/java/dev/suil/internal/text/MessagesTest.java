@@ -79,7 +79,7 @@ class MessagesTest {
             "This host is");
 
     @Test
-    void valuesReplaceTheirNumbersAndOtherBracesStay() {
+    void valuesReplacePlaceholdersAndOtherBracesStay() {
         assertThat(Messages.text("LayerPattern.unknownPlaceholder", "x")).isEqualTo("unknown placeholder {x}");
         assertThatThrownBy(() -> Messages.text("none")).hasMessage("no message has the key none");
     }

@@ -45,7 +45,7 @@ class CommandTriggersTest {
         "new, no, no,",
         "old, yes, no,",
     })
-    void itRunsIfItIsNotDoneOrTheTriggersChanged(
+    void commandRunsIfItIsNotDoneOrItsTriggersChanged(
             String recorded, @Nullable String unless, @Nullable String onlyIf, @Nullable String before) {
         CommandResource command = command("new", unless == null ? null : DONE, onlyIf == null ? null : NEEDED);
         Map<Fact<?, ?>, Object> facts = new HashMap<>();
@@ -86,7 +86,7 @@ class CommandTriggersTest {
 
     /** Two commands may depend on the same condition, which the first does not change. */
     @Test
-    void aConditionHoldsForTheNextCommandToo() {
+    void sharedConditionStaysTrueForTheNextCommand() {
         CommandResource first = command("a", null, NEEDED);
         Facts facts = Facts.of(Map.of(
                 Triggers.of("set"), Recorded.NONE,

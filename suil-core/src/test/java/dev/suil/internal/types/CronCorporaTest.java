@@ -29,7 +29,7 @@ class CronCorporaTest {
             new NodeContext("n", "r", new OsFacts("debian", "12", null, null, null), Map.of());
 
     @Test
-    void jobsAreWrittenAsTheyWere() throws IOException {
+    void jobsSurviveARoundTrip() throws IOException {
         List<String> failing = new ArrayList<>();
         List<String> refused = new ArrayList<>();
         int right = 0;

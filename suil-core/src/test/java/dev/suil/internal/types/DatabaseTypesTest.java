@@ -44,7 +44,7 @@ class DatabaseTypesTest {
     }
 
     @Test
-    void hashIsAPasswordToo() {
+    void hashIsAcceptedAsAPassword() {
         String md5 = "md5" + "0".repeat(32);
         Resource role = declare("postgresql_user", "shop", Map.of("password", md5));
         assertThat(plan(role, entry(Map.of("digest", digest(md5))))).isEqualTo(Plan.nothing());
@@ -55,7 +55,7 @@ class DatabaseTypesTest {
     }
 
     @Test
-    void serverGetsAHashWithASaltOfItsOwnThatStaysTheSameUntilThen() {
+    void passwordHashHasAStableSaltPerServer() {
         Resource role = declare("postgresql_user", "shop", Map.of("password", "s3cret"));
         Entry one = entry(Map.of("seed", "1"));
         assertThat(sql(plan(role, one)))
@@ -67,7 +67,7 @@ class DatabaseTypesTest {
     }
 
     @Test
-    void newPasswordLeavesTheOtherWaysToLogIn() {
+    void newPasswordKeepsOtherLoginMethods() {
         Resource user = declare("mariadb_user", "root", Map.of("password", "s3cret"));
         assertThat(sql(plan(user, entry(Map.of("plugin", "mysql_native_password")))))
                 .contains("SET PASSWORD FOR 'root'@'localhost' = '*");
@@ -76,13 +76,13 @@ class DatabaseTypesTest {
     }
 
     @Test
-    void newUserWithoutAPasswordHasNoEmptyOne() {
+    void newUserWithoutAPasswordDoesNotGetAnEmptyPassword() {
         assertThat(sql(plan(declare("mariadb_user", "shop", Map.of()), Entry.ABSENT)))
                 .contains("CREATE USER IF NOT EXISTS 'shop'@'localhost' IDENTIFIED VIA unix_socket;");
     }
 
     @Test
-    void namesHaveNoMeaningInSql() {
+    void namesAreEscapedInSql() {
         String name = "a'b\"c`d\\e%";
         assertThat(sql(plan(declare("postgresql_user", name, Map.of("attributes", "login")), Entry.ABSENT)))
                 .contains("ALTER ROLE \"a'b\"\"c`d\\e%\" LOGIN NOSUPERUSER")

@@ -668,7 +668,7 @@ class DeclareTest {
 
     /** Executable files in a copied folder stay executable if a change of the mode does not say otherwise. */
     @Test
-    void changeOfModesAppliesToTheDefaultOfEachCopiedFile() {
+    void relativeModeAppliesToTheDefaultOfEachCopiedFile() {
         assertThat(declare("directory", List.of("/srv"), Map.of("source", "www", "file_mode", "go-rwx"), "debian"))
                 .filteredOn(FileResource.class::isInstance)
                 .extracting(file -> ((FileResource) file).attributes().mode())
@@ -677,20 +677,20 @@ class DeclareTest {
 
     @ParameterizedTest
     @MethodSource("good")
-    void fieldsDeclare(Good item) {
+    void fieldsDeclareTheExpectedResource(Good item) {
         assertThat(declare(item.type(), item.names(), item.fields(), "debian")).isEqualTo(item.declared());
     }
 
     @ParameterizedTest
     @MethodSource("bad")
-    void wrongFieldsAreRefusedWithWhatWouldBeRight(Bad item) {
+    void invalidFieldsAreRefusedWithAHint(Bad item) {
         assertThatExceptionOfType(BadResource.class)
                 .isThrownBy(() -> declare(item.type(), List.of(item.name()), item.fields(), "debian"))
                 .withMessageContaining(item.message());
     }
 
     @Test
-    void familyThatIsNotSupportedIsNamedWithThoseThatAre() {
+    void unsupportedFamilyIsReportedWithTheSupportedFamilies() {
         assertThatExceptionOfType(BadResource.class)
                 .isThrownBy(() -> declare("package", List.of("curl"), Map.of(), "gentoo"))
                 .withMessageContaining("gentoo")
@@ -730,7 +730,7 @@ class DeclareTest {
     }
 
     @Test
-    void publicFormOfASecretIsAPasswordToo() {
+    void publicFormOfASecretIsAcceptedAsAPassword() {
         String digest = "sha256:" + "0".repeat(64);
         assertThat(declare("user", List.of("ann"), Map.of("password", digest), "debian"))
                 .hasSize(1);

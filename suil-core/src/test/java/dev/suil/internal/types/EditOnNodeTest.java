@@ -167,7 +167,7 @@ class EditOnNodeTest {
     /** The node and the dry run do the same to any file. */
     @Tag("slow")
     @Property(tries = 400, edgeCases = EdgeCasesMode.NONE)
-    void editIsForetoldToTheByte(
+    void editIsPredictedByteForByte(
             @ForAll("nodes") LocalNode node, @ForAll("texts") String text, @ForAll("edits") FileEdit edit)
             throws IOException {
         Path folder = Files.createTempDirectory("edit");
@@ -197,7 +197,7 @@ class EditOnNodeTest {
     }
 
     @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
-    void editIsRefusedOrDoneOnce(@ForAll("texts") String text, @ForAll("edits") FileEdit edit) {
+    void editIsRefusedOrIdempotent(@ForAll("texts") String text, @ForAll("edits") FileEdit edit) {
         EditedFile file = new EditedFile("/etc/x", false, null, false);
         Facts facts = Facts.of(FilesSource.predict("/etc/x", PlanCasesTest.regular(0644, text)));
         try {

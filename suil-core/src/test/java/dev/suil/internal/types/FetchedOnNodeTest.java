@@ -182,7 +182,7 @@ class FetchedOnNodeTest {
     }
 
     @Test
-    void whatIsBelowAnArchiveOrATreeIsNotKnownOnceItChanges() {
+    void filesBelowAChangedArchiveOrTreeAreUnknown() {
         FileResource file = FileResource.of("/srv/x/conf", Bytes.of("mine"), Attributes.ANY);
         for (Resource brings : List.of(
                 archive("/srv/x", "https://x/y.tar", Bytes.of(""), "tar", 0),

@@ -468,7 +468,7 @@ class HostileUserTest {
 
     @ParameterizedTest
     @MethodSource("works")
-    void linkOfTheUserOnTheWayIsRefused(Work work) throws IOException {
+    void userOwnedLinkInThePathIsRefused(Work work) throws IOException {
         prepare(work, "home/link");
         shell("mv home/* etc/ 2>/dev/null || :; chown -R root etc; ln -s $PWD/etc home/link; chown -h " + USER
                 + " home/link");
@@ -485,7 +485,7 @@ class HostileUserTest {
 
     /** Between two commands of the script, git itself uses the path of the current folder, which no test can interrupt. */
     @Test
-    void gitWorksAtNoPathThatTheUserCanReplace() throws IOException {
+    void gitUsesNoPathThatTheUserCanReplace() throws IOException {
         Path places = folder.resolve("places");
         Path programs = Files.createDirectories(folder.resolve("bin"));
         program(programs.resolve("git"), "pwd -P >>" + places + "\nexec /usr/bin/git \"$@\"");
@@ -509,7 +509,7 @@ class HostileUserTest {
 
     /** Some containers allow no mounts. */
     @Test
-    void gitOfRootIsRefusedIfItCannotBeProtected() throws IOException {
+    void gitAsRootIsRefusedIfItCannotBeProtected() throws IOException {
         Path programs = Files.createDirectories(folder.resolve("bin"));
         program(programs.resolve("unshare"), "exit 1");
         LocalNode host = new LocalNode("host", List.of("/bin/sh"), programs + ":" + node.searchPath());

@@ -120,7 +120,7 @@ class JoinedFilesTest {
     }
 
     @Test
-    void whatIsInAnotherDirectoryOrTooMuchIsAnotherOperation() {
+    void largeOrRepeatedFilesAndFilesInOtherDirectoriesAreNotJoined() {
         JoinedFiles one = JoinedFiles.of("/etc/a", Bytes.of("x"), Attributes.ANY, new Attributes(null, null, "0644"))
                 .orElseThrow();
 

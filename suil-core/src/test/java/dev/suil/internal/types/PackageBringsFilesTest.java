@@ -32,7 +32,7 @@ class PackageBringsFilesTest {
     private final FileResource noSite = FileResource.absent(SITE);
 
     @Test
-    void aFileThatShouldNotBeThereIsRemovedAfterAPackageThatMayBringIt() {
+    void unwantedFileIsRemovedAfterAPackageThatMayCreateIt() {
         Facts before = facts(false);
         assertThat(noSite.plan(before, false).operations()).isEmpty();
 
@@ -59,7 +59,7 @@ class PackageBringsFilesTest {
     }
 
     @Test
-    void aPackageThatIsThereLeavesWhatIsKnownKnown() {
+    void installedPackageDoesNotInvalidateKnownFacts() {
         Facts before = facts(true);
         Facts after = before.with(nginx.plan(before, false).predicted());
         assertThat(noSite.plan(after, false).operations()).isEmpty();

@@ -21,7 +21,7 @@ final class PackageTransactionTest {
     private static final PackageTransaction NGINX = transaction(Kind.INSTALL, "nginx", "curl");
 
     @Test
-    void installsWhateverVersionsAreWantedInOneGo() {
+    void installsAllRequestedVersionsInOneTransaction() {
         PackageTransaction tree = new PackageTransaction(
                 Apt.INSTANCE, Kind.INSTALL, List.of("tree"), List.of("tree=2.1-1"), PackageOptions.NONE);
 
@@ -32,18 +32,18 @@ final class PackageTransactionTest {
     }
 
     @Test
-    void keepsInstallingAndRemovingApart() {
+    void separatesInstallsFromRemovals() {
         assertThat(NGINX.and(transaction(Kind.REMOVE, "exim4"))).isEmpty();
     }
 
     @Test
-    void keepsTwoDeclarationsForOnePackageApart() {
+    void separatesTwoDeclarationsOfOnePackage() {
         assertThat(NGINX.and(transaction(Kind.INSTALL, "curl"))).isEmpty();
         assertThat(NGINX.and(transaction(Kind.INSTALL, "curl:amd64"))).isEmpty();
     }
 
     @Test
-    void installsApartWhatComesFromAnotherReleaseOrAFile() {
+    void installsPackagesFromAnotherReleaseOrAFileSeparately() {
         String digest = "sha256:" + "0".repeat(64);
         for (Map<String, Object> fields : List.<Map<String, Object>>of(
                 Map.of("default_release", "sid"),

@@ -745,7 +745,7 @@ class PlanCasesTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void planIs(Case expected) {
+    void planMatchesTheCase(Case expected) {
         Plan plan = expected.resource().plan(Facts.of(expected.facts()), false);
         assertThat(plan.changes().stream().map(PlanCasesTest::text)).containsExactlyElementsOf(expected.changes());
         assertThat(plan.operations().stream().map(Operation::summary)).containsExactlyElementsOf(expected.operations());

@@ -57,7 +57,7 @@ class PlanLawsTest {
     }
 
     @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
-    void differenceAndOperationsComeTogether(@ForAll("cases") States.Case any) {
+    void planHasOperationsExactlyIfItHasDifferences(@ForAll("cases") States.Case any) {
         Plan plan = any.resource().plan(any.facts(), false);
         assertThat(plan.operations().isEmpty()).isEqualTo(plan.changes().isEmpty());
         if (plan.operations().isEmpty()) {
@@ -86,7 +86,7 @@ class PlanLawsTest {
     }
 
     @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
-    void predictedFactsAreOfSourcesThatAreReadOrThatOthersNeed(@ForAll("cases") States.Case any) {
+    void predictedFactsBelongToSourcesThatAreReadOrShared(@ForAll("cases") States.Case any) {
         Plan plan = any.resource().plan(any.facts(), true);
         Set<String> sources = new HashSet<>(Set.of(
                 Accounts.INSTANCE.name(),
@@ -117,7 +117,7 @@ class PlanLawsTest {
 
     /** Otherwise suil would report that the resource and itself undo each other. */
     @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
-    void whatIsSetAsAWholeIsNotAlsoEdited(@ForAll("cases") States.Case any) {
+    void fullyManagedFileIsNotAlsoEdited(@ForAll("cases") States.Case any) {
         assertThat(Collections.disjoint(any.resource().fills(), any.resource().edits()))
                 .isTrue();
     }

@@ -95,7 +95,7 @@ class ReferenceTest {
 
     @ParameterizedTest
     @MethodSource("namedTypes")
-    void listOfNamesDeclaresOneForEach(TypeRecord type) throws IOException {
+    void listOfNamesDeclaresOneResourcePerName(TypeRecord type) throws IOException {
         Matcher example = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL).matcher(section(type));
         assertThat(example.find()).isTrue();
         List<?> items = (List<?>) new Load(LoadSettings.builder().build()).loadFromString(example.group(1));

@@ -37,7 +37,7 @@ class RepositoryTypeTest {
             """;
 
     @Test
-    void theKeyOfAptIsInTheFileOfSourcesSoThatBothAreTriedTogether() {
+    void aptKeyIsEmbeddedInTheSourcesFileSoBothAreTestedTogether() {
         RepositoryResource repository =
                 declare("debian", Map.of("uris", "https://x/y", "suites", "stable", "key", KEY));
 
@@ -57,7 +57,7 @@ class RepositoryTypeTest {
     }
 
     @Test
-    void aRepositoryOfRpmIsCheckedAgainstTheKeysOfTheNodeIfItHasNone() {
+    void rpmRepositoryWithoutAKeyUsesTheKeysOfTheNode() {
         assertThat(text(declare("redhat", Map.of("uris", "https://x/y")).sources()))
                 .contains("gpgcheck=1\n");
 
@@ -67,7 +67,7 @@ class RepositoryTypeTest {
     }
 
     @Test
-    void aBinaryKeyIsWrittenAsTheArmouredOne() {
+    void binaryKeyIsWrittenInArmouredForm() {
         String base64 = KEY.lines()
                 .filter(line -> !line.isEmpty() && !line.startsWith("-") && !line.startsWith("="))
                 .collect(Collectors.joining());
@@ -76,7 +76,7 @@ class RepositoryTypeTest {
     }
 
     @Test
-    void aKeyFromAnAddressHasItsOwnFile() {
+    void keyFromAUrlHasItsOwnFile() {
         RepositoryResource apt = declare("debian", Map.of("uris", "https://x/y", "key_url", "https://x/key"));
         assertThat(text(apt.sources())).endsWith("Signed-By: /etc/apt/keyrings/suil-x.asc\n");
         assertThat(apt.key())
@@ -91,7 +91,7 @@ class RepositoryTypeTest {
     }
 
     @Test
-    void optionsAreMoreFieldsOfTheFileAndReplaceDefaults() {
+    void optionsAddFieldsToTheFileAndReplaceDefaults() {
         assertThat(text(declare("debian", Map.of("uris", "https://x/y", "options", Map.of("Trusted", "yes")))
                         .sources()))
                 .endsWith("Components: main\nTrusted: yes\n");

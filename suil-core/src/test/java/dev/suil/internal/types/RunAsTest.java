@@ -19,7 +19,7 @@ class RunAsTest {
     private static final Command THERE = new Command(List.of("psql -c 'SELECT 1'"), true);
 
     @Test
-    void aCommandAsksTheNodeAsTheUserWhomItRunsAs() {
+    void commandChecksRunAsTheUserOfTheCommand() {
         CommandResource command = new CommandResource(
                 "role", new Command(List.of("createuser", "ann"), false), "/x", THERE, null, null, null, null);
         RunAs resource = new RunAs(command, "postgres");
@@ -37,14 +37,14 @@ class RunAsTest {
     }
 
     @Test
-    void whatAFileDecidesIsDecidedForEveryWriter() {
+    void fileFillsTheSameFactsForEveryUser() {
         FileResource file = FileResource.of("/etc/x", Bytes.of("a"), Attributes.ANY);
 
         assertThat(new RunAs(file, "ann").fills()).isEqualTo(file.fills()).isNotEmpty();
     }
 
     @Test
-    void whatIsSavedBeforeAChangeDoesNotDependOnTheUser() {
+    void undoBackupDoesNotDependOnTheUser() {
         DirectoryResource removed = new DirectoryResource("/srv/x", Attributes.ANY, true, true);
 
         assertThat(Undo.saving(new RunAs(removed, "ann")))

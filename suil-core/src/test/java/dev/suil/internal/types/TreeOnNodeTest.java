@@ -168,7 +168,7 @@ class TreeOnNodeTest {
     }
 
     @Test
-    void whatIsNewInADirectoryWithRecurseBelongsToWhomTheDirectorySays() {
+    void newEntryInARecursiveDirectoryGetsTheDirectoryOwner() {
         Attributes ann = new Attributes("ann", "web", null);
         Set<Fact<?, ?>> asked = new DirectoryResource("/srv", ann, false, true).reads();
         Attributes bob = new Attributes("bob", null, "0600");
@@ -190,7 +190,7 @@ class TreeOnNodeTest {
     }
 
     @Test
-    void whatIsPlannedInADirectoryBeforeItsRecurseCountsThere() {
+    void recurseIncludesFilesPlannedEarlier() {
         DirectoryResource top = new DirectoryResource("/srv", new Attributes("ann", null, null), false, true);
         FileResource file = FileResource.of("/srv/f", Bytes.of("x"), Attributes.ANY);
         Map<Fact<?, ?>, Object> known = new HashMap<>(FilesSource.predict("/srv", ANNS));
@@ -369,7 +369,7 @@ class TreeOnNodeTest {
     }
 
     @Test
-    void whatACommandMayBringIsNotTakenForMissing() {
+    void pathThatACommandMayCreateIsNotReportedAsMissing() {
         CommandResource command =
                 new CommandResource("x", new Command(List.of("x"), true), "/x", null, null, null, null, null);
         LineResource line = new LineResource(new EditedFile("/y", false, null, false), "a", null, Anchor.END, false);

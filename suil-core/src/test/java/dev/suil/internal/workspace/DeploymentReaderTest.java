@@ -29,14 +29,14 @@ class DeploymentReaderTest {
         "confirm,30,FLOAT,30",
         "ssh_user,yes,TEXT,yes"
     })
-    void aValueIsWhatItsKeyTakesItFor(String key, String written, Scalar.Type type, String text) {
+    void valueGetsTheTypeOfItsKey(String key, String written, Scalar.Type type, String text) {
         Mapping typed = DeploymentReader.typed(deployment(key, written));
         assertThat(typed.entries().get(key)).isEqualTo(new Scalar(type, text, HERE));
     }
 
     @ParameterizedTest
     @CsvSource({"yes,60", "no,0", "0,0", "90,90"})
-    void aHostWaitsForConfirmationAsLongAsItsKeySays(String written, int seconds) {
+    void confirmationTimeoutComesFromItsKey(String written, int seconds) {
         assertThat(DeploymentReader.read("web-01", deployment("confirm", written))
                         .confirm())
                 .hasSeconds(seconds);

@@ -32,7 +32,7 @@ class ModulesFileEditTest {
     }
 
     @Test
-    void aModuleThatHasACommitGetsNoOther() {
+    void pinnedModuleKeepsItsCommit() {
         String text = "modules:\n  m: {git: x, version: v1, commit: " + COMMIT + "}\n";
 
         assertThat(pinned(text)).isEqualTo(text);
@@ -44,7 +44,7 @@ class ModulesFileEditTest {
                 "modules:\n  m: {git: x, version: \"\\x761\"}\n",
                 "modules:\n  m:\n    git: x\n    version: >-\n      v1\n"
             })
-    void whatCannotBeEditedIsRefused(String text) {
+    void fileThatCannotBeEditedIsRefused(String text) {
         assertThatThrownBy(() -> pinned(text)).isInstanceOf(SuilException.class);
     }
 
@@ -55,7 +55,7 @@ class ModulesFileEditTest {
                         + "      default: v1\n      label.ring=new: v2\n",
                 "modules: {m: {git: x, ^commit: {\"default\": C, \"db-*\": D}, ^version: {default: v1, db-*: v2}}}\n"
             })
-    void versionsForSomeNodesGetTheirCommitsTogether(String example) {
+    void nodeSpecificVersionsArePinnedTogether(String example) {
         String other = COMMIT.replace('3', '4');
         String text = example.replace("C", COMMIT).replace("D", other);
         Map<String, ModulesFileEdit.Move> pins = Map.of(
@@ -66,7 +66,7 @@ class ModulesFileEditTest {
     }
 
     @Test
-    void versionForSomeNodesMovesAlone() {
+    void nodeSpecificVersionIsUpdatedSeparately() {
         String text = "modules:\n  m:\n    git: x\n    version: {default: v1, \"label.ring=new\": v2, db-*: v2}\n"
                 + "    commit: {default: C, \"label.ring=new\": C, db-*: C}\n";
         String other = COMMIT.replace('3', '4');

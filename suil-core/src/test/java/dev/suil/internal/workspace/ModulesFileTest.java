@@ -75,7 +75,7 @@ class ModulesFileTest {
                 "file:///srv/git/a.git",
                 "git@example.com:suil/a.git"
             })
-    void theTransportsOfGitAreTaken(String url) {
+    void gitTransportsAreAccepted(String url) {
         assertThat(read("modules: {a: {git: '" + url + "', version: v1}}").problems())
                 .isEmpty();
     }
@@ -88,7 +88,7 @@ class ModulesFileTest {
                         "ssh://x@-oProxyCommand=id/a",
                 "a@b::c"
             })
-    void everyOtherAddressIsAProblemAtItsPlace(String url) {
+    void everyOtherAddressIsReportedAtItsLocation(String url) {
         assertThat(read("modules:\n  a:\n    git: '" + url + "'\n    version: v1\n")
                         .problems())
                 .extracting(Problem::code, p -> String.valueOf(p.place()))
@@ -97,7 +97,7 @@ class ModulesFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-v1", "--upload-pack=id", "v1 x", "a..b", "v1^{}", "v1:x", "refs/heads/", "'*'", "a.lock"})
-    void aVersionThatIsNoneIsAProblemAtItsPlace(String version) {
+    void invalidVersionIsReportedAtItsLocation(String version) {
         assertThat(read("modules:\n  a:\n    git: https://example.com/a\n    version: " + version + "\n")
                         .problems())
                 .extracting(Problem::code, p -> String.valueOf(p.place()))
@@ -106,7 +106,7 @@ class ModulesFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"../x", "/x", "a/../b", "-x", ".", "a//b", "a/"})
-    void aPathOutOfTheRepositoryIsAProblemAtItsPlace(String path) {
+    void aPathOutOfTheRepositoryIsReportedAtItsLocation(String path) {
         assertThat(read("modules:\n  a: {git: https://example.com/a, version: v1, path: " + path + "}\n")
                         .problems())
                 .extracting(Problem::code, p -> String.valueOf(p.path()))
@@ -114,7 +114,7 @@ class ModulesFileTest {
     }
 
     @Test
-    void everythingThatIsWrongIsReportedAtOnce() {
+    void allErrorsAreReportedTogether() {
         assertThat(read("""
                         modules:
                           ../etc: {}
@@ -140,7 +140,7 @@ class ModulesFileTest {
     }
 
     @Test
-    void aPinThatIsAnotherCommitThanTheVersionIsAProblem() {
+    void pinThatDiffersFromTheVersionCommitIsAProblem() {
         String other = "%040d".formatted(2);
         assertThat(read("modules:\n  a:\n    git: https://example.com/a\n    version: " + "%040d".formatted(1)
                                 + "\n    commit: " + other + "\n")
@@ -151,7 +151,7 @@ class ModulesFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"[a]", "text", "modules: [a]"})
-    void anotherShapeIsAProblem(String yaml) {
+    void wrongStructureIsAProblem(String yaml) {
         assertThat(read(yaml).problems()).extracting(Problem::code).containsExactly(ProblemCode.MODULE_SOURCE);
     }
 }

@@ -55,7 +55,7 @@ class OsReleaseCorpusTest {
     }
 
     @Test
-    void everyFileIsReadOrRefusedAndGivesWhatTwoOtherParsersAgreeOn() throws IOException {
+    void everyFileIsRefusedOrMatchesTwoOtherParsers() throws IOException {
         SoftAssertions softly = new SoftAssertions();
         List<String> refused = new ArrayList<>();
         for (JsonNode entry : entries) {
@@ -78,7 +78,7 @@ class OsReleaseCorpusTest {
     }
 
     @Test
-    void familyIsTheOneThatAnsibleKnows() throws IOException {
+    void familyMatchesAnsible() throws IOException {
         SoftAssertions softly = new SoftAssertions();
         int compared = 0;
         for (JsonNode entry : entries) {

@@ -50,12 +50,12 @@ class OsReleaseTest {
                 "\"\"|",
                 "a\"b\"'c'|abc",
             })
-    void valueIsWhatAShellTakesItFor(String written, String meant) {
+    void valueIsParsedAsInAShell(String written, String meant) {
         assertThat(OsRelease.fields("ID=" + written)).containsEntry("ID", meant == null ? "" : meant);
     }
 
     @Test
-    void commentsAndOtherLinesArePassedOverAndTheLastOfTwoWins() {
+    void commentsAndInvalidLinesAreSkippedAndTheLastDuplicateWins() {
         assertThat(OsRelease.fields("# ID=no\n\nnonsense\n=x\nA B=c\n  ID=first\nID=last"))
                 .containsOnlyKeys("ID")
                 .containsEntry("ID", "last");
@@ -73,14 +73,14 @@ class OsReleaseTest {
         ",debian,debian",
         ",,linux",
     })
-    void familyComesFromTheIdThenFromItsRelatives(String id, String like, String family) {
+    void familyComesFromIdThenFromIdLike(String id, String like, String family) {
         String text = (id == null ? "" : "ID=" + id + "\n") + (like == null ? "" : "ID_LIKE=\"" + like + "\"\n");
         assertThat(OsRelease.facts(text, null).family()).isEqualTo(family);
     }
 
     @ParameterizedTest
     @CsvSource({"1.10,x,1.10", ",sid,sid", ",,rolling"})
-    void releaseIsTheVersionThenTheCodename(String version, String codename, String release) {
+    void releaseIsTheVersionOrElseTheCodename(String version, String codename, String release) {
         String text = "ID=debian\nVERSION_ID=" + (version == null ? "" : version) + "\nVERSION_CODENAME="
                 + (codename == null ? "\"\"" : codename);
         assertThat(OsRelease.facts(text, null).release()).isEqualTo(release);
@@ -95,7 +95,7 @@ class OsReleaseTest {
     }
 
     @Property
-    void whateverAFileHoldsItIsReadOrRefused(@ForAll String text) {
+    void anyContentIsReadOrRefused(@ForAll String text) {
         try {
             OsRelease.facts("ID=" + text, text);
         } catch (SuilException e) {

@@ -18,7 +18,7 @@ class AnchorsTest {
     }
 
     @Test
-    void mergedKeysAreWhereTheMergeKeyIsAndExplicitOnesWin() {
+    void mergedKeysAreInsertedAtTheMergeKeyAndExplicitKeysWin() {
         assertThat(Reads.at(BASE + "one:\n  a: 0\n  <<: *b\n  y: 3\n", "one"))
                 .hasToString("{a: 0, x: 1, y: 3, l: [1]}");
         assertThat(Reads.at(BASE + "one: {y: 3, <<: *b}\n", "one")).hasToString("{y: 3, x: 1, l: [1]}");
@@ -43,25 +43,25 @@ class AnchorsTest {
     }
 
     @Test
-    void aMergedKeyKeepsItsOwnPlace() {
+    void aMergedKeyKeepsItsOwnLocation() {
         var one = Reads.entries(Reads.at(BASE + "one: {<<: *b}\n", "one"));
         assertThat(one.keyOrigin(0)).hasToString(Reads.FILE + ":1:11");
     }
 
     @Test
-    void theMergeKeyTakesMappingsOnlyAndIsOnce() {
+    void mergeKeyAcceptsOnlyMappingsAndAppearsOnce() {
         assertThat(Reads.problems("a: &t text\nb: {<<: *t}\nc:\n  <<: [1, {}]\nd:\n  <<:\n"))
                 .containsExactly("yaml.bad-key 1:7 b.<<", "yaml.bad-key 4:8 c.<<", "yaml.bad-key 6:6 d.<<");
         assertThat(Reads.problems(BASE + "c: {<<: *b, <<: *o}\n")).containsExactly("yaml.duplicate-key 3:13 c.<<");
     }
 
     @Test
-    void aQuotedMergeKeyIsAKey() {
+    void quotedMergeKeyIsAnOrdinaryKey() {
         assertThat(Reads.data("a: {\"<<\": 1, '<<<': 2}")).hasToString("{a: {<<: 1, <<<: 2}}");
     }
 
     @Test
-    void anUnknownAnchorIsReportedWhereTheAliasIs() {
+    void unknownAnchorIsReportedAtTheAlias() {
         var problem = Reads.onlyProblem("a: 1\nb: [*far, 2]\n");
         assertThat(Reads.problems("a: 1\nb: [*far, 2]\n")).containsExactly("yaml.syntax 2:5 b");
         assertThat(problem.hint()).contains("its own file");
@@ -71,7 +71,7 @@ class AnchorsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"a: &a [1, *a]", "a: &a {b: *a}", "a: &a {<<: *a}", "a: &a {<<: [*a, *a]}", "a: &a {? *a : 1}"})
-    void anAnchorInsideItselfEndsTheFile(String text) {
+    void recursiveAnchorStopsParsing(String text) {
         ReadFile read = Reads.layer(text);
         assertThat(read.root()).isNull();
         assertThat(read.problems()).singleElement().satisfies(problem -> {

@@ -165,7 +165,7 @@ class BlockReaderTest {
     }
 
     @Test
-    void nestingThatIsDeepIsLeftToTheLibrary() {
+    void deepNestingIsLeftToTheLibrary() {
         assertThat(read("- ".repeat(1000) + "a\n")).isNull();
     }
 

@@ -17,7 +17,7 @@ class DocumentFuzz {
     private static final SharedTexts TEXTS = new SharedTexts();
 
     @Test
-    void brokenDocumentsEndInValuesOrProblems() throws IOException {
+    void brokenDocumentsGiveValuesOrProblems() throws IOException {
         Fuzzing.documents(DocumentFuzz::wrong);
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.TestReporter;
 class HostileTextsTest {
 
     @Test
-    void theyEndInAProblemOrAValueWithinTwoHundredMebibytes(TestReporter reporter) throws IOException {
+    void hostileInputIsReadOrRefusedWithinTwoHundredMebibytes(TestReporter reporter) throws IOException {
         Process java = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx200m",

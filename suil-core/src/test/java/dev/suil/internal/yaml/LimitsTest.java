@@ -17,7 +17,7 @@ class LimitsTest {
 
     private static final int MIB = 1024 * 1024;
 
-    static List<String> tooDeep() {
+    static List<String> excessiveNestingIsRefused() {
         String blocks = String.join(
                 "",
                 IntStream.range(0, 1000).mapToObj(i -> " ".repeat(i) + "a:\n").toList());
@@ -32,7 +32,7 @@ class LimitsTest {
 
     @ParameterizedTest
     @MethodSource
-    void tooDeep(String text) {
+    void excessiveNestingIsRefused(String text) {
         assertGivenUp(text);
     }
 
@@ -43,7 +43,7 @@ class LimitsTest {
     }
 
     @Test
-    void aliasesMakeNoDeeperNestingThanIsAllowed() {
+    void aliasesCannotExceedTheNestingLimit() {
         StringBuilder text = new StringBuilder("a0: &a0 [x]\n");
         for (int i = 1; i < 1000; i++) {
             text.append("a%d: &a%d [*a%d]\n".formatted(i, i, i - 1));
@@ -52,7 +52,7 @@ class LimitsTest {
     }
 
     @Test
-    void anAliasBombEndsAtOnce() {
+    void aliasBombIsStoppedImmediately() {
         StringBuilder text = new StringBuilder("a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n");
         for (int i = 1; i < 12; i++) {
             String aliases =
@@ -100,7 +100,7 @@ class LimitsTest {
     }
 
     @Test
-    void aFileFullOfProblemsIsGivenUpInTheEnd() {
+    void parsingStopsAfterTooManyProblems() {
         List<String> problems = Reads.problems("- !x 1\n".repeat(100_000));
         assertThat(problems).hasSizeLessThan(2000);
         assertThat(problems.get(problems.size() - 1)).startsWith("yaml.limit");
@@ -118,7 +118,7 @@ class LimitsTest {
     }
 
     @Test
-    void mentionsOfSecretsThatAreNoneCostLittle() {
+    void textThatOnlyResemblesSecretsIsCheapToRead() {
         assertThat(Reads.layer("# !ENC[x]\n".repeat(200_000)).problems()).isEmpty();
         assertThat(Reads.layer("# !ENC[\n# ]\n".repeat(200_000)).problems()).isEmpty();
         assertThat(Reads.brief(

@@ -31,7 +31,7 @@ class LookupsTest {
     }
 
     @Test
-    void everythingThatIsWrittenIsKept() {
+    void allSpecifiedFieldsAreKept() {
         LookupMarker marker = marker("""
                 field: 'services."a.b".0'
                 nodes: 'db-*'
@@ -59,12 +59,12 @@ class LookupsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"no", "Off", "FALSE", "'false'"})
-    void oneTakesAnyWordOfABoolean(String word) {
+    void fieldOneAcceptsAnyBooleanSpelling(String word) {
         assertThat(marker("field: x\none: " + word + "\n").one()).isFalse();
     }
 
     @Test
-    void everythingThatIsWrongIsReportedForItself() {
+    void eachErrorIsReportedSeparately() {
         String text = """
                 app:
                   x: !LOOKUP

@@ -38,19 +38,19 @@ final class OldScalarsTest {
         "2024-01-02, TEXT, 2024-01-02",
         "~, NULL, ~"
     })
-    void unquotedTextMeansWhatItMeansToAnsible(String text, Scalar.Type type, String value) {
+    void unquotedScalarsAreParsedAsInAnsible(String text, Scalar.Type type, String value) {
         assertThat(value(text)).isEqualTo(new Scalar(type, value, Origin.file("x")));
     }
 
     @Test
-    void tagsOfAnsibleMarkStrings() {
+    void ansibleTagsMarkStrings() {
         assertThat(value("!unsafe 5")).isEqualTo(Scalar.text("5", Origin.file("x")));
         assertThat(value("!vault |\n  $ANSIBLE_VAULT;1.1;AES256\n  3031\n"))
                 .isEqualTo(Scalar.text("$ANSIBLE_VAULT;1.1;AES256\n3031\n", Origin.file("x")));
     }
 
     @Test
-    void unknownTagListsThoseOfAnsible() {
+    void unknownTagListsTheAnsibleTags() {
         ReadFile read = YamlReader.readAnsible("a: !valt x".getBytes(StandardCharsets.UTF_8), "x");
 
         assertThat(read.problems())

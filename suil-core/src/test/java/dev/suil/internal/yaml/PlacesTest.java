@@ -29,7 +29,7 @@ class PlacesTest {
             """;
 
     @Test
-    void aValueIsWhereItsTextStarts() {
+    void valueIsLocatedAtTheStartOfItsText() {
         Written app = Reads.at(TEXT, "app");
         assertThat(Reads.place(app)).isEqualTo("2:3");
         assertThat(Reads.place(Reads.within(app, "text"))).isEqualTo("2:9");
@@ -45,7 +45,7 @@ class PlacesTest {
     }
 
     @Test
-    void aTaggedValueIsWhereItsTagStartsOnceMergedTooAndAnAnchorDoesNotCount() {
+    void taggedValueIsLocatedAtItsTagEvenAfterMergingOrWithAnAnchor() {
         Written app = Reads.at(TEXT, "app");
         assertThat(Reads.place(Reads.within(app, "anchored"))).isEqualTo("9:16");
         assertThat(Reads.place(Reads.within(app, "tagged"))).isEqualTo("10:11");
@@ -57,12 +57,12 @@ class PlacesTest {
     }
 
     @Test
-    void anAliasIsWhereItsAnchoredValueIs() {
+    void aliasIsLocatedAtItsAnchoredValue() {
         assertThat(Reads.place(Reads.at(TEXT, "app", "again"))).isEqualTo("9:16");
     }
 
     @Test
-    void aKeyIsWhereItStarts() {
+    void keyIsLocatedAtItsStart() {
         var app = Reads.entries(Reads.at(TEXT, "app"));
         assertThat(app.keyOrigin(app.indexOf("flow"))).hasToString(Reads.FILE + ":4:3");
         var explicit = Reads.entries(Reads.data("? &k key\n: v\n"));
@@ -75,12 +75,12 @@ class PlacesTest {
     }
 
     @Test
-    void pathsAreOfKeysAlone() {
+    void pathsContainOnlyKeys() {
         assertThat(Reads.problems("a:\n- b.c:\n  - !x 1\n")).containsExactly("yaml.unknown-tag 3:5 a.\"b.c\"");
     }
 
     @Test
-    void textAfterSecretsOfSeveralLinesKeepsItsPlace() {
+    void textAfterSecretsOfSeveralLinesKeepsItsLocation() {
         String text = "a: !ENC[\n  Zm9v\n  YmFy\n  ]\n\"\uD83D\uDE00\": !ENC[x] # c\nb: !x 1\n";
         assertThat(Reads.problems(text))
                 .containsExactly(

@@ -76,20 +76,20 @@ class ReadingLawsTest {
             "\uD800");
 
     @Property(tries = 3000)
-    void anyBytesAreReadOrRefusedWithAPlace(@ForAll byte[] bytes) {
+    void anyBytesAreReadOrRefusedWithALocation(@ForAll byte[] bytes) {
         check(YamlReader.readLayer(bytes, "f"), new String(bytes, StandardCharsets.UTF_8));
         check(YamlReader.readPlain(bytes, "f"), new String(bytes, StandardCharsets.UTF_8));
     }
 
     @Property(tries = 5000)
-    void anyPiecesOfYamlAreReadOrRefusedWithAPlace(@ForAll("pieces") String text) {
+    void anyPiecesOfYamlAreReadOrRefusedWithALocation(@ForAll("pieces") String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         check(YamlReader.readLayer(bytes, "f"), new String(bytes, StandardCharsets.UTF_8));
         check(YamlReader.readValue(text, "f"), text);
     }
 
     @Property(tries = 3000)
-    void ifAValidFileIsBrokenItIsReadOrRefusedWithAPlace(
+    void ifAValidFileIsBrokenItIsReadOrRefusedWithALocation(
             @ForAll("data") Data data, @ForAll("pieces") String piece, @ForAll int where) {
         String text = data.text();
         int at = Math.floorMod(where, text.length() + 1);
@@ -99,7 +99,7 @@ class ReadingLawsTest {
     }
 
     @Property
-    void whatIsWrittenIsReadBackAndEveryLeafIsWhereItsPlaceSays(@ForAll("data") Data data) {
+    void writtenYamlIsReadBackWithCorrectLeafLocations(@ForAll("data") Data data) {
         ReadFile read = YamlReader.readValue(data.text(), "f");
         assertThat(read.problems()).isEmpty();
         assertThat(read.root()).hasToString(data.shown());

@@ -63,7 +63,7 @@ class ScalarsAndKeysTest {
                 "0x1G | TEXT",
                 "1e3.5 | TEXT"
             })
-    void plainTextIsWhatTheCoreSchemaTakesItForAndItsTextIsKept(String text, Scalar.Type type) {
+    void plainScalarGetsItsCoreSchemaTypeAndKeepsItsText(String text, Scalar.Type type) {
         assertThat(ScalarTypes.of(text)).isEqualTo(type);
         Written read =
                 YamlReader.readValue(text.equals("-") ? "'-'" : text, "--set a").root();
@@ -73,14 +73,14 @@ class ScalarsAndKeysTest {
     }
 
     @Test
-    void quotedTextIsTextWhateverItLooksLike() {
+    void quotedScalarIsAlwaysAString() {
         assertThat(Reads.at("a: '1'", "a")).isEqualTo(new Scalar(Scalar.Type.TEXT, "1", nowhere()));
         assertThat(Reads.at("a: \"\"", "a")).isEqualTo(new Scalar(Scalar.Type.TEXT, "", nowhere()));
         assertThat(Reads.at("a: |\n  1\n", "a")).isEqualTo(new Scalar(Scalar.Type.TEXT, "1\n", nowhere()));
     }
 
     @Test
-    void keysAreTextWhateverTheyLookLike() {
+    void keysAreAlwaysStrings() {
         assertThat(Reads.entries(Reads.data("443: a\nyes: b\n1.0: c\nnull: d\n~: e\n? quoted key\n: f\n\"\": g\n"))
                         .keys())
                 .containsExactly("443", "yes", "1.0", "null", "~", "quoted key", "");
@@ -92,7 +92,7 @@ class ScalarsAndKeysTest {
     }
 
     @Test
-    void aSecondKeyOfTheSameTextIsRefusedNamingTheFirst() {
+    void duplicateKeyIsRefusedAndNamesTheFirst() {
         var problem = Reads.onlyProblem("app:\n  1: a\n  b: 2\n  \"1\": c\n");
         assertThat(Reads.problems("app:\n  1: a\n  b: 2\n  \"1\": c\n"))
                 .containsExactly("yaml.duplicate-key 4:3 app.1");
@@ -111,7 +111,7 @@ class ScalarsAndKeysTest {
     }
 
     @Test
-    void aKeyThatIsNotASingleTextIsRefused() {
+    void nonScalarKeyIsRefused() {
         assertThat(Reads.problems("a:\n  ? [x]\n  : 1\n  ? {y: z}\n  : 2\n  ok: 3\n"))
                 .containsExactly("yaml.bad-key 2:5 a", "yaml.bad-key 4:5 a");
         assertThat(Reads.problems("? # none\n: x\n")).containsExactly("yaml.bad-key 1:2");
@@ -140,7 +140,7 @@ class ScalarsAndKeysTest {
     }
 
     @Test
-    void aFileMayBeReadWhatEverItsTopLevel() {
+    void fileCanBeReadWithAnyTopLevelType() {
         byte[] list = "- a\n- b\n".getBytes(StandardCharsets.UTF_8);
         assertThat(YamlReader.readPlain(list, "requires.yaml").root()).hasToString("[a, b]");
         assertThat(YamlReader.readLayer(list, "x").problems().get(0).code().id())

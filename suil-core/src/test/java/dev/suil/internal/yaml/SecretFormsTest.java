@@ -46,7 +46,7 @@ class SecretFormsTest {
     }
 
     @Test
-    void aSecretIsWhereItsTagStarts() {
+    void secretIsLocatedAtItsTag() {
         assertThat(Reads.place(Reads.at("x: 1\na:  &anchor " + SECRET, "a"))).isEqualTo("2:13");
     }
 
@@ -61,7 +61,7 @@ class SecretFormsTest {
     }
 
     @Test
-    void inQuotesInTextAndInCommentsItIsNothingSpecial() {
+    void secretSyntaxIsIgnoredInQuotesTextAndComments() {
         String text = "# S\na: 'S'\nb: \"S\"\nc: |\n  S\n  !ENC[\n  x\n  ]\nd: see S\n# !ENC[\ne: 1\n# ]\n"
                 .replace("S", SECRET);
         assertThat(Reads.at(text, "a")).hasToString(SECRET);

@@ -26,7 +26,7 @@ class SyntaxTest {
                 "port:\u00A080\\nb: 1 | 2:2 | special space",
                 "a: \"x\"# c | 1:7 | ",
             })
-    void aSyntaxErrorHasItsPlaceAndAHint(String text, String place, String hint) {
+    void aSyntaxErrorHasItsLocationAndAHint(String text, String place, String hint) {
         ReadFile read = Reads.layer(text.replace("\\n", "\n").replace("\\t", "\t"));
         assertThat(read.root()).isNull();
         assertThat(Reads.brief(read)).containsExactly("yaml.syntax " + place);
@@ -36,7 +36,7 @@ class SyntaxTest {
     }
 
     @Test
-    void wrongIndentationIsReportedWithoutTheWordsOfAParser() {
+    void wrongIndentationIsReportedWithoutParserJargon() {
         for (String text : List.of("a:\n  b: 1\n c: 2\n", "- a: 1\nb: 2\n", "a: 1\n- b\n", "a: [1] b\n")) {
             assertThat(Reads.onlyProblem(text).message()).doesNotContain("<").doesNotContain("parsing");
         }
@@ -77,7 +77,7 @@ class SyntaxTest {
     }
 
     @Test
-    void bytesThatAreNotUtf8HaveTheirPlace() {
+    void invalidUtf8IsReportedWithItsLocation() {
         byte[] latin = "a: 1\nb: caf\u00E9\n".getBytes(StandardCharsets.ISO_8859_1);
         ReadFile read = YamlReader.readLayer(latin, "f");
         assertThat(read.root()).isNull();
@@ -97,7 +97,7 @@ class SyntaxTest {
     }
 
     @Test
-    void charactersThatYamlDoesNotKnowHaveTheirPlace() {
+    void charactersForbiddenInYamlAreReportedWithTheirLocation() {
         assertThat(Reads.problems("a: 1\nb: x\0y\n")).containsExactly("yaml.syntax 2:5");
         assertThat(Reads.brief(YamlReader.readValue("x\uD800y", "--set a"))).containsExactly("yaml.syntax 1:2");
         assertThat(Reads.brief(YamlReader.readValue("x\uD800", "--set a"))).containsExactly("yaml.encoding 1:2");

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TagsTest {
 
     @Test
-    void onlyWhatHoldsATagOrAMarkerIsNotAValue() {
+    void nodesWithoutTagsOrMarkersArePlainValues() {
         WrittenMapping root =
                 (WrittenMapping) Reads.data("a: {x: [1]}\nb: {y: [!replace 2]}\nc: [!LOOKUP {field: z}]\n");
         assertThat(root.entries().get("a")).isInstanceOf(Mapping.class);
@@ -32,7 +32,7 @@ class TagsTest {
 
     @ParameterizedTest
     @CsvSource({"!replace,REPLACE", "!append,APPEND", "!merge,MERGE", "!<!replace>,REPLACE"})
-    void aMergeTagHoldsItsValueWhateverThatIs(String written, Tag tag) {
+    void mergeTagAcceptsAnyValue(String written, Tag tag) {
         assertThat(Reads.at("a: " + written + " [1]", "a")).isInstanceOfSatisfying(Tagged.class, tagged -> {
             assertThat(tagged.tag()).isEqualTo(tag);
             assertThat(tagged.value()).isInstanceOf(Sequence.class);
@@ -63,7 +63,7 @@ class TagsTest {
     }
 
     @Test
-    void whatOnlyLooksLikeDeleteStaysAsItIs() {
+    void textThatOnlyResemblesDeleteIsKept() {
         assertThat(Reads.at("# {x: !delete}\na: '{x: !delete}'\nb: say !delete, then\n", "a"))
                 .hasToString("{x: !delete}");
         assertThat(Reads.at("# {x: !delete}\na: '{x: !delete}'\nb: say !delete, then\n", "b"))
@@ -71,7 +71,7 @@ class TagsTest {
     }
 
     @Test
-    void everyUnknownTagIsReportedWithTheNearestAndAllKnown() {
+    void everyUnknownTagIsReportedWithASuggestionAndTheKnownTags() {
         String text = "a: !repalce [1]\nb: !lookup {}\nc: !!binary x\nd: [!<tag:x,2000:y> 1, 2]\n";
         assertThat(Reads.problems(text))
                 .containsExactly(
@@ -89,7 +89,7 @@ class TagsTest {
     }
 
     @Test
-    void tagsOfTheCoreSchemaSayWhatAValueIs() {
+    void coreSchemaTagsSetTheValueType() {
         Written root = Reads.data("""
                 a: !!str 1
                 b: !!int '3'
@@ -111,7 +111,7 @@ class TagsTest {
     }
 
     @Test
-    void aTagOfTheCoreSchemaMustFit() {
+    void coreSchemaTagMustMatchItsValue() {
         assertThat(Reads.problems("a: !!int abc\nb: !!bool yes\nc: !!map []\nd: !!seq x\ne: !!str {}\nf: !!int\n"))
                 .containsExactly(
                         "yaml.syntax 1:4 a",
@@ -123,7 +123,7 @@ class TagsTest {
     }
 
     @Test
-    void aFileThatIsNotMergedKnowsNoMergeTags() {
+    void unmergedFileRejectsMergeTags() {
         byte[] text = "a: !replace 1\nb: !LOOKUP {field: x}\nc: !delete\n".getBytes(StandardCharsets.UTF_8);
         ReadFile read = YamlReader.readPlain(text, Reads.FILE);
         assertThat(Reads.brief(read))

@@ -45,7 +45,7 @@ class YamlTestSuiteTest {
     private final Map<String, String> wrong = new TreeMap<>();
 
     @Test
-    void everyCaseIsReadAsTheSuiteSaysOrRefusedByDecision(TestReporter reporter) throws IOException {
+    void everyCaseMatchesTheSuiteOrIsRefusedOnPurpose(TestReporter reporter) throws IOException {
         Path suite = Corpora.folder("yaml-test-suite");
         try (Stream<Path> cases = Files.list(suite)) {
             for (Path folder : cases.filter(path -> Files.exists(path.resolve("in.yaml")))

@@ -92,7 +92,7 @@ final class YamlWriterTest {
                 "a\n---\nb",
                 "\uFEFFa"
             })
-    void everyTextReadsAsItselfWhereverItIs(String text) {
+    void everyStringSurvivesARoundTripInAnyPosition(String text) {
         Value scalar = Scalar.text(text, PLACE);
         Value whole = mapping(
                 "plain",
@@ -107,7 +107,7 @@ final class YamlWriterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"10m", "192.0.2.10", "a.example.com", "deb822", "1.2.3", "!x", "5-9"})
-    void quotesAreOnlyWhereTheyAreNeeded(String text) {
+    void quotesAreUsedOnlyIfNeeded(String text) {
         boolean needed = text.startsWith("!");
 
         assertThat(YamlWriter.write(mapping("a", Scalar.text(text, PLACE))))
@@ -115,7 +115,7 @@ final class YamlWriterTest {
     }
 
     @Test
-    void nestedListsAndEmptyCollectionsReadAsThemselves() {
+    void nestedListsAndEmptyCollectionsSurviveARoundTrip() {
         Value empty = mapping();
         Value nested = new Sequence(
                 List.of(
@@ -129,7 +129,7 @@ final class YamlWriterTest {
     }
 
     @Test
-    void aScalarOnItsOwnIsItsBareText() {
+    void topLevelScalarIsWrittenAsBareText() {
         assertThat(YamlWriter.bare(Scalar.text("yes", PLACE))).isEqualTo("yes\n");
     }
 
@@ -141,7 +141,7 @@ final class YamlWriterTest {
     }
 
     @Test
-    void mapsAndListsOfJavaAreWrittenToo() {
+    void javaMapsAndListsAreWrittenToo() {
         assertThat(YamlWriter.write(Map.of("on", List.of("eth0", Map.of("cpus", 4L)))))
                 .isEqualTo("\"on\":\n  - eth0\n  - cpus: 4\n");
         assertThat(YamlWriter.write(Map.of())).isEqualTo("{}\n");

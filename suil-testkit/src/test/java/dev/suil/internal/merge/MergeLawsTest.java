@@ -32,7 +32,7 @@ final class MergeLawsTest {
     }
 
     @Property
-    void layersThatFitMergeWithoutAProblem(@ForAll("stack") List<String> texts) {
+    void compatibleLayersMergeWithoutAProblem(@ForAll("stack") List<String> texts) {
         assertThat(Stack.read(texts).merged().problems()).isEmpty();
     }
 
@@ -47,7 +47,7 @@ final class MergeLawsTest {
     }
 
     @Property
-    void aDeletionLeavesNothingOfTheLayersBelowAndTakesNothingFromThoseAbove(
+    void deletionRemovesLowerLayersAndKeepsHigherLayers(
             @ForAll("stack") List<String> below, @ForAll("stack") List<String> above) {
         StringBuilder deletion = new StringBuilder();
         for (String key : Stack.read(below).merged().data().keys()) {
@@ -64,7 +64,7 @@ final class MergeLawsTest {
     }
 
     @Property
-    void aListOverItselfHasEveryItemTwice(@ForAll List<@IntRange(max = 3) Integer> items) {
+    void listMergedOverItselfHasEveryItemTwice(@ForAll List<@IntRange(max = 3) Integer> items) {
         String layer = "list: " + items;
         Written merged = Stack.read(List.of(layer, layer)).merged().data().get("list");
         List<Integer> twice = new ArrayList<>(items);
@@ -73,7 +73,7 @@ final class MergeLawsTest {
     }
 
     @Property
-    void whatIsMergedOverNothingMergesToItself(@ForAll("stack") List<String> texts) {
+    void mergingOverAnEmptyBaseIsIdempotent(@ForAll("stack") List<String> texts) {
         Entries<Written> once = Stack.read(texts).merged().data();
         Stack.Result again = new Stack(texts, List.of(new Layer("merged", once, List.of()))).merged();
         assertThat(MergedTrees.withPlaces(again.data())).isEqualTo(MergedTrees.withPlaces(once));
@@ -92,7 +92,7 @@ final class MergeLawsTest {
     }
 
     @Property
-    void keptPrefixesGiveTheSameAsMergingFromScratch(
+    void cachedPrefixesGiveTheSameResultAsMergingFromScratch(
             @ForAll("stack") List<String> shared,
             @ForAll("stack") List<String> one,
             @ForAll("stack") List<String> other) {
@@ -116,7 +116,7 @@ final class MergeLawsTest {
     }
 
     @Property
-    void aPrefixIsMergedOnceHoweverOftenItIsAskedFor(@ForAll("stack") List<String> texts) {
+    void prefixIsMergedOnlyOnce(@ForAll("stack") List<String> texts) {
         SharedMerges merges = new SharedMerges();
         Merged below = merges.nothing();
         for (Layer layer : Stack.read(texts).layers()) {
@@ -143,7 +143,7 @@ final class MergeLawsTest {
     }
 
     @Property
-    void thePlaceOfEveryLeafAndKeyIsWhereItsTextIs(@ForAll("stack") List<String> texts) {
+    void locationOfEveryLeafAndKeyPointsToItsText(@ForAll("stack") List<String> texts) {
         Stack stack = Stack.read(texts);
         MergedTrees.all(
                 stack.merged().data(),
@@ -158,7 +158,7 @@ final class MergeLawsTest {
     }
 
     @Property
-    void layersThatDoNotFitEndInProblemsThatHelpAndLeaveNoTag(
+    void incompatibleLayersGiveHelpfulProblemsAndLeaveNoTag(
             @ForAll("stack") List<String> texts, @ForAll("stack") List<String> above) {
         List<String> all = new ArrayList<>(texts);
         all.addAll(above.stream().map(MergeLawsTest::withOtherKinds).toList());

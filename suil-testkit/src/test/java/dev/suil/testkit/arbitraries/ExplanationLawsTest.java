@@ -46,7 +46,7 @@ final class ExplanationLawsTest {
     }
 
     @Property
-    void theHighestLayerThatSaysSomethingWroteTheValue(@ForAll("stacks") List<String> texts) {
+    void valueComesFromTheHighestLayerThatSetsIt(@ForAll("stacks") List<String> texts) {
         for (Part part : everyPart(explain(texts).root())) {
             if (part.value() instanceof Scalar scalar && part.lookups().isEmpty() && !isLookedUp(part)) {
                 Contribution highest = highest(part);
@@ -58,7 +58,7 @@ final class ExplanationLawsTest {
     }
 
     @Property
-    void thePartsOfAValueAreItsEntriesAndItsItemsAndWhatWasDeleted(@ForAll("stacks") List<String> texts) {
+    void partsOfAValueAreItsEntriesItemsAndDeletions(@ForAll("stacks") List<String> texts) {
         for (Part part : everyPart(explain(texts).root())) {
             List<?> there = part.parts().stream()
                     .map(Part::value)

@@ -72,7 +72,7 @@ final class ApplyTest {
     }
 
     @Test
-    void aFirstApplyTakesFiveExecsOnTwoConnectionsAndASecondOneOfEach() {
+    void firstApplyTakesFiveExecsOnTwoConnectionsAndTheSecondTakesOneExec() {
         assertThat(apply().nodes()).containsEntry(NODE, NodeResult.CHANGED);
         assertThat(root.resolve("pages/one")).hasContent("hello from one on web-01.example.com\n");
         assertThat(root.resolve("counted")).hasContent("counted\n");
@@ -138,7 +138,7 @@ final class ApplyTest {
     }
 
     @Test
-    void aChangedHostKeyEndsTheNodeWithWhatToDo() throws IOException {
+    void changedHostKeyFailsTheNodeWithAHint() throws IOException {
         apply();
         node.changeHostKeys();
 
@@ -149,7 +149,7 @@ final class ApplyTest {
     }
 
     @Test
-    void aBrokenTemplateOfOneNodeStopsAllBeforeAnythingConnects() {
+    void brokenTemplateOfOneNodeStopsTheRunBeforeConnecting() {
         workspace = workspace
                 .node("web-02.example.com", "role: web", "site: {greeting: !delete }")
                 .knownOs("web-02.example.com", "debian", "12");

@@ -60,7 +60,7 @@ class AgentTest {
     }
 
     @Test
-    void aKeyOfTheAgentLetsIn() throws Exception {
+    void agentKeyAuthenticates() throws Exception {
         for (String type : new String[] {"ed25519", "ecdsa", "rsa"}) {
             Path key = folder.resolve(type);
             OpenSshServer.keygen(key, type, "");
@@ -74,7 +74,7 @@ class AgentTest {
     }
 
     @Test
-    void thePublicHalfOfAKeyChoosesItInTheAgent() throws Exception {
+    void publicKeySelectsTheAgentKey() throws Exception {
         Path key = folder.resolve("key");
         OpenSshServer.keygen(key, "ed25519", "");
         add(key);
@@ -95,7 +95,7 @@ class AgentTest {
     }
 
     @Test
-    void theAgentIsLeftAloneUnlessAllowed() throws Exception {
+    void agentIsUsedOnlyIfAllowed() throws Exception {
         add(node.key());
         TransportException refused = catchThrowableOfType(
                 TransportException.class, () -> connect(way().key(null)).close());
@@ -104,7 +104,7 @@ class AgentTest {
     }
 
     @Test
-    void aForwardedAgentIsThereForCommandsAndElseIsNot() throws Exception {
+    void commandsCanUseTheAgentOnlyIfItIsForwarded() throws Exception {
         assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start()) {
             add(server.key());

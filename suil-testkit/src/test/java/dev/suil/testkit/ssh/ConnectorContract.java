@@ -62,7 +62,7 @@ abstract class ConnectorContract {
     }
 
     @Test
-    void outputsAreApartAndTheStatusIsTheCommands() throws Exception {
+    void returnsSeparateOutputStreamsAndTheExitStatus() throws Exception {
         try (Connection connection = connect(way())) {
             Talk talk = Talk.run(connection, "echo out; echo err >&2; exit 7");
             assertThat(talk.text()).isEqualTo("out\n");
@@ -72,7 +72,7 @@ abstract class ConnectorContract {
     }
 
     @Test
-    void aSignalIs128AndItsNumber() throws Exception {
+    void signalExitStatusIs128PlusItsNumber() throws Exception {
         try (Connection connection = connect(way())) {
             assertThat(Talk.run(connection, "kill -KILL $$").status()).isEqualTo(137);
             assertThat(Talk.run(connection, "kill -TERM $$").status()).isEqualTo(143);
@@ -80,7 +80,7 @@ abstract class ConnectorContract {
     }
 
     @Test
-    void everyByteComesThroughBothWays() throws Exception {
+    void everyByteIsTransferredInBothDirections() throws Exception {
         byte[] bytes = new byte[LARGE];
         new Random(1).nextBytes(bytes);
         try (Connection connection = connect(way())) {
@@ -106,7 +106,7 @@ abstract class ConnectorContract {
     }
 
     @Test
-    void whatIsWrittenArrivesBeforeTheInputEnds() throws Exception {
+    void inputArrivesBeforeTheStreamIsClosed() throws Exception {
         try (Connection connection = connect(way());
                 Exec exec = connection.exec("while read line; do echo \"got $line\"; done")) {
             BufferedReader answers = new BufferedReader(new InputStreamReader(exec.stdout(), StandardCharsets.UTF_8));
@@ -121,7 +121,7 @@ abstract class ConnectorContract {
     }
 
     @Test
-    void oneConnectionRunsManyCommandsOneAfterAnotherAndSideBySide() throws Exception {
+    void oneConnectionRunsManyCommandsSequentiallyAndInParallel() throws Exception {
         try (Connection connection = connect(way())) {
             for (int i = 0; i < 20; i++) {
                 assertThat(Talk.run(connection, "echo " + i).ok().text()).isEqualTo(i + "\n");
@@ -136,7 +136,7 @@ abstract class ConnectorContract {
 
     /** A server ends a connection whose client speaks of a channel that is closed on both sides. */
     @Test
-    void aConnectionOutlivesCommandsThatEndWhileTheyAreGivenUp() throws Exception {
+    void connectionSurvivesCommandsThatEndWhileBeingClosed() throws Exception {
         try (Connection connection = connect(way())) {
             for (int i = 0; i < 300; i++) {
                 try (Exec exec = connection.exec("echo")) {
@@ -152,7 +152,7 @@ abstract class ConnectorContract {
     }
 
     @Test
-    void waitingEndsAtItsLimitAndTheCommandGoesOn() throws Exception {
+    void waitingTimesOutAndTheCommandContinues() throws Exception {
         try (Connection connection = connect(way());
                 Exec exec = connection.exec("read line; exit 4")) {
             assertThat(exec.await(Duration.ofMillis(50))).isEmpty();
@@ -182,7 +182,7 @@ abstract class ConnectorContract {
     }
 
     @Test
-    void aConnectionThatBreaksIsLostToTheCommandAndItsStreams() throws Exception {
+    void brokenConnectionFailsTheCommandAndItsStreams() throws Exception {
         try (Connection connection = connect(way());
                 Exec exec = connection.exec("echo up; cat")) {
             assertThat(exec.stdout().readNBytes(3)).hasSize(3);
@@ -195,7 +195,7 @@ abstract class ConnectorContract {
     }
 
     @Test
-    void anUnknownHostIsRefusedWithItsFingerprintAndWhatToDo() throws Exception {
+    void anUnknownHostIsRefusedWithItsFingerprintAndAHint() throws Exception {
         Path empty = Files.createFile(folder.resolve("known_hosts"));
         TransportException refused = refused(way().knownHosts(empty));
         assertThat(refused.kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
@@ -258,7 +258,7 @@ abstract class ConnectorContract {
     }
 
     @Test
-    void aKeyFileThatIsMissingOrNoKeyIsReported() throws Exception {
+    void missingOrInvalidKeyFileIsReported() throws Exception {
         TransportException missing = refused(way().key(folder.resolve("nowhere")));
         assertThat(missing.kind()).isEqualTo(Kind.KEY);
         assertThat(missing).hasMessageContaining("does not exist");
@@ -300,7 +300,7 @@ abstract class ConnectorContract {
     }
 
     @Test
-    void nothingThatListensIsUnreachable() throws Exception {
+    void closedPortIsUnreachable() throws Exception {
         int free;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             free = socket.getLocalPort();
@@ -312,7 +312,7 @@ abstract class ConnectorContract {
     }
 
     @Test
-    void aNameThatLeadsNowhereIsUnreachable() {
+    void unresolvableNameIsUnreachable() {
         TransportException refused = refused(Way.to("no-such-host.invalid", 22, "u"));
         assertThat(refused.kind()).isEqualTo(Kind.UNREACHABLE);
         assertThat(refused).hasMessageContaining("no-such-host.invalid");

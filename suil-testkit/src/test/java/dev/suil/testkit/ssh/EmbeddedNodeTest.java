@@ -85,7 +85,7 @@ class EmbeddedNodeTest extends ConnectorContract {
     }
 
     @Test
-    void aPasswordLetsInAndAWrongOneDoesNot() throws Exception {
+    void onlyTheCorrectPasswordAuthenticates() throws Exception {
         connect(way().key(null).password("let me in")).close();
         TransportException refused = refused(way().key(null).password("guess").retries(3));
         assertThat(refused.kind()).isEqualTo(Kind.AUTHENTICATION);
@@ -94,7 +94,7 @@ class EmbeddedNodeTest extends ConnectorContract {
     }
 
     @Test
-    void itsFoldersGoWithIt() throws Exception {
+    void closingTheNodeDeletesItsFolders() throws Exception {
         Path root = node.root();
         Path key = node.key();
         node.close();

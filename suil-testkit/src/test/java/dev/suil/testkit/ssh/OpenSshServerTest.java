@@ -72,7 +72,7 @@ class OpenSshServerTest extends ConnectorContract {
     }
 
     @Test
-    void aCertificateOfAnAuthorityThatIsKnownMakesAHostKnown() throws Exception {
+    void hostCertificateFromAKnownAuthorityIsAccepted() throws Exception {
         Path authority = folder.resolve("ca");
         OpenSshServer.keygen(authority, "ed25519", "");
         server.certify(authority, "127.0.0.1");
@@ -105,7 +105,7 @@ class OpenSshServerTest extends ConnectorContract {
     }
 
     @Test
-    void aCertificateLetsInAKeyThatTheHostDoesNotKnow() throws Exception {
+    void certificateAuthenticatesAKeyThatTheHostDoesNotKnow() throws Exception {
         Path authority = folder.resolve("ca");
         OpenSshServer.keygen(authority, "ed25519", "");
         try (OpenSshServer trusting = OpenSshServer.start("TrustedUserCAKeys " + authority + ".pub")) {
@@ -125,7 +125,7 @@ class OpenSshServerTest extends ConnectorContract {
     }
 
     @Test
-    void aHostThatHeardOfTooManyKeysIsReported() throws Exception {
+    void tooManyAuthenticationAttemptsAreReported() throws Exception {
         try (OpenSshServer strict = OpenSshServer.start("MaxAuthTries 1")) {
             Path key = folder.resolve("other");
             OpenSshServer.keygen(key, "ed25519", "");
@@ -137,7 +137,7 @@ class OpenSshServerTest extends ConnectorContract {
     }
 
     @Test
-    void aHostThatWantsMoreThanAKeySaysSo() throws Exception {
+    void hostThatRequiresMoreThanAKeyIsReported() throws Exception {
         try (OpenSshServer strict = OpenSshServer.start("AuthenticationMethods publickey,password")) {
             assertThat(refused(Way.of(strict.deployment())))
                     .hasMessageContaining("accepts the key, but also wants: password");
@@ -145,7 +145,7 @@ class OpenSshServerTest extends ConnectorContract {
     }
 
     @Test
-    void manyGetInIfOneAtATimeIsLetIn() throws Exception {
+    void manyClientsConnectIfTheServerAdmitsOneAtATime() throws Exception {
         try (OpenSshServer strict = OpenSshServer.start("MaxStartups 1")) {
             List<CompletableFuture<Void>> all = new ArrayList<>();
             ExecutorService threads = Executors.newFixedThreadPool(12);

@@ -72,7 +72,7 @@ class SshConfigurationTest {
     }
 
     @Test
-    void anAliasIsLookedForAmongTheKnownHosts() throws Exception {
+    void aliasIsLookedUpInKnownHosts() throws Exception {
         Path known = folder.resolve("known");
         Files.writeString(known, Files.readString(node.knownHosts()).replaceFirst("^\\S+", "the-alias"));
         Path config = config("Host *\n  HostKeyAlias the-alias\n");
@@ -82,7 +82,7 @@ class SshConfigurationTest {
     }
 
     @Test
-    void aNewHostIsKeptHashedIfThatIsWantedAndKnownAgain() throws Exception {
+    void newHostIsStoredHashedOnRequestAndRecognisedLater() throws Exception {
         Path known = folder.resolve("known");
         Path config = config("Host *\n  HashKnownHosts yes\n");
         connect(way().knownHosts(known).config(config).acceptUnknown()).close();
@@ -93,14 +93,14 @@ class SshConfigurationTest {
     }
 
     @Test
-    void theSecondOfSeveralKnownHostsFilesCounts() throws Exception {
+    void secondKnownHostsFileIsReadToo() throws Exception {
         Path empty = Files.createFile(folder.resolve("empty"));
         connect(way().knownHosts(empty, folder.resolve("missing"), node.knownHosts()))
                 .close();
     }
 
     @Test
-    void aHostIsReachedThroughOthers() throws Exception {
+    void hostIsReachedThroughJumpHosts() throws Exception {
         try (EmbeddedNode bastion = EmbeddedNode.start()) {
             bastion.authorize(Files.readString(publicHalf()));
             Path known = folder.resolve("known");
@@ -119,7 +119,7 @@ class SshConfigurationTest {
     }
 
     @Test
-    void aHostThatIsDownBehindAnotherIsReported() throws Exception {
+    void deadHostBehindAJumpHostIsReported() throws Exception {
         int free;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             free = socket.getLocalPort();
@@ -135,7 +135,7 @@ class SshConfigurationTest {
     }
 
     @Test
-    void aHostIsReachedThroughAProgram() throws Exception {
+    void hostIsReachedThroughAProxyCommand() throws Exception {
         assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start()) {
             // sshd itself, speaking on its standard input and output: the name leads nowhere
@@ -149,7 +149,7 @@ class SshConfigurationTest {
     }
 
     @Test
-    void aProgramThatDoesNotGetThereSaysWhy() throws Exception {
+    void failedProxyCommandShowsItsError() throws Exception {
         Path config = config("Host *\n  ProxyCommand echo no way to %h >&2; exit 1\n");
         TransportException refused = refused(way().config(config));
         assertThat(refused).hasMessageContaining("no way to 127.0.0.1)");

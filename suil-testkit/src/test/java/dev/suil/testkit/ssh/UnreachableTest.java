@@ -37,7 +37,7 @@ class UnreachableTest {
     }
 
     @Test
-    void aHostThatHangsUpIsTriedAsOftenAsAllowed() throws Exception {
+    void hostThatDisconnectsIsRetriedUpToTheLimit() throws Exception {
         AtomicInteger accepted = new AtomicInteger();
         ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread hangsUp = new Thread(() -> {
@@ -62,7 +62,7 @@ class UnreachableTest {
     }
 
     @Test
-    void aHostThatSaysNothingIsUnreachableAfterTheTimeout() throws Exception {
+    void silentHostIsUnreachableAfterTheTimeout() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             TransportException refused =
                     refused(Way.to("127.0.0.1", server.getLocalPort(), "u").timeout(Duration.ofMillis(300)));
@@ -72,7 +72,7 @@ class UnreachableTest {
     }
 
     @Test
-    void aHostThatFallsSilentIsLostToARunningCommand() throws Exception {
+    void runningCommandFailsIfTheHostStopsResponding() throws Exception {
         assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start();
                 Connection connection = connect(Way.of(server.deployment()).keepalive(Duration.ofMillis(100)));
@@ -87,7 +87,7 @@ class UnreachableTest {
 
     /** So that at the default of 15 s a host that is gone is known to be within 45. */
     @Test
-    void aSilentHostIsAskedTwiceAndGivenUpWhenItWouldBeAskedAgain() throws Exception {
+    void silentHostIsDroppedAfterTwoUnansweredKeepAlives() throws Exception {
         assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start();
                 Relay relay = new Relay(server.port())) {

@@ -53,7 +53,7 @@ class SourceCompilerTest {
     }
 
     @Test
-    void sourcesOnTheClassPathAreNotCompiledAlong() throws IOException {
+    void sourcesOnTheClassPathAreNotCompiled() throws IOException {
         write("A.java", "class A { B b; }");
         write("other/B.java", "class B {}");
 
@@ -64,7 +64,7 @@ class SourceCompilerTest {
     }
 
     @Test
-    void newerJavaThanTheReleaseIsRefused() throws IOException {
+    void javaNewerThanTheTargetReleaseIsRefused() throws IOException {
         write("A.java", "class A { Object o() { return java.util.List.of(1).getLast(); } }");
 
         assertThat(compile("A.java", "classes")).isFalse();
@@ -74,7 +74,7 @@ class SourceCompilerTest {
     }
 
     @Test
-    void aModuleThatJavaTakesForItsOwnGetsAnImportHint() throws IOException {
+    void confusionWithJavaLangModuleGetsAnImportHint() throws IOException {
         write("A.java", "class A implements Module<String> {}");
 
         assertThat(compile("A.java", "classes")).isFalse();

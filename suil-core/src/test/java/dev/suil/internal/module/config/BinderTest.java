@@ -112,7 +112,7 @@ class BinderTest {
     }
 
     @Test
-    void whatIsAbsentOrNullIsEmptyButANumberMustBeThere() {
+    void absentOrNullValuesAreEmptyButNumbersAreRequired() {
         All all = bind("number: 1\nreal: 1\ntext:\nsites:\n", All.class).orElseThrow();
 
         assertThat(all.text()).isNull();
@@ -148,7 +148,7 @@ class BinderTest {
                 "ports: {a: b} | must be a whole number that fits Integer, not a string",
                 "uri: '\":\"' | must be a valid URI, not a string"
             })
-    void anotherTypeIsAProblemAtTheValue(String line, String message) {
+    void wrongTypeIsReportedAtTheValue(String line, String message) {
         bind("real: 1\n" + (line.startsWith("number") ? "" : "number: 1\n") + line, All.class);
 
         assertThat(problems.list()).singleElement().satisfies(problem -> {
@@ -160,14 +160,14 @@ class BinderTest {
     }
 
     @Test
-    void aMisspeltWordOfAnEnumIsAnsweredWithTheNearest() {
+    void misspeltEnumValueGetsASuggestion() {
         bind("real: 1\nnumber: 1\nlevel: very-hihg", All.class);
 
         assertThat(problems.list()).extracting(Problem::hint).containsExactly("did you mean 'very_high'?");
     }
 
     @Test
-    void everyViolationIsReportedAlsoInsideOfLists() {
+    void everyViolationIsReportedEvenInsideLists() {
         bind("""
                 sites:
                   - {name: a, prot: 80}

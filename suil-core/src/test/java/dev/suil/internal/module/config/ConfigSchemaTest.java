@@ -59,14 +59,14 @@ class ConfigSchemaTest {
     }
 
     @Test
-    void aConfigurationThatFitsHasNoProblems() {
+    void validConfigurationHasNoProblems() {
         assertThat(problems("port: 80\ntls: yes\nmode: 0644\nname: abc\nsites: [{name: a, enabled: Off}, {name: b}]"))
                 .isEmpty();
         assertThat(problems("port: 80\ntls: true\nsites: []")).isEmpty();
     }
 
     @Test
-    void everyViolationIsReportedAtItsPlaceInTheData() {
+    void everyViolationIsReportedAtItsLocationInTheData() {
         assertThat(problems("""
                         prot: 80
                         tls: maybe
@@ -122,7 +122,7 @@ class ConfigSchemaTest {
     }
 
     @Test
-    void aSecretIsAStringOfWhichNothingMoreIsKnown() {
+    void secretIsValidatedAsAnOpaqueString() {
         String payload = EncryptedValue.write(Age.encrypt(
                 "x".getBytes(StandardCharsets.UTF_8),
                 Recipients.parse(Age.newKey().recipient())));
@@ -147,7 +147,7 @@ class ConfigSchemaTest {
                 "$ref: '#/nowhere'",
                 "!foo a"
             })
-    void aSchemaThatIsNoneIsAProblemOfTheSchema(String yaml) {
+    void invalidSchemaIsReportedAsASchemaProblem(String yaml) {
         assertThat(schema(yaml)).isEmpty();
         assertThat(problems.list())
                 .isNotEmpty()
@@ -164,7 +164,7 @@ class ConfigSchemaTest {
             $ref: '#/$defs/nope'  | 13 | there is no '#/$defs/nope' in this file
             $ref: other.yaml      | 13 | a schema can only refer to its own file
             """)
-    void anErrorInASchemaIsAtItsPlace(String flaw, int column, String message) {
+    void anErrorInASchemaIsReportedAtItsLocation(String flaw, int column, String message) {
         schema("type: object\nproperties:\n  x: {" + flaw + "}\n");
 
         assertThat(problems.list())

@@ -78,7 +78,7 @@ final class EditedSecretsTest {
     }
 
     @Test
-    void textOfLinesIsShownAsLines() {
+    void multilineSecretIsShownOnSeveralLines() {
         SecretFile file = site.file("f.yaml", "a:\n  - key: " + site.secret(PEM) + "\n");
         assertThat(EditedSecrets.open(file, site.identities()).text()).isEqualTo("""
                 a:
@@ -117,7 +117,7 @@ final class EditedSecretsTest {
     }
 
     @Test
-    void ofTwoSecretsOfOneTextEachKeepsItsOwnCiphertext() {
+    void twoEqualSecretsKeepTheirOwnCiphertexts() {
         String text = "a: " + site.secret("same") + "\nb: " + site.secret("same") + "\n";
         EditedSecrets edited = EditedSecrets.open(site.file("f.yaml", text), site.identities());
         EditedSecrets.Encrypted result = edited.encrypt("b: !SECRET same\na: !SECRET same\n", site.recipients());
@@ -169,7 +169,7 @@ final class EditedSecretsTest {
                 "a: 1\na: 2\n",
                 "!SECRET a: 1\n"
             })
-    void textThatIsWrongIsRefused(String text) {
+    void invalidTextIsRefused(String text) {
         EditedSecrets edited = EditedSecrets.open(site.file("f.yaml", ""), site.identities());
         assertThatThrownBy(() -> edited.encrypt(text, site.recipients())).isInstanceOf(SuilException.class);
     }
@@ -185,7 +185,7 @@ final class EditedSecretsTest {
     }
 
     @Test
-    void secretThatNoKeyOpensStaysAsItIs() {
+    void undecryptableSecretIsUnchanged() {
         String text = "a: " + site.secret("foreign") + "\n";
         EditedSecrets edited = EditedSecrets.open(
                 site.file("f.yaml", text), Identities.parse(Age.newKey().identity()));

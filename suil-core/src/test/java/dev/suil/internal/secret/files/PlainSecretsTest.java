@@ -54,7 +54,7 @@ final class PlainSecretsTest {
     }
 
     @Test
-    void encryptedOnesAreNotFoundAndNoTextIsShown() {
+    void encryptedSecretsAreIgnoredAndNoPlainTextIsShown() {
         SecretsSite site = SecretsSite.in(folder);
         SecretFile file = site.file("f.yaml", "token: " + site.secret("x") + "\na:\n  password: hunter2\n");
         Problem only = Objects.requireNonNull(file.plain().get(0));

@@ -35,7 +35,7 @@ final class RekeyTest {
     }
 
     @Test
-    void payloadsChangeAndNothingElse() throws IOException {
+    void onlyPayloadsChange() throws IOException {
         String secret = site.secret("one");
         String text = "\uFEFF# " + secret + "\r\na:   " + secret + " # c\r\nb: [" + site.secret("two") + ",  '" + secret
                 + "', 1]\r\n\r\n";
@@ -51,7 +51,7 @@ final class RekeyTest {
     }
 
     @Test
-    void secretsThatWereOneCiphertextStayOne() throws IOException {
+    void identicalCiphertextsStayIdentical() throws IOException {
         String secret = site.secret("one");
         site.file("data/a.yaml", "a: " + secret + "\n");
         site.file("modules/m/data/b.yaml", "a: " + secret + "\n");
@@ -63,7 +63,7 @@ final class RekeyTest {
     }
 
     @Test
-    void oneSecretThatDoesNotOpenLeavesAllAsTheyAre() {
+    void oneUndecryptableSecretPreventsAllChanges() {
         site.file("data/a.yaml", "a: " + site.secret("one") + "\n");
         site.file("data/b.yaml", "b:\n  c: " + SecretsSite.in(folder).secret("foreign") + "\n");
 
@@ -77,7 +77,7 @@ final class RekeyTest {
     }
 
     @Test
-    void fileThatIsWrittenMeanwhileLeavesAllAsTheyAre() throws IOException {
+    void concurrentWritePreventsAllChanges() throws IOException {
         site.file("data/a.yaml", "a: " + site.secret("one") + "\n");
         site.file("data/b.yaml", "a: " + site.secret("two") + "\n");
         String before = site.text("data/a.yaml");
@@ -90,7 +90,7 @@ final class RekeyTest {
     }
 
     @Test
-    void fileThatCannotBeReplacedChangesTheOthersBack() throws IOException {
+    void failedFileReplacementRestoresTheOtherFiles() throws IOException {
         site.file("data/a.yaml", "a: " + site.secret("one") + "\n");
         SecretFile second = site.file("data/b.yaml", "a: " + site.secret("two") + "\n");
         SecretFile first = SecretFile.read(folder.resolve("data/a.yaml"), "data/a.yaml");
@@ -108,7 +108,7 @@ final class RekeyTest {
     }
 
     @Test
-    void modeAndLinkStay() throws IOException {
+    void modeAndLinkArePreserved() throws IOException {
         site.file("data/real.yaml", "a: " + site.secret("one") + "\n");
         Path real = folder.resolve("data/real.yaml");
         Files.setPosixFilePermissions(real, PosixFilePermissions.fromString("rw-r-----"));
@@ -123,7 +123,7 @@ final class RekeyTest {
     }
 
     @Test
-    void filesThatReachHostsAsTheyAreAndHiddenOnesAreLeftAlone() throws IOException {
+    void hiddenFilesAndFilesCopiedVerbatimToHostsAreSkipped() throws IOException {
         String text = "a: " + site.secret("one") + "\n";
         for (String name : new String[] {
             "modules/m/files/x.yaml", "modules/m/templates/x.yaml", "data/.git/x.yaml", "data/.x.yaml", "data/README.md"
@@ -138,7 +138,7 @@ final class RekeyTest {
     }
 
     @Test
-    void leftoversOfACutOffWriteAreNamed() throws IOException {
+    void leftoversOfAnInterruptedWriteAreReported() throws IOException {
         Files.createDirectories(folder.resolve("data"));
         Files.write(folder.resolve("data/.a.yaml.suil-0123456789abcdef"), "a".getBytes(StandardCharsets.UTF_8));
 

@@ -31,13 +31,13 @@ final class RunFolderTest {
     Path workspace;
 
     @Test
-    void aTimestampThatIsTakenGetsASuffix() throws IOException {
+    void duplicateTimestampGetsASuffix() throws IOException {
         assertThat(Stream.of(1, 2, 3).map(i -> create().path().getFileName().toString()))
                 .containsExactly("20261201T081500Z", "20261201T081500Z-2", "20261201T081500Z-3");
     }
 
     @Test
-    void foldersAndFilesAreForTheirOwnerAlone() throws IOException {
+    void foldersAndFilesArePrivate() throws IOException {
         RunFolder folder = create();
         folder.write(record("a", "changed", null), NOTHING);
 
@@ -84,7 +84,7 @@ final class RunFolderTest {
     }
 
     @Test
-    void aRecordThatWasCutShortIsSkipped() throws IOException {
+    void truncatedRecordIsSkipped() throws IOException {
         create().write(record("a", "changed", Set.of("a")), NOTHING);
         RunFolder damaged = create();
         damaged.write(record("a", "changed", Set.of("b")), NOTHING);
@@ -94,7 +94,7 @@ final class RunFolderTest {
     }
 
     @Test
-    void aDamagedRecordDoesNotKeepOldRuns() throws IOException {
+    void damagedRecordDoesNotPreventPruning() throws IOException {
         for (String result : List.of("failed", "changed", "failed")) {
             try (RunFolder folder = create()) {
                 folder.write(record("a", result, null), NOTHING);
@@ -117,7 +117,7 @@ final class RunFolderTest {
     }
 
     @Test
-    void aLockIsHeldByOneAndNamesIt() throws IOException {
+    void lockIsExclusiveAndNamesItsHolder() throws IOException {
         Optional<NodeLock> first = NodeLock.take(workspace, "a", "alice");
 
         assertThat(first).isPresent();

@@ -33,7 +33,7 @@ final class AddressesCorporaTest {
     }
 
     @Test
-    void globalAddressesAndNoOthersAreRead() throws Exception {
+    void onlyGlobalAddressesAreRead() throws Exception {
         int right = 0;
         for (Path file : files()) {
             List<String> shown = new ArrayList<>();

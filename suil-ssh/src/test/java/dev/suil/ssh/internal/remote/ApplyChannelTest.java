@@ -92,7 +92,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void aFailureSkipsResourcesAndNotHandlers(String shell) throws Exception {
+    void failureSkipsResourcesButNotHandlers(String shell) throws Exception {
         List<Outcome> outcomes =
                 run(shell, resource("echo why; false; echo not reached"), resource("echo no"), handler("echo yes"));
 
@@ -114,7 +114,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void aSlowOperationIsEndedWithAllThatItStarted(String shell) throws Exception {
+    void slowOperationIsKilledWithItsChildren(String shell) throws Exception {
         Path late = folder.resolve("late");
 
         List<Outcome> outcomes = run(
@@ -129,7 +129,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void aSlowOperationIsEndedAlsoInAProcessGroupOfItsOwn(String shell) throws Exception {
+    void slowOperationIsKilledEvenInItsOwnProcessGroup(String shell) throws Exception {
         Path late = folder.resolve("late");
 
         // 'timeout' makes a process group
@@ -241,7 +241,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void anOperationThatPrintsMuchIsNotHeldUpWhenNothingReadsItsOutput(String shell) throws Exception {
+    void verboseOperationDoesNotBlockWhenNothingReadsItsOutput(String shell) throws Exception {
         Path events = fifo("events");
         try (ApplyChannel channel = open(shell, "me")) {
             channel.send(resource("yes | head -n 2000000; echo finished >'" + events + "'"));
@@ -319,7 +319,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void oneHandlerCanStrikeOffSeveral(String shell) throws Exception {
+    void oneHandlerCanClearSeveralPendingHandlers(String shell) throws Exception {
         run(
                 shell,
                 new Request(
@@ -347,7 +347,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void theLastPaymentLeavesNoFile(String shell) throws Exception {
+    void lastPendingHandlerLeavesNoFile(String shell) throws Exception {
         run(
                 shell,
                 new Request(number++, Kind.RESOURCE, Operation.of("x", ":"), LIMIT, List.of("a/b"), List.of()),
@@ -372,7 +372,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void theHostRecordsWhatACommandSucceededWithAndNothingElse(String shell) throws Exception {
+    void hostRecordsOnlyTheTriggersOfSuccessfulCommands(String shell) throws Exception {
         Trigger first = new Trigger("set the\npassword", Bytes.of("s3cret"));
         Trigger second = new Trigger("set the\npassword", Bytes.of("other"));
         Trigger another = new Trigger("index", Bytes.of("v1"));
@@ -402,7 +402,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void theHostUndoesWhatWasChanged(String shell) throws Exception {
+    void hostUndoesTheChanges(String shell) throws Exception {
         Path old = Files.writeString(folder.resolve("it's old"), "old\n");
         Path made = folder.resolve("made");
         Path target = Files.writeString(folder.resolve("target"), "old\n");
@@ -435,7 +435,7 @@ final class ApplyChannelTest {
     /** The program nft here keeps the table in a file. */
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void theFirewallGetsItsOldRulesAgain(String shell) throws Exception {
+    void oldFirewallRulesAreRestored(String shell) throws Exception {
         Path table = Files.writeString(folder.resolve("table"), "old rules\n");
         Path nft = Files.writeString(folder.resolve("nft"), """
                 #!/bin/sh

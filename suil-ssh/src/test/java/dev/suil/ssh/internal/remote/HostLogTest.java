@@ -29,7 +29,7 @@ final class HostLogTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void theMemoryIsReadAsItWasWritten(String shell) throws Exception {
+    void memorySurvivesARoundTrip(String shell) throws Exception {
         assertThat(probe(shell).memory()).isEqualTo(HostMemory.NONE);
 
         try (ApplyChannel channel = open(shell)) {
@@ -87,7 +87,7 @@ final class HostLogTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void anEntryThatWasCutShortDoesNotDamageTheNext(String shell) throws Exception {
+    void truncatedEntryDoesNotDamageTheNext(String shell) throws Exception {
         String full = "{\"time\":\"2026-01-01T00:00:00Z\"}\n".repeat(LIMIT / 30);
         for (String before : List.of("", full)) {
             Files.writeString(folder.resolve("log"), before + "{\"time\":\"2026-01");

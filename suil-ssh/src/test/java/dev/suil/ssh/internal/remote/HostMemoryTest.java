@@ -25,13 +25,13 @@ final class HostMemoryTest {
             true);
 
     @Test
-    void itIsReadAsItWasWritten() throws IOException {
+    void memorySurvivesARoundTrip() throws IOException {
         assertThat(parse(MEMORY.json())).isEqualTo(MEMORY);
         assertThat(parse(HostMemory.NONE.json())).isEqualTo(HostMemory.NONE);
     }
 
     @Test
-    void theOrderInWhichItWasMadeDoesNotMatter() {
+    void insertionOrderDoesNotMatter() {
         HostMemory one = new HostMemory(Map.of(), Map.of(), new LinkedHashSet<>(List.of("a", "b")), Map.of(), false);
         HostMemory other = new HostMemory(Map.of(), Map.of(), new LinkedHashSet<>(List.of("b", "a")), Map.of(), false);
 
@@ -72,7 +72,7 @@ final class HostMemoryTest {
                 "{\"nodes\":[[\"a\"]],\"lookups\":{\"web.peers\":1}}",
                 "{\"nodes\":[],\"lookups\":{\"web.peers\":-1}}"
             })
-    void anythingElseIsRefused(String text) {
+    void invalidMemoryIsRefused(String text) {
         assertThatThrownBy(() -> parse(text)).isInstanceOf(IOException.class);
     }
 

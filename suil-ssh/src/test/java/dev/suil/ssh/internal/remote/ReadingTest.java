@@ -33,7 +33,7 @@ final class ReadingTest {
 
     @ParameterizedTest
     @MethodSource("dev.suil.ssh.internal.remote.ShellConnection#shells")
-    void everySectionAnswersForItself(String shell) throws Exception {
+    void everySectionHasItsOwnResult(String shell) throws Exception {
         List<Answer> answers = read(shell, "echo a; exit 3", "printf b", "if then", "cat; echo c", ":");
 
         assertThat(answers).extracting(ReadingTest::text).containsExactly("a\n", "b", "", "c\n", "");
@@ -81,7 +81,7 @@ final class ReadingTest {
     }
 
     @Test
-    void allSectionsTogetherAnswerAtMost16MiB() {
+    void totalOutputIsLimitedToSixteenMebibytes() {
         String large = "yes | head -c 9000000";
 
         assertThatThrownBy(() -> read("/bin/sh", large, large))
@@ -100,7 +100,7 @@ final class ReadingTest {
     }
 
     @Test
-    void aScriptThatDidNotArriveWholeIsNotRun() throws Exception {
+    void incompleteScriptIsNotRun() throws Exception {
         String script = Sections.script("m", List.of(new Section("a", "touch " + folder.resolve("ran"))));
 
         try (RootShell shell = RootShell.open(connection("/bin/sh"), NONE, RootShell.Input.WHOLE)) {
@@ -114,7 +114,7 @@ final class ReadingTest {
 
     @ParameterizedTest
     @MethodSource("dev.suil.ssh.internal.remote.ShellConnection#shells")
-    void theMachineReportsItsOsAndItself(String shell) throws Exception {
+    void machineReportsItsOsAndIdentity(String shell) throws Exception {
         List<Answer> answers =
                 read(shell, Machine.sections().stream().map(Section::script).toArray(String[]::new));
 
@@ -129,7 +129,7 @@ final class ReadingTest {
 
     @ParameterizedTest
     @MethodSource("dev.suil.ssh.internal.remote.ShellConnection#shells")
-    void aRebootIsNotPendingAfterANewStart(String shell) throws Exception {
+    void rebootIsNotPendingAfterANewBoot(String shell) throws Exception {
         Files.writeString(folder.resolve("owed"), "kernel/reboot\nnginx/reload nginx\n");
         assertThat(text(read(shell, Machine.pendingHandlers().script()).get(0))).isEqualTo("nginx/reload nginx\n");
 

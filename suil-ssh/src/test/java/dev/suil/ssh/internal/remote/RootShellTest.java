@@ -50,7 +50,7 @@ final class RootShellTest {
     }
 
     @Test
-    void anEchoOfTheCommandIsNotTakenForTheShell() throws Exception {
+    void echoedCommandIsNotMistakenForTheShell() throws Exception {
         Path login = executable("login", "printf '%s\\n' \"$*\"; exec /bin/sh \"$@\"");
 
         assertThat(echo(new ShellConnection("/bin/sh", login.toString(), folder), NONE))
@@ -109,7 +109,7 @@ final class RootShellTest {
     }
 
     @Test
-    void sudoSpeaksTheLanguageThatItIsUnderstoodIn() throws Exception {
+    void sudoRunsInAKnownLocale() throws Exception {
         fakeSudo("[ \"$LC_ALL\" = C ] && echo 'sudo: a password is required' >&2 || echo 'Passwort nötig' >&2; exit 1");
 
         assertThat(refused(sudoConnection().with("LC_ALL", "de_DE.UTF-8"), NO_PASSWORD))
@@ -117,7 +117,7 @@ final class RootShellTest {
     }
 
     @Test
-    void sudoThatInsistsOnATerminalGetsOne() throws Exception {
+    void sudoGetsATerminalIfItRequiresOne() throws Exception {
         sudoThatAsks("right");
         Path asks = Files.move(bin.resolve("sudo"), bin.resolve("asks"));
         executable("sudo", """
@@ -167,7 +167,7 @@ final class RootShellTest {
     }
 
     @Test
-    void ifThereIsNoSudoDoasIsTaken() throws Exception {
+    void doasIsUsedIfSudoIsMissing() throws Exception {
         executable("doas", "export PATH=/usr/bin:/bin; [ \"$1 $2 $3 $4\" = '-n -u app --' ] && shift 4 && exec \"$@\"");
 
         assertThat(echo(withoutSudo(), new Elevation(true, "app", null))).isEqualTo("here\n");
@@ -183,7 +183,7 @@ final class RootShellTest {
     }
 
     @Test
-    void aShellThatNeverStartsIsGivenUp() throws Exception {
+    void shellThatNeverStartsTimesOut() throws Exception {
         fakeSudo("exec cat");
 
         TransportException failure = catchThrowableOfType(

@@ -14,13 +14,13 @@ final class TailTest {
     }
 
     @Test
-    void ofMoreTheLastWholeLinesAreKept() {
+    void longOutputKeepsItsLastCompleteLines() {
         assertThat(tail(8, "first\nsec", "ond\nend")).isEqualTo("end");
         assertThat(tail(8, "1\n22\n333\n")).isEqualTo("22\n333\n");
     }
 
     @Test
-    void theRestOfALineThatWasCutIsNotShownSinceItCouldBeTheRestOfASecret() {
+    void partialLineIsDroppedBecauseItCouldContainPartOfASecret() {
         assertThat(tail(1024, "x".repeat(1020) + "secret")).isEqualTo("(a line of more than 1 KiB, left out)");
         assertThat(tail(1024, "x".repeat(1020) + "secret\n")).isEqualTo("(a line of more than 1 KiB, left out)");
     }

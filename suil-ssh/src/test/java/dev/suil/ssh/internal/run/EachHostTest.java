@@ -54,7 +54,7 @@ final class EachHostTest {
     }
 
     @Test
-    void aNodeThatFailsLeavesTheOthersTheirTurnAndFailsTheRun() {
+    void failedNodeFailsTheRunButDoesNotStopOtherNodes() {
         nodes.unreachable.add("a");
 
         RunResult result = run("exit 3");
@@ -73,7 +73,7 @@ final class EachHostTest {
     }
 
     @Test
-    void aCommandThatTakesTooLongIsEndedAndSaysSo() {
+    void commandTimeoutIsEnforcedAndReported() {
         settings = settings.withTimeout(Duration.ofSeconds(1));
 
         RunResult result = run("sleep 600");
@@ -87,7 +87,7 @@ final class EachHostTest {
 
     @Test
     @Timeout(60)
-    void whoInterruptsDoesNotWaitForANodeThatDoesNotAnswer() {
+    void interruptionDoesNotWaitForAnUnresponsiveNode() {
         CountDownLatch never = new CountDownLatch(1);
         Interruption interruption = new Interruption();
         settings = settings.withConnector((node, host) -> {

@@ -47,7 +47,7 @@ final class FactsOfModulesTest extends WorkspaceFixture {
     }
 
     @Test
-    void aChangedFactDecidesAgain() throws IOException {
+    void changedFactIsEvaluatedAgain() throws IOException {
         apply(Run.node("web-01"));
         Files.createFile(root.resolve("flag"));
 
@@ -60,7 +60,7 @@ final class FactsOfModulesTest extends WorkspaceFixture {
     }
 
     @Test
-    void whatAChangeBringsIsUsedInTheSameApply() throws IOException {
+    void factProducedByAChangeIsUsedInTheSameApply() throws IOException {
         write(
                 "modules/app/module.yaml",
                 "facts:",
@@ -91,7 +91,7 @@ final class FactsOfModulesTest extends WorkspaceFixture {
     }
 
     @Test
-    void aCommandThatDoesNotPrintWhatItShouldFailsTheNodeBeforeAnythingIsChanged() throws IOException {
+    void unexpectedCommandOutputFailsTheNodeBeforeAnyChange() throws IOException {
         write(
                 "modules/app/module.yaml",
                 "facts:",

@@ -16,14 +16,14 @@ final class FleetTest {
     private final Queue<Integer> done = new ConcurrentLinkedQueue<>();
 
     @Test
-    void takesOneAfterAnotherInOrder() {
+    void runsNodesSequentiallyInOrder() {
         assertThat(Fleet.each(numbers(5), 1, done::add)).isEmpty();
 
         assertThat(done).containsExactly(0, 1, 2, 3, 4);
     }
 
     @Test
-    void theFirstFailureStartsNothingMore() {
+    void noNodeStartsAfterTheFirstFailure() {
         List<Integer> left = Fleet.each(numbers(5), 1, number -> done.add(number) && number < 2);
 
         assertThat(done).containsExactly(0, 1, 2);
@@ -31,7 +31,7 @@ final class FleetTest {
     }
 
     @Test
-    void allowedFailuresDoNotStop() {
+    void allowedFailuresDoNotStopTheRun() {
         List<Integer> left = Fleet.each(numbers(5), 1, 2, number -> !done.add(number));
 
         assertThat(done).containsExactly(0, 1, 2);
@@ -39,7 +39,7 @@ final class FleetTest {
     }
 
     @Test
-    void asManyRunAtOnceAsAllowed() {
+    void nodesRunInParallelUpToTheLimit() {
         CountDownLatch together = new CountDownLatch(3);
 
         Fleet.each(numbers(3), 3, number -> {

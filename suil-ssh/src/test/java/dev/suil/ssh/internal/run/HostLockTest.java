@@ -36,7 +36,7 @@ final class HostLockTest extends RunEngineFixture {
     /** Also of a run of this process, such as one that lost its connection. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anApplyWaitsForTheLockOfARunOfThisMachineThatHasEnded(boolean own) throws Exception {
+    void applyWaitsForTheLockOfAFinishedLocalRun(boolean own) throws Exception {
         String dead =
                 own ? me.holder() : "ann@" + me.machine() + " (process " + ended() + ", since 2026-01-01T00:00:00Z)";
         lock(dead);
@@ -63,7 +63,7 @@ final class HostLockTest extends RunEngineFixture {
     }
 
     @Test
-    void onlyAProcessOfThisMachineCanBeKnownToHaveEnded() throws Exception {
+    void onlyALocalProcessCanBeDetectedAsEnded() throws Exception {
         long dead = ended();
         Operator here = new Operator("ann", "a", Instant.now());
 
@@ -82,7 +82,7 @@ final class HostLockTest extends RunEngineFixture {
 
     /** Two runs that start in the same second have the same holder. */
     @Test
-    void runOfTheSameSecondHasEndedOnlyIfThisOneIsAlone() {
+    void runWithTheSameIdentityHasEndedOnlyIfNoOtherIsActive() {
         HostLock.started(me);
         assertThat(HostLock.hasEnded(me.holder(), me)).isTrue();
         HostLock.started(me);

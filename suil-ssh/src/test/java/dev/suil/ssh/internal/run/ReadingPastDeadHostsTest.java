@@ -30,7 +30,7 @@ final class ReadingPastDeadHostsTest extends WorkspaceFixture {
     }
 
     @Test
-    void aDryRunReportsTheHostsThatDoNotNeedIt() {
+    void dryRunReportsHostsThatDoNotDependOnTheDeadHost() {
         nodes.unreachable.add("db-01");
 
         RunResult result = dryRun(Run.all());
@@ -44,7 +44,7 @@ final class ReadingPastDeadHostsTest extends WorkspaceFixture {
     }
 
     @Test
-    void itIsResolvedOnceTheHostAnswers() {
+    void allNodesResolveOnceTheHostResponds() {
         assertThat(dryRun(Run.all()).nodes().values()).containsOnly(NodeResult.WOULD_CHANGE);
     }
 }

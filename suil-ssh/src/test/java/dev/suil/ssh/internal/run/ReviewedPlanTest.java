@@ -32,7 +32,7 @@ final class ReviewedPlanTest extends WorkspaceFixture {
     }
 
     @Test
-    void itIsAppliedAsItIs() throws IOException {
+    void unchangedPlanIsApplied() throws IOException {
         SavedPlan plan = plan();
 
         assertThat(apply(plan).nodes().values()).containsOnly(NodeResult.CHANGED);
@@ -42,7 +42,7 @@ final class ReviewedPlanTest extends WorkspaceFixture {
     }
 
     @Test
-    void aHostThatWasChangedSinceIsRefusedUntouched() throws IOException {
+    void hostChangedAfterReviewIsRefusedAndNotTouched() throws IOException {
         SavedPlan plan = plan();
         Files.writeString(root.resolve("a"), "edited\n");
 
@@ -58,7 +58,7 @@ final class ReviewedPlanTest extends WorkspaceFixture {
     }
 
     @Test
-    void dataThatWasChangedSinceIsRefused() throws IOException {
+    void dataChangedAfterReviewIsRefused() throws IOException {
         SavedPlan plan = plan();
         write("data/nodes/a.yaml", "role: web", "web: {port: 81}");
 
@@ -87,7 +87,7 @@ final class ReviewedPlanTest extends WorkspaceFixture {
     }
 
     @Test
-    void nodesThatCameLaterAreNotTouchedAndThoseThatAreGoneAreAProblem() throws IOException {
+    void newNodesAreNotTouchedAndRemovedNodesAreAProblem() throws IOException {
         SavedPlan plan = plan();
         write("data/nodes/c.yaml", "role: web");
         assertThat(apply(plan).nodes()).containsOnlyKeys("a", "b");

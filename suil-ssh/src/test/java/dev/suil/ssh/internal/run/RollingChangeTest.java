@@ -50,7 +50,7 @@ final class RollingChangeTest extends WorkspaceFixture {
     }
 
     @Test
-    void aBalancerIsConnectedToOnceForAllNodes() {
+    void oneBalancerConnectionServesAllNodes() {
         apply(Run.role("web"));
 
         assertThat(nodes.connections)
@@ -69,7 +69,7 @@ final class RollingChangeTest extends WorkspaceFixture {
     }
 
     @Test
-    void ifBeforeFailsTheNodeStaysAsItIsAndInService() throws IOException {
+    void failedBeforeCommandLeavesTheNodeUnchangedAndInService() throws IOException {
         write("data/nodes/lb-02.yaml", "role: lb");
         phase(
                 "echo drain {{ node.name }} >>" + log + "; [ $(grep -c drain " + log
@@ -89,7 +89,7 @@ final class RollingChangeTest extends WorkspaceFixture {
     }
 
     @Test
-    void ifTheApplyFailsAfterIsPendingUntilOneSucceeds() throws IOException {
+    void afterCommandStaysPendingUntilAnApplySucceeds() throws IOException {
         module("  - command: 'false'", "    unless: test -e " + root + "/fixed");
 
         assertThat(apply(Run.node("web-01")).ok()).isFalse();
@@ -106,7 +106,7 @@ final class RollingChangeTest extends WorkspaceFixture {
     }
 
     @Test
-    void ifAfterFailsTheRunStopsWhateverMayFail() throws IOException {
+    void failedAfterCommandStopsTheRunDespiteAllowedFailures() throws IOException {
         phase("echo drain {{ node.name }} >>" + log, "test -e " + root + "/fixed && echo enable >>" + log);
         settings = settings.withKeepGoing(true);
 
@@ -121,7 +121,7 @@ final class RollingChangeTest extends WorkspaceFixture {
     }
 
     @Test
-    void aBalancerThatIsDownFailsTheNodeUntouched() {
+    void unreachableBalancerFailsTheNodeBeforeAnyChange() {
         nodes.unreachable.add("lb-01");
 
         assertThat(apply(Run.node("web-01")).nodes()).containsEntry("web-01", NodeResult.FAILED);

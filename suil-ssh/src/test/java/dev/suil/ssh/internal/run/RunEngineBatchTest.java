@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 final class RunEngineBatchTest extends RunEngineFixture {
 
     @Test
-    void aBatchNotifiesTheHandlersOfAllFromTheStart() {
+    void batchNotifiesTheHandlersOfAllMembersFromTheStart() {
         inputs.node("a", null)
                 .module(
                         "m",
@@ -43,7 +43,7 @@ final class RunEngineBatchTest extends RunEngineFixture {
     }
 
     @Test
-    void aFailedBatchStaysPendingForAll() {
+    void failedBatchLeavesAllItsHandlersPending() {
         inputs.node("a", null)
                 .module(
                         "m",

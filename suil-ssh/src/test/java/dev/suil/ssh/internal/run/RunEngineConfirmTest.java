@@ -85,7 +85,7 @@ final class RunEngineConfirmTest extends RunEngineFixture {
     }
 
     @Test
-    void theNextApplyConfirmsOneThatWasCutOff() throws IOException {
+    void nextApplyConfirmsAnInterruptedApply() throws IOException {
         inputs.module("m", () -> declare(file("keys", "new\n")));
         watcher = event -> {
             if (event instanceof RunEvent.StepStarted step && step.step() == RunEvent.Step.FACTS_AGAIN) {

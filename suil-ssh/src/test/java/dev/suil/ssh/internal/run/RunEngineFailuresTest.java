@@ -50,7 +50,7 @@ final class RunEngineFailuresTest extends RunEngineFixture {
     }
 
     @Test
-    void aPhaseAndLaterPhasesGoOnAfterAllowedFailures() {
+    void aPhaseAndLaterPhasesContinueAfterAllowedFailures() {
         inputs.phase("first", 1, "a", "b").phase("second", 0, "c", "d");
         nodes.unreachable.add("a");
 
@@ -79,7 +79,7 @@ final class RunEngineFailuresTest extends RunEngineFixture {
     }
 
     @Test
-    void aHostThatAnswersWithoutEndFailsAlone() throws Exception {
+    void endlessOutputFailsOnlyThatHost() throws Exception {
         inputs.phase("main", 1, "a", "b", "c", "d");
         Files.writeString(Files.createDirectories(nodes.state("b")).resolve("state.json"), "{}");
         nodes.program("b", "head", "exec yes"); // reads that file
@@ -91,7 +91,7 @@ final class RunEngineFailuresTest extends RunEngineFixture {
 
     @ParameterizedTest
     @MethodSource
-    void anErrorInHandlingAHostFailsThatHostAlone(Throwable error, String message) {
+    void errorInHandlingAHostFailsOnlyThatHost(Throwable error, String message) {
         inputs.phase("main", 1, "a", "b", "c", "d");
         Fact<?, String> fact = new Fact<>(new FailingFor(nodes.state("b").toString(), error), "key");
         inputs.probing("n", Set.of(fact), context -> declare());
@@ -101,7 +101,7 @@ final class RunEngineFailuresTest extends RunEngineFixture {
         assertThat(ended("b").message()).startsWith(message);
     }
 
-    static Stream<Arguments> anErrorInHandlingAHostFailsThatHostAlone() {
+    static Stream<Arguments> errorInHandlingAHostFailsOnlyThatHost() {
         return Stream.of(
                 Arguments.of(new OutOfMemoryError("Java heap space"), "suil ran out of memory"),
                 Arguments.of(new AssertionError("x"), "suil could not handle this host: unexpected AssertionError at "),

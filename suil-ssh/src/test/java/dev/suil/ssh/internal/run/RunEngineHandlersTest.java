@@ -84,7 +84,7 @@ final class RunEngineHandlersTest extends RunEngineFixture {
     }
 
     @Test
-    void aHandlerThatIsNoLongerDeclaredIsDroppedOnceThoughNothingDiffers() throws IOException {
+    void aHandlerThatIsNoLongerDeclaredIsDroppedOnceEvenThoughNothingDiffers() throws IOException {
         inputs.node("a", null).module("m", () -> declare(file("one", "1\n")));
         apply();
         Files.writeString(nodes.state("a").resolve("owed"), "m/restart auditd\n");

@@ -50,7 +50,7 @@ final class RunEngineMemoryTest extends RunEngineFixture {
     }
 
     @Test
-    void manyThatAreNoLongerDeclaredAreOneNotice() throws IOException {
+    void manyResourcesThatAreNoLongerDeclaredGiveOneNotice() throws IOException {
         Resource[] many =
                 IntStream.range(0, 12).mapToObj(i -> file("old-" + i, "x\n")).toArray(Resource[]::new);
         inputs.node("a", null).module("m", () -> declare(many));
@@ -67,7 +67,7 @@ final class RunEngineMemoryTest extends RunEngineFixture {
     }
 
     @Test
-    void whatAFailedApplyDeclaredIsRememberedToo() throws IOException {
+    void declarationsOfAFailedApplyAreRememberedToo() throws IOException {
         inputs.node("a", null).module("m", () -> declare(file("old", "x\n"), failing("broken")));
         apply();
 
@@ -114,7 +114,7 @@ final class RunEngineMemoryTest extends RunEngineFixture {
     }
 
     @Test
-    void aConnectionThatIsLostAfterTheLastChangeFailsTheNodeAndSaysThatAllWasChanged() {
+    void connectionLostAfterTheLastChangeFailsTheNodeAndReportsAllChangesAsDone() {
         inputs.node("a", null).module("m", () -> declare(file("motd", "hello\n")));
         watcher = event -> {
             if (event instanceof RunEvent.StepStarted started && started.step() == RunEvent.Step.CHECK) {

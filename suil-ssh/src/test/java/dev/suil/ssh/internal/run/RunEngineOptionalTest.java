@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class RunEngineOptionalTest extends RunEngineFixture {
 
     @Test
-    void theRunGoesOnWithoutTheHandlersOfWhatFailed() {
+    void runContinuesWithoutTheHandlersOfFailedResources() {
         inputs.node("a", null)
                 .module(
                         "m",

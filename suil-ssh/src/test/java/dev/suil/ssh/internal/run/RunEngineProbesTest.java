@@ -31,7 +31,7 @@ final class RunEngineProbesTest extends RunEngineFixture {
     }
 
     @Test
-    void theModuleDeclaresByWhatTheNodeAnswers() throws IOException {
+    void moduleDeclaresResourcesBasedOnProbeResults() throws IOException {
         assertThat(apply().nodes()).containsEntry("a", NodeResult.UNCHANGED);
         assertThat(root.resolve("wanted")).doesNotExist();
 
@@ -41,7 +41,7 @@ final class RunEngineProbesTest extends RunEngineFixture {
     }
 
     @Test
-    void aDryRunAsksToo() throws IOException {
+    void dryRunProbesToo() throws IOException {
         Files.createFile(root.resolve("there"));
         settings = settings.withDryRun(true);
 
@@ -51,7 +51,7 @@ final class RunEngineProbesTest extends RunEngineFixture {
     }
 
     @Test
-    void onANodeThatIsKnownTheAnswersComeWithTheProbe() throws IOException {
+    void knownNodeReturnsTheAnswersWithTheProbe() throws IOException {
         Files.createFile(root.resolve("there"));
         apply();
         nodes.reset();
@@ -62,7 +62,7 @@ final class RunEngineProbesTest extends RunEngineFixture {
     }
 
     @Test
-    void otherModulesAreReadWithTheProbeAsEver() throws IOException {
+    void otherModulesAreStillReadWithTheProbe() throws IOException {
         Files.createFile(root.resolve("there"));
         inputs.module("n", () -> declare(file("other", "2\n")));
         apply();

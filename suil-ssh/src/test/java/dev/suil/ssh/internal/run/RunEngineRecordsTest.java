@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class RunEngineRecordsTest extends RunEngineFixture {
 
     @Test
-    void oldRecordsArePrunedButForTheLastSuccessOfEachNode() throws IOException {
+    void oldRecordsArePrunedExceptTheLastSuccessOfEachNode() throws IOException {
         boolean[] broken = {false};
         inputs.node("a", null)
                 .module("m", () -> broken[0] ? declare(failing("broken")) : declare(file("motd", "hello\n")));
@@ -32,7 +32,7 @@ final class RunEngineRecordsTest extends RunEngineFixture {
     }
 
     @Test
-    void recordsAreAsTheirSchemasSay() throws IOException {
+    void recordsMatchTheirSchemas() throws IOException {
         inputs.node("a", null).node("b", null).module("m", () -> declare(file("motd", "hello\n"), failing("broken")));
         apply();
         RecordSchemas.check(workspace);

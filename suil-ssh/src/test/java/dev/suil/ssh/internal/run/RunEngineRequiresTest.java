@@ -34,7 +34,7 @@ final class RunEngineRequiresTest extends RunEngineFixture {
     }
 
     @Test
-    void aWaitThatIsInVainStopsTheRollout() {
+    void failedWaitStopsTheRollout() {
         deploy("bad\n", new WaitForResource("the page", new Command(List.of("grep good " + root + "/page"), true), 1));
 
         assertThat(apply().nodes()).containsEntry("a", NodeResult.FAILED).containsEntry("b", NodeResult.NOT_REACHED);
@@ -62,7 +62,7 @@ final class RunEngineRequiresTest extends RunEngineFixture {
     }
 
     @Test
-    void aCommandThatIsNeededByNowRuns() {
+    void commandRunsIfItHasBecomeNecessary() {
         deploy("good 2\n", published());
 
         assertThat(apply().nodes()).containsEntry("a", NodeResult.CHANGED);

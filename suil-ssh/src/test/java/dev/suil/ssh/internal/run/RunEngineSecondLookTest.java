@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 final class RunEngineSecondLookTest extends RunEngineFixture {
 
     @Test
-    void whatACommandLeavesAloneIsNeitherChangedNorNotified() {
+    void resourceUnaffectedByACommandCausesNoChangeOrNotification() {
         noting(declared(touch("made")), declared(absent("other"), "note"));
 
         assertThat(apply().nodes()).containsEntry("a", NodeResult.CHANGED);
@@ -40,7 +40,7 @@ final class RunEngineSecondLookTest extends RunEngineFixture {
     }
 
     @Test
-    void whatACommandBringsIsRemovedInItsTurn() {
+    void unwantedFileCreatedByACommandIsRemovedInOrder() {
         noting(
                 declared(command("made", "touch " + root + "/waited " + root + "/other")),
                 declared(absent("other"), "note"),
@@ -72,7 +72,7 @@ final class RunEngineSecondLookTest extends RunEngineFixture {
     }
 
     @Test
-    void aCommandThatIsDoneByNowDoesNotRun() throws IOException {
+    void commandDoesNotRunIfItHasBecomeUnnecessary() throws IOException {
         Files.writeString(root.resolve("built"), "2\n");
         Command isBuilt = new Command(List.of("cmp", root + "/source", root + "/built"), false);
         noting(
@@ -96,7 +96,7 @@ final class RunEngineSecondLookTest extends RunEngineFixture {
     }
 
     @Test
-    void whatAHandlerBroughtIsNotDoneAgainByTheNextModule() {
+    void nextModuleDoesNotRepeatTheWorkOfAHandler() {
         inputs.node("a", null)
                 .module(
                         "m",
@@ -113,7 +113,7 @@ final class RunEngineSecondLookTest extends RunEngineFixture {
     }
 
     @Test
-    void whatCannotBeChangedAnyMoreFailsLikeAnOperation() {
+    void changeThatHasBecomeImpossibleFailsLikeAnOperation() {
         noting(
                 declared(file("one", "1\n"), "note"),
                 declared(command("made", "mkdir " + root.resolve("two") + "; touch " + root.resolve("waited"))),

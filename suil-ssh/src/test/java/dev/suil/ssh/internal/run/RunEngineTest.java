@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 final class RunEngineTest extends RunEngineFixture {
 
     @Test
-    void aFirstApplyTakesFourExecsAndASecondOne() {
+    void firstApplyTakesFourExecsAndTheSecondTakesOne() {
         inputs.node("a", null).module("m", () -> declare(file("motd", "hello\n")));
 
         assertThat(apply().nodes()).containsEntry("a", NodeResult.CHANGED);
@@ -70,7 +70,7 @@ final class RunEngineTest extends RunEngineFixture {
     }
 
     @Test
-    void theRecordKeepsHowTheNodeDiffered() throws IOException {
+    void recordStoresTheDifferencesOfTheNode() throws IOException {
         inputs.node("a", null).module("m", () -> declare(file("motd", "two\n"), file("long", "line\n".repeat(3_000))));
         Files.writeString(root.resolve("motd"), "zwei\n");
 
@@ -83,7 +83,7 @@ final class RunEngineTest extends RunEngineFixture {
     }
 
     @Test
-    void aFailureStopsTheNodeButNotTheHandlersOfWhatIsDone() {
+    void failureStopsTheNodeButRunsTheHandlersOfCompletedChanges() {
         inputs.node("a", null)
                 .node("b", null)
                 .module(
@@ -116,7 +116,7 @@ final class RunEngineTest extends RunEngineFixture {
     }
 
     @Test
-    void aLostConnectionNamesWhatWasInFlightAndTheNextApplyConverges() throws IOException {
+    void lostConnectionNamesTheRunningOperationAndTheNextApplyConverges() throws IOException {
         Path hang = root.resolve("hang");
         Files.createFile(hang);
         inputs.node("a", null)
@@ -201,7 +201,7 @@ final class RunEngineTest extends RunEngineFixture {
     }
 
     @Test
-    void aSecretIsNowhereButInItsFile() throws Exception {
+    void secretAppearsOnlyInItsFile() throws Exception {
         Age.NewKey key = Age.newKey();
         String plain = "tr0ub4dor";
         Secret secret = secret(plain, key);
@@ -240,7 +240,7 @@ final class RunEngineTest extends RunEngineFixture {
     }
 
     @Test
-    void aSecretThatIsDeclaredNoMoreIsNotShownAsItGoes() throws Exception {
+    void secretIsNotShownWhenItIsRemoved() throws Exception {
         Age.NewKey key = Age.newKey();
         String plain = "tr0ub4dor";
         Secret secret = secret(plain, key);
@@ -275,7 +275,7 @@ final class RunEngineTest extends RunEngineFixture {
     }
 
     @Test
-    void changedCodeIsReportedAndNothingIsDoneForIt() {
+    void changedCodeIsReportedAndCausesNoOperation() {
         inputs.node("a", null).module("m", () -> declare(file("motd", "hello\n")));
         apply();
         inputs.module("m", "sha256:2", (reveal, node) -> declare(file("motd", "hello\n")));
@@ -291,7 +291,7 @@ final class RunEngineTest extends RunEngineFixture {
     }
 
     @Test
-    void onlyTheModulesAskedForAreTouched() {
+    void onlySelectedModulesAreApplied() {
         inputs.node("a", null)
                 .module("m", () -> declare(file("m", "m\n")))
                 .module("n", () -> declare(file("n", "n\n")));

@@ -31,21 +31,21 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class SafeTextTest {
 
     @Test
-    void takesOutSecrets() {
+    void redactsSecrets() {
         SafeText safe = new SafeText(List.of(), "tr0ub4dor");
 
         assertThat(safe.of("password tr0ub4dor!")).isEqualTo("password ***!");
     }
 
     @Test
-    void takesOutTheBeginningOfASecretWithWhichAnOutputBreaksOff() {
+    void redactsAPartialSecretAtTheEndOfTruncatedOutput() {
         SafeText safe = new SafeText(List.of(), "tr0ub4dor-and-3");
 
         assertThat(safe.ofOutput("password tr0ub4do")).isEqualTo("password ***");
     }
 
     @Test
-    void takesOutASecretFromTheMomentThatItIsRevealed() {
+    void redactsASecretAsSoonAsItIsDecrypted() {
         Age.NewKey key = Age.newKey();
         Revealer revealer = new Revealer(Identities.parse(key.identity()));
         SafeText safe = new SafeText(List.of(revealer), null);

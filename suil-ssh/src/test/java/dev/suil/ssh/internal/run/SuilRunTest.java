@@ -94,7 +94,7 @@ final class SuilRunTest extends WorkspaceFixture {
     }
 
     @Test
-    void aShardThatNoNodeIsLeftForIsASuccess() {
+    void emptyShardSucceeds() {
         Run run = Run.all().shard(Shard.parse("9/9").orElseThrow());
 
         assertThat(SuilRun.of(open(), run, settings).apply(events::add).ok()).isTrue();
@@ -148,7 +148,7 @@ final class SuilRunTest extends WorkspaceFixture {
     }
 
     @Test
-    void aThreadThatIsInterruptedAlreadyConnectsNothing() {
+    void alreadyInterruptedThreadOpensNoConnection() {
         Thread.currentThread().interrupt();
 
         RunResult result = apply(Run.all());
@@ -194,7 +194,7 @@ final class SuilRunTest extends WorkspaceFixture {
 
     @ParameterizedTest
     @ValueSource(classes = {IllegalStateException.class, AssertionError.class, StackOverflowError.class})
-    void aListenerThatThrowsChangesNothingButTheLog(Class<? extends Throwable> thrown) {
+    void listenerExceptionIsOnlyLogged(Class<? extends Throwable> thrown) {
         List<LogRecord> logged = new CopyOnWriteArrayList<>();
         Handler handler = new Handler() {
             @Override

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class BootTest {
 
     @Test
-    void theModulesCasesPass() {
+    void moduleCasesPass() {
         ModuleTest.of(new Boot(), Path.of("boot")).check();
     }
 

@@ -25,7 +25,7 @@ class LocalConnectorTest {
     private final Connection connection = new LocalConnection();
 
     @Test
-    void outputsAreApartAndTheStatusIsTheCommands() throws Exception {
+    void returnsSeparateOutputStreamsAndTheExitStatus() throws Exception {
         try (Exec exec = connection.exec("echo out; echo err >&2; exit 7")) {
             assertThat(exec.await(LIMIT)).hasValue(7);
             assertThat(exec.stdout().readAllBytes()).asString().isEqualTo("out\n");
@@ -34,14 +34,14 @@ class LocalConnectorTest {
     }
 
     @Test
-    void aSignalIs128AndItsNumber() throws Exception {
+    void signalExitStatusIs128PlusItsNumber() throws Exception {
         try (Exec exec = connection.exec("kill -TERM $$")) {
             assertThat(exec.await(LIMIT)).hasValue(143);
         }
     }
 
     @Test
-    void whatIsWrittenArrivesBeforeTheInputEnds() throws Exception {
+    void inputArrivesBeforeTheStreamIsClosed() throws Exception {
         try (Exec exec = connection.exec("while read line; do echo \"got $line\"; done")) {
             BufferedReader answers = new BufferedReader(new InputStreamReader(exec.stdout(), StandardCharsets.UTF_8));
             OutputStream in = exec.stdin();
@@ -55,7 +55,7 @@ class LocalConnectorTest {
     }
 
     @Test
-    void waitingEndsAtItsLimitAndClosingEndsTheCommand() throws Exception {
+    void waitingTimesOutAndClosingEndsTheCommand() throws Exception {
         Exec exec = connection.exec("sleep 1000");
         assertThat(exec.await(Duration.ofMillis(20))).isEmpty();
         exec.close();

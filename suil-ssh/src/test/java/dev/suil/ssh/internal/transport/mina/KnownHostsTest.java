@@ -46,7 +46,7 @@ class KnownHostsTest {
                 "[web]:2222 web 22 false",
                 "[*.example.com]:2222 a.example.com 2222 true",
             })
-    void aLineIsOfTheHostsThatItsPatternsMatch(String patterns, String host, int port, boolean known)
+    void lineAppliesToHostsThatMatchItsPatterns(String patterns, String host, int port, boolean known)
             throws IOException {
         assertThat(judge(patterns + " " + KEY, host, port, KEY) instanceof Known)
                 .isEqualTo(known);
@@ -64,13 +64,13 @@ class KnownHostsTest {
     }
 
     @Test
-    void aKeyOfTheHostWithoutItsPortIsKnownButNeverMakesAnotherAChangedOne() throws IOException {
+    void entryWithoutAPortAcceptsItsKeyButNeverReportsAChangedKey() throws IOException {
         assertThat(judge("web " + KEY, "web", 2222, KEY)).isInstanceOf(Known.class);
         assertThat(judge("web " + OTHER, "web", 2222, KEY)).isInstanceOf(Unknown.class);
     }
 
     @Test
-    void anotherKeyOfAKnownHostIsAChangedOneWhateverItsType() throws IOException {
+    void differentKeyOfAKnownHostCountsAsChangedRegardlessOfType() throws IOException {
         for (PublicKeyEntry known : List.of(OTHER, RSA)) {
             Verdict verdict = judge("# comment\n\nweb " + known, "web", 22, KEY);
             assertThat(verdict)
@@ -90,7 +90,7 @@ class KnownHostsTest {
     }
 
     @Test
-    void aRevokedKeyIsRefusedEvenIfAnotherLineKnowsIt() throws IOException {
+    void revokedKeyIsRefusedEvenIfAnotherLineListsIt() throws IOException {
         for (int port : new int[] {22, 2222}) {
             assertThat(judge("web " + KEY + "\n@revoked * " + KEY, "web", port, KEY))
                     .isInstanceOf(Revoked.class);
@@ -110,7 +110,7 @@ class KnownHostsTest {
     }
 
     @Test
-    void anAuthorityOfAHostIsOneForAllItsPorts() throws IOException {
+    void hostAuthorityAppliesToAllPorts() throws IOException {
         KnownHosts hosts = read("@cert-authority *.example.com " + RSA, "web.example.com", 2222);
         assertThat(hosts.hasAuthority()).isTrue();
         assertThat(hosts.judge(KEY, RSA)).isInstanceOf(Known.class);
@@ -118,13 +118,13 @@ class KnownHostsTest {
     }
 
     @Test
-    void unreadableLinesHideNothing() throws IOException {
+    void unreadableLinesDoNotHideOtherLines() throws IOException {
         assertThat(judge("web\nweb ssh-ed25519\nweb ssh-ed25519 %%%\n@new web x y\nweb " + KEY, "web", 22, KEY))
                 .isInstanceOf(Known.class);
     }
 
     @Test
-    void aKeyThatIsCutOffOrOfAnotherTypeThanItsLineSaysIsNotAKeyOfTheHost() throws IOException {
+    void truncatedOrMislabelledKeyIsIgnored() throws IOException {
         for (String line : List.of(
                 "web ssh-ed25519 AAAATgAAAAdz",
                 "web ssh-ed25519 AAAAC3NzaC1lZDI1NTE5",
@@ -135,13 +135,13 @@ class KnownHostsTest {
     }
 
     @Test
-    void aFileThatCannotBeReadIsNotAnEmptyOne() {
+    void unreadableFileIsNotTreatedAsEmpty() {
         assertThatThrownBy(() -> KnownHosts.read(List.of(folder), "web", 22, null))
                 .isInstanceOf(IOException.class);
     }
 
     @Test
-    void aKeptLineNeverContinuesAnUnfinishedOne() throws IOException {
+    void newEntryAlwaysStartsOnANewLine() throws IOException {
         Path file = Files.writeString(folder.resolve("known_hosts"), "db " + OTHER);
         KnownHosts.append(file, "web", KEY);
         assertThat(Files.readAllLines(file)).containsExactly("db " + OTHER, "web " + KEY);

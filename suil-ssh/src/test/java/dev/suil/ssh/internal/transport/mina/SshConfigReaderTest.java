@@ -24,7 +24,7 @@ class SshConfigReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ssh", NO_CLIENT})
-    void theFirstValueOfAKeywordCountsAndPathsAreFilledIn(String program) throws IOException {
+    void firstValueOfAKeywordWinsAndPathsAreExpanded(String program) throws IOException {
         assumePresent(program);
         SshConfig config = read(program, "web", """
                 # comment
@@ -71,7 +71,7 @@ class SshConfigReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"none", "/other/agent", "SSH_AUTH_SOCK", "${SSH_AUTH_SOCK}"})
-    void theAgentIsTheNamedOne(String named) throws IOException {
+    void configuredAgentIsUsed(String named) throws IOException {
         assumePresent("ssh");
         SshConfig config = read("ssh", "web", "IdentityAgent " + named + "\n");
         assertThat(config.agent())
@@ -100,7 +100,7 @@ class SshConfigReaderTest {
 
     @ParameterizedTest
     @CsvSource({"ssh, Port ssh2", "ssh, User", NO_CLIENT + ", Port ssh2", NO_CLIENT + ", User"})
-    void aValueThatIsNoneIsRefusedWithItsLine(String program, String line) {
+    void invalidValueIsRefusedWithItsLine(String program, String line) {
         assumePresent(program);
         assertThatThrownBy(() -> read(program, "web", "Host *\n" + line + "\n"))
                 .isInstanceOf(IOException.class)
@@ -108,7 +108,7 @@ class SshConfigReaderTest {
     }
 
     @Test
-    void whatOnlySshCanReadIsRefusedWithoutItInsteadOfSkipped() {
+    void directivesThatNeedSshAreRefusedIfItIsMissing() {
         for (String line : new String[] {"Match host web\n", "Include more\n"}) {
             assertThatThrownBy(() -> read(NO_CLIENT, "web", "Host *\n" + line))
                     .isInstanceOf(IOException.class)
@@ -117,7 +117,7 @@ class SshConfigReaderTest {
     }
 
     @Test
-    void aHostThatLooksLikeAnOptionIsNone() throws IOException {
+    void hostNameIsNeverTreatedAsAnOption() throws IOException {
         assumePresent("ssh");
         Path made = folder.resolve("made");
         try {

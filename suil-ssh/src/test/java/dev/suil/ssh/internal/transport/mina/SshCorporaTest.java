@@ -70,7 +70,7 @@ final class SshCorporaTest {
     }
 
     @Test
-    void patternsMatchWhatOpenSshSaysTheyMatch() throws IOException {
+    void patternsMatchAsInOpenSsh() throws IOException {
         for (JsonNode fact : read(ssh.resolve("patterns/openssh-match-facts.json"))) {
             String text = fact.get("args").get(0).asText();
             String pattern = fact.get("args").get(1).asText();
