@@ -63,7 +63,8 @@
 
     <!-- The folder of the corpora: files from other projects. If it is empty, their tests are skipped. -->
     <suil.corpora/>
-    <!-- The hosts.json that suil-testkit's nodes script writes; empty: tests on real nodes say that they are skipped. -->
+    <!-- The hosts.json that the nodes script of suil-testkit writes. If it is empty, tests on real nodes are
+         skipped. -->
     <suil.nodes/>
   </properties>
 
@@ -142,7 +143,7 @@
         <artifactId>sshd-core</artifactId>
         <version>${sshd.version}</version>
         <exclusions>
-          <!-- sshd logs through slf4j; with this binding nothing of it reaches a user. -->
+          <!-- sshd logs through slf4j. This binding hides that log from users. -->
           <exclusion>
             <groupId>org.slf4j</groupId>
             <artifactId>jcl-over-slf4j</artifactId>
@@ -272,7 +273,7 @@
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
             <compilerArgs>
-              <!-- Texts are joined without code that is made at run time, which would be felt at each start. -->
+              <!-- Concatenates strings without generating code at run time, which would slow down every start. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
@@ -371,8 +372,8 @@
       </build>
     </profile>
     <profile>
-      <!-- With -Dquick: without the tests that start shells and other programs or try very much, with fewer random tries, and with
-           a JVM for short runs. -->
+      <!-- -Dquick: skips slow tests and tests that start other programs, tries fewer random inputs, and tunes the
+           JVM for short runs. -->
       <id>quick</id>
       <activation>
         <property>
@@ -397,7 +398,7 @@
       </build>
     </profile>
     <profile>
-      <!-- On unless -Dquick: what makes a build slow and is not needed while trying something. -->
+      <!-- Active unless -Dquick: slow steps that are not needed during development. -->
       <id>checks</id>
       <activation>
         <property>

@@ -66,7 +66,8 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Picocli's jar has bytecode of Java 5, which no class archive holds: suil would start slower. -->
+            <!-- Picocli's jar has Java 5 bytecode, which a class archive cannot hold, so suil would start more
+                 slowly. -->
             <id>picocli</id>
             <phase>process-sources</phase>
             <goals>
@@ -91,7 +92,7 @@
             <manifest>
               <mainClass>dev.suil.cli.Main</mainClass>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
-              <!-- The class path in one order for good, which a class archive depends on. -->
+              <!-- The class archive needs a class path with a fixed order. -->
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
             </manifest>
@@ -170,7 +171,7 @@
       </build>
     </profile>
     <profile>
-      <!-- What people install: a tar.gz and a Debian package. On unless -Dquick. -->
+      <!-- Builds the tar.gz and the Debian package. Active unless -Dquick. -->
       <id>distribution</id>
       <activation>
         <property>

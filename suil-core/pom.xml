@@ -98,7 +98,7 @@
         <executions>
           <execution>
             <id>closure</id>
-            <!-- What a program that embeds suil-core has on its class path, for the test that looks at it. -->
+            <!-- Records the class path of a program that embeds suil-core, for a test. -->
             <phase>generate-test-resources</phase>
             <goals>
               <goal>build-classpath</goal>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>suil-testkit</artifactId>
   <name>Suil testkit</name>
-  <description>For those who test modules or embed suil: workspaces, arbitraries, embedded SSH nodes.</description>
+  <description>Test support for module authors and programs that embed suil: workspaces, arbitraries, embedded SSH nodes.</description>
 
   <dependencies>
     <dependency>

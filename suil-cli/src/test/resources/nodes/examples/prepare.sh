@@ -1,4 +1,4 @@
-# What the example of a type counts on, which is the argument.
+# Sets up the prerequisites for the example of the type $1.
 set -e
 export DEBIAN_FRONTEND=noninteractive HOME=/root GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@b GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a@b
 case $1 in

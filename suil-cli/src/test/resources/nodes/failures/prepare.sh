@@ -1,4 +1,4 @@
-# What the failures need: broken things of every kind.
+# Sets up broken things of every kind for the failure tests.
 set -e
 export HOME=/root GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@b GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a@b
 apt-get -q -y install git locales >/dev/null 2>&1

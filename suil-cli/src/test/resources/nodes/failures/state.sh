@@ -9,7 +9,7 @@ grep -v ' /run/user/' /proc/self/mounts
 cat /proc/sys/net/ipv4/ip_forward /proc/sys/net/ipv4/ip_default_ttl /proc/sys/net/ipv4/tcp_congestion_control
 hostname
 dpkg-query -W -f '${Package} ${Version} ${db:Status-Abbrev}\n'
-# What apt-mark showmanual says is made of this, in a hundredth of the time.
+# This is the data behind apt-mark showmanual, and is a hundred times faster to read.
 sed -n '/^Package/h;/^Auto-Installed/{H;x;s/\n/ /;p}' /var/lib/apt/extended_states | sort
 systemctl is-enabled broken
 systemctl is-active broken | sed 's/failed/inactive/'

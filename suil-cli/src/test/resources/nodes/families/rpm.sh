@@ -21,7 +21,7 @@ SPEC
     rpmbuild -bb --define '_topdir /root/rpm' "/root/rpm/$name.spec" >/root/rpm/log 2>&1
   done
 done
-# Without any package the database is one that zypper cannot read.
+# zypper cannot read a database without packages.
 rpm -i --nosignature /root/rpm/RPMS/noarch/suil-base-1.1-1.noarch.rpm
 find /root/rpm/RPMS -name '*.rpm' -exec cp {} /srv/repo/ \;
 createrepo_c -q /srv/repo

@@ -1,4 +1,4 @@
-# What somebody changes on a web server over the years: at least two changes of every kind.
+# Manual changes to a web server over the years: at least two of every kind.
 set -e
 export DEBIAN_FRONTEND=noninteractive
 
@@ -97,7 +97,7 @@ printf '[Service]\nLimitNOFILE=4096\n' >/etc/systemd/system/nginx.service.d/limi
 printf '[Service]\nNice=5\n' >/etc/systemd/system/cron.service.d/nice.conf
 systemctl daemon-reload
 
-# Services that are enabled, disabled or masked against what their packages do.
+# Services that are enabled, disabled or masked, contrary to their package defaults.
 systemctl -q enable --now hello report.timer
 systemctl -q enable rsync
 systemctl -q disable --now redis-server getty@tty1

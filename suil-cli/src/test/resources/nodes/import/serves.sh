@@ -1,4 +1,4 @@
-# What the host serves and does, for its users and for itself. Two hosts that do the same print the same.
+# Prints the behaviour of the host. Two hosts that behave the same print the same output.
 exec 2>&1
 echo "== web: $(curl -s http://localhost/)"
 echo "== names: $(uname -n) $(getent hosts db)"

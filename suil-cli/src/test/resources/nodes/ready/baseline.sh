@@ -20,7 +20,7 @@
 #   - nginx: HTTP methods, and flags of cookies. The application sets them
 wrong=0
 
-# Runs a check, whose output is what is wrong.
+# Runs a check. Any output describes a violation.
 rule() {
   name=$1
   shift

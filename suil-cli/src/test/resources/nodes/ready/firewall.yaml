@@ -27,7 +27,7 @@ works: |
   ask 5432 refused
   ask 9100 silence
   ask 81 silence
-# A port that is not in the data any more is closed, as one that is absent.
+# A port that was removed from the data is closed, like one that is declared absent.
 change:
   firewall:
     open:

@@ -38,7 +38,7 @@ class CancellationTest {
         Thread.interrupted();
     }
 
-    /** Has no layers, and does something when it was asked for as many as {@code when}. */
+    /** A source without layers that runs an action at request number {@code when}. */
     private static final class Tripwire implements LayerSource {
         final AtomicInteger asked = new AtomicInteger();
         final String below;

@@ -78,7 +78,7 @@ class DirectoryTest {
         assertThat(directory.probed(A, BOOKWORM).list("app.peers", String.class))
                 .containsExactly("192.0.2.1", "192.0.2.2");
         assertThat(directory.probed(C, BOOKWORM).list("app.peers", String.class))
-                .as("it sees itself as it is now")
+                .as("the node sees its own probed data")
                 .containsExactly("192.0.2.1", "192.0.2.2", "198.51.100.1");
         assertThat(directory.probed(A, BOOKWORM).list("app.peers", String.class))
                 .as("and the others as they are in the directory")

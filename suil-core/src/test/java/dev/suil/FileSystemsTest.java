@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A workspace may lie on any file system: in a ZIP file, or in memory, where no path is a {@code java.io.File}. */
+/** A workspace can be on any file system: in a ZIP file, or in memory, where no path is a {@code java.io.File}. */
 class FileSystemsTest {
 
     private static final Path EXAMPLE = Path.of("..", "docs", "example");

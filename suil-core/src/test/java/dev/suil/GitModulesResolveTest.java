@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Modules that lie in the cache take part in resolving as those of the workspace do. */
+/** Cached modules are resolved like the modules of the workspace. */
 @NullMarked
 class GitModulesResolveTest {
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Threads that ask one open workspace at the same time get what each would get alone. */
+/** Threads that share an open workspace get the same results as a single thread. */
 class ManyThreadsTest {
 
     private static final int THREADS = 6;
@@ -74,7 +74,7 @@ class ManyThreadsTest {
         ExecutorService pool = Executors.newFixedThreadPool(THREADS);
         try {
             for (int round = 0; round < ROUNDS; round++) {
-                OpenWorkspace opened = Suil.open(folder); // cold in each round: that is when threads meet
+                OpenWorkspace opened = Suil.open(folder); // start each round with empty caches, because races happen while they fill
                 CyclicBarrier start = new CyclicBarrier(THREADS);
                 List<Future<List<String>>> threads = new ArrayList<>();
                 for (int thread = 0; thread < THREADS; thread++) {
@@ -89,7 +89,7 @@ class ManyThreadsTest {
         }
     }
 
-    /** Resolves every run, in an order of its own. */
+    /** Resolves every run, in a different order for each thread. */
     private static Callable<List<String>> asking(OpenWorkspace opened, CyclicBarrier start, Random random) {
         return () -> {
             List<Integer> order = new ArrayList<>();
@@ -106,7 +106,7 @@ class ManyThreadsTest {
         };
     }
 
-    /** All that a run comes to, each value with its place, and what a node of it would be on another OS. */
+    /** The full result of a run: each value with its location, and one node resolved for another OS. */
     private static String told(OpenWorkspace opened, Run run) {
         Directory directory = opened.resolve(run);
         StringBuilder text = new StringBuilder();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An open workspace, and what changes below it. */
+/** Tests an open workspace whose files change. */
 class RefreshTest {
 
     private static final String A = "a.example.com";
@@ -50,7 +50,7 @@ class RefreshTest {
 
     @ParameterizedTest
     @CsvSource({
-        "data/roles/web.yaml, 'modules: [app]\napp: {port: 81}\n'", // as long as before
+        "data/roles/web.yaml, 'modules: [app]\napp: {port: 81}\n'", // the same length as before
         "data/nodes/a.example.com.yaml, 'role: web\napp: {port: 81}\n'",
         "data/modules/app.yaml, 'app: {port: 81}\n'",
         "data/modules/app.json, '{\"app\": {\"port\": 81}}'",
@@ -107,7 +107,7 @@ class RefreshTest {
                 .doesNotContain(folder.resolve("data/nodes/" + B + ".yaml"));
     }
 
-    /** A source that counts its questions. */
+    /** A source that counts its calls. */
     private static final class Cmdb implements LayerSource {
         private final Map<String, String> nodes = new HashMap<>();
         private final AtomicInteger single = new AtomicInteger();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Planning a host with nothing but a shell there. */
+/** Plans a host using only a shell. */
 @Tag("slow")
 final class ShellPlanTest {
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 final class SuilExceptionTest {
 
-    /** As a test runner or a remote call sends it to another process. */
+    /** Test runners and remote calls send exceptions to other processes. */
     @Test
     void theProblemsSurviveSerialization() throws IOException, ClassNotFoundException {
         Problem problem = Problem.of(ProblemCode.MODULE_CONFIG, new Origin("data/nodes/a.yaml", 3, 5), "is wrong")

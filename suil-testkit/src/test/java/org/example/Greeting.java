@@ -3,7 +3,7 @@ package org.example;
 import dev.suil.module.Module;
 import dev.suil.module.Resources;
 
-/** A module as a project of its own has it. */
+/** A module as a separate project would write it. */
 public final class Greeting implements Module<Greeting.Configuration> {
 
     public record Configuration(String path, String text) {}

@@ -1,4 +1,4 @@
-/** What others write: outside of suil's packages. */
+/** Example user code, outside the packages of suil. */
 @NullMarked
 package org.example;
 

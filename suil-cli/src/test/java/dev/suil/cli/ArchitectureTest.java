@@ -102,7 +102,7 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule noStateIsKeptInStaticFields =
-            fields().that().areStatic().should().beFinal().because("two runs in one program must not meet");
+            fields().that().areStatic().should().beFinal().because("two runs in one program must not share state");
 
     @ArchTest
     static final ArchRule internalPackagesOfCoreAreFreeOfCycles =

@@ -82,7 +82,7 @@ final class ImportAnsibleTest {
                 || variable.startsWith("vault_") && explained.contains("");
     }
 
-    /** The names of the variables that differ. Those with which Ansible connects are not among the variables of suil. */
+    /** The names of the variables that differ. Ansible's connection variables are not variables in suil. */
     private static List<String> different(JsonNode ansible, JsonNode suil) {
         Set<String> names = new TreeSet<>();
         ansible.fieldNames().forEachRemaining(names::add);

@@ -80,7 +80,7 @@ final class MergeRequestTest {
         assertThat(refused.err()).contains("no longer matches the reviewed plan", "/secret has another secret");
         assertThat(node.root().resolve("secret")).doesNotExist();
         assertThat(node.root().resolve("var/lib/suil"))
-                .as("it is not even locked")
+                .as("the host is not even locked")
                 .doesNotExist();
 
         ok("apply", "--role", "web", "--dry-run", "--out", "plan.json");

@@ -12,8 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs of random changes. {@code suil.fuzz.seed} repeats one, {@code suil.fuzz.count} says of how many; the seed is
- * printed.
+ * Runs random mutations and prints the seed. {@code suil.fuzz.seed} repeats a run, and {@code suil.fuzz.count} sets the
+ * number of inputs.
  */
 public final class Fuzzing {
 
@@ -33,7 +33,7 @@ public final class Fuzzing {
         });
     }
 
-    /** Tries workspaces of which one file is broken, or two. */
+    /** Tries workspaces with one or two broken files. */
     public static void workspaces(Check<Map<String, String>> check) throws IOException {
         List<Map<String, String>> seeds = Seeds.workspaces();
         List<String> documents = Seeds.documents();

@@ -144,7 +144,7 @@ final class Mutator {
         }
     }
 
-    /** A line goes somewhere else, or is indented otherwise. */
+    /** Moves a line, or changes its indentation. */
     private void moveLine(StringBuilder text, int at) {
         int start = text.lastIndexOf("\n", Math.max(0, at - 1)) + 1;
         int newline = text.indexOf("\n", start);

@@ -20,7 +20,7 @@ final class Seeds {
 
     private Seeds() {}
 
-    /** Workspaces: texts by path. */
+    /** Workspaces, as file contents by path. */
     static List<Map<String, String>> workspaces() throws IOException {
         List<Map<String, String>> workspaces = new ArrayList<>();
         for (Path file : below(Path.of("../suil-cli/src/test/resources/cases"), ".txt")) {

@@ -1,4 +1,4 @@
-/** Documents and workspaces that were broken at random: whatever is read ends in values or in problems. */
+/** Fuzz tests: a randomly broken document or workspace must give either values or problems. */
 @NullMarked
 package dev.suil.fuzz;
 

@@ -40,7 +40,7 @@ record CaseResult(int exit, String out, String err, Path workspace) {
 
     private void checkJson(String want) throws IOException {
         assertThat(OrderedJson.difference(OrderedJson.read(want), printed()))
-                .as("difference to what is wanted")
+                .as("difference from the expected result")
                 .isNull();
     }
 
@@ -59,7 +59,7 @@ record CaseResult(int exit, String out, String err, Path workspace) {
                     .orElseGet(() -> fail("no problem %s among %s", problem, left));
             left.remove(hit);
         }
-        assertThat(left).as("problems besides those wanted").isEmpty();
+        assertThat(left).as("unexpected problems").isEmpty();
     }
 
     private void checkText(String want) {

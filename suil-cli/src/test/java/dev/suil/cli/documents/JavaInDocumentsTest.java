@@ -49,7 +49,7 @@ final class JavaInDocumentsTest {
 
                 record Nginx(int port, String user, List<Site> sites) {}
 
-                /** A database of hosts, asked for the data of one. */
+                /** A host database that returns the data of one host. */
                 static class Client {
                     Set<String> hostNames(String pattern) {
                         return Set.of(pattern.formatted("web-02.example.com"));

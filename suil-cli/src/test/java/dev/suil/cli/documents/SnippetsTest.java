@@ -95,7 +95,7 @@ final class SnippetsTest {
 
     @Test
     void shellFindsAndCompletesSuil() throws IOException {
-        // The launcher of the clone would start a build, so a function calls the one of the tests.
+        // The start script would start a build, so a function calls the test launcher instead.
         String script = "suil() { ~/bin/suil \"$@\"; }\n" + Pages.block("install.md", "PATH=")
                 + "type -P suil; complete -p suil";
 

@@ -55,7 +55,7 @@ class AutoupdateTest {
         assertThat(versionAfter("v1.10.0")).isEqualTo("v1.10.0");
         assertThat(versionAfter("v2.0.0-beta")).isEqualTo("v2.0.0-rc.1");
         assertThat(versionAfter("latest")).isEqualTo("v1.10.0");
-        assertThat(versionAfter("v5.0.0")).as("never down").isEqualTo("v5.0.0");
+        assertThat(versionAfter("v5.0.0")).as("never downgrades").isEqualTo("v5.0.0");
     }
 
     @Test

@@ -146,7 +146,7 @@ final class FaultTable {
         while (true) {
             String line = reader.readLine();
             assertThat(line)
-                    .as("suil comes to the step: %s%s", text, Files.readString(scratch.resolve("err")))
+                    .as("suil reaches the step: %s%s", text, Files.readString(scratch.resolve("err")))
                     .isNotNull();
             if (line.equals(HeldSuil.HELD)) {
                 return;

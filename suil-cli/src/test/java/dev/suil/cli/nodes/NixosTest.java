@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What suil does with a real Nix before it connects. The hosts are a port at which no connection may arrive. */
+/** Tests what suil does with a real Nix before it connects. The hosts point to a port that must get no connection. */
 @Tag("slow")
 class NixosTest {
 

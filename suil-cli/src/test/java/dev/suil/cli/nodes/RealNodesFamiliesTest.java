@@ -86,7 +86,7 @@ final class RealNodesFamiliesTest {
         run("pacman.sh", "1.0-1");
         applied("{package: suil-tool}", "suil-tool 1.0-1");
         run("pacman.sh", "1.1-1");
-        // two y force an update: an index that is renewed within a second has the same time
+        // -yy forces an update: an index that changes within a second keeps its timestamp
         nodes.shell(HOST, "pacman -Syy");
         applied("{upgrade: all}", "suil-tool 1.1-1");
         applied("{package: suil-tool, latest: yes}", "suil-tool 1.1-1");

@@ -115,7 +115,7 @@ final class RealNodesHostileUserTest {
                     /usr/bin/chown -R www /srv/www; /usr/bin/chmod 700 app/d; /usr/bin/chown root app/passwd
                     """ + "echo " + call + " >/run/calls");
             SuilCommand.Result unused = site.suil().run("apply", "--confirm", "--all");
-            assertThat(etc()).as("struck at call %d", call).isEqualTo(before);
+            assertThat(etc()).as("attacked at call %d", call).isEqualTo(before);
         }
         nodes.shell(HOST, "/usr/bin/rm -f /run/calls");
     }

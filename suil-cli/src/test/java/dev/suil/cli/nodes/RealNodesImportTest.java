@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A web server that was configured by hand becomes a module, and a fresh host with this module serves the same. */
+/** A manually configured web server becomes a module. A fresh host with this module serves the same content. */
 final class RealNodesImportTest {
 
     private static final String OLD = "web-01.example.com";

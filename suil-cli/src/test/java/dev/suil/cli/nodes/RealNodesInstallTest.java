@@ -39,7 +39,7 @@ final class RealNodesInstallTest {
         nodes.shell(HERE, "mkdir /opt/suil && tar -C /opt/suil --strip-components=1 -xzf /root/suil.tar.gz");
         assertThat(nodes.shell(HERE, AS_DEPLOY + "/opt/suil/bin/suil" + APPLY)).contains("1 unchanged");
         assertThat(nodes.shell(HERE, "ls /home/deploy/.cache/suil/archive/*/suil.jsa"))
-                .as("an archive of the user's own, since the place is root's")
+                .as("the user gets a separate archive, because root owns the installation")
                 .isNotEmpty();
 
         nodes.shell(HERE, "apt-get remove -y -qq suil >/dev/null 2>&1");

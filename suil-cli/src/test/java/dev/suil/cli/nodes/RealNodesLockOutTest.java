@@ -219,7 +219,7 @@ final class RealNodesLockOutTest {
         awaitUndone();
 
         assertThat(exists("/run/second"))
-                .as("the operation that ran came to its end")
+                .as("the running operation finished")
                 .isTrue();
         assertThat(nodes.shell(ONE, STATE)).isEqualTo(before);
         SuilCommand.Result next = site.suil().run("apply", "--dry-run", "--node", ONE);

@@ -81,7 +81,7 @@ final class RealNodesReadyFleetTest {
         hasNothingToDo(site);
     }
 
-    /** The authority of the tour's web server is a real one. Here, the host has one for tests. */
+    /** The tour uses a real certificate authority. Here, the host runs a test authority. */
     @Test
     void webServerFromTheTourResponds() throws IOException {
         nodes.reset(CANARY);

@@ -25,11 +25,11 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
- * What is tested of a resource type on real hosts: a file of {@code nodes/types}.
+ * The test of a resource type on real hosts: a file in {@code nodes/types}.
  *
- * @param steps applied one after the other
- * @param fields that the steps use
- * @param remains lines that the state of the first step still has if the host undid it
+ * @param steps applied in order
+ * @param fields the fields that the steps use
+ * @param remains the lines of the first step's state that remain after an undo
  */
 record TypeSteps(List<Step> steps, Set<String> fields, List<String> remains) {
 
@@ -44,7 +44,7 @@ record TypeSteps(List<Step> steps, Set<String> fields, List<String> remains) {
      */
     record Step(String before, String resources, String state, String expected) {}
 
-    /** By the name of the type. */
+    /** The tests, by type name. */
     static Map<String, TypeSteps> all() {
         Map<String, TypeSteps> all = new TreeMap<>();
         try (Stream<Path> files = Files.list(FILES)) {

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A node that has the files of another one, and programs that answer as they did there: the script of a fact is run by a
- * real {@code /bin/sh}, with other folders and another search path in it.
+ * A node that replays the files and program outputs of a real host. Fact scripts run in a real {@code /bin/sh}, with
+ * their folders and search path replaced.
  */
 final class CorpusNode {
 
@@ -27,7 +27,7 @@ final class CorpusNode {
         Files.createDirectories(folder.resolve("bin"));
     }
 
-    /** A file that scripts know as {@code path}. */
+    /** Adds a file that scripts see at {@code path}. */
     CorpusNode file(String path, String text) throws IOException {
         Path file = folder.resolve(path.substring(1));
         Files.createDirectories(file.getParent());
@@ -35,13 +35,13 @@ final class CorpusNode {
         return moves(path);
     }
 
-    /** Lets scripts find what is at {@code path} below this node's folder. */
+    /** Redirects {@code path} in scripts to this node's folder. */
     CorpusNode moves(String path) {
         moved.put(path, folder.resolve(path.substring(1)).toString());
         return this;
     }
 
-    /** A program that prints what awk makes of a table of fields between tabs, {@code program} being its text. */
+    /** Adds a program that runs the awk script {@code program} on a tab-separated table. */
     CorpusNode program(String name, List<String> table, String program) throws IOException {
         Path rows = folder.resolve(name + ".table");
         Files.write(rows, table);
@@ -55,7 +55,7 @@ final class CorpusNode {
         return this;
     }
 
-    /** What the source makes of this node. */
+    /** The facts that the source reads from this node. */
     <K, V> Map<K, V> read(FactSource<K, V> source, List<K> keys) {
         String script = source.script(keys);
         for (Map.Entry<String, String> move : moved.entrySet()) {

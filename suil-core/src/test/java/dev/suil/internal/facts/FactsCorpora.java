@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What facts make of the files and outputs of real hosts, compared with what two other parsers made of them. The counts
- * are those of docs/development/facts-corpora.md.
+ * Compares the facts parsed from real hosts with the results of two other parsers. The counts are listed in
+ * docs/development/facts-corpora.md.
  */
 @Tag("slow")
 abstract class FactsCorpora {
@@ -47,7 +47,7 @@ abstract class FactsCorpora {
         newNode();
     }
 
-    /** Ends a test: nothing fails, and the number that is right is the one that the documentation has. */
+    /** Checks that no case failed, and that the number of correct cases matches the documentation. */
     void counted(int documented) {
         assertThat(failing).isEmpty();
         assertThat(right).isEqualTo(documented);

@@ -207,7 +207,7 @@ class FilesCorporaTest extends FactsCorpora {
                     answer.append(' ').append(i - from);
                 }
                 answer.append('\n');
-                // A state of a link (a000 and more) is followed by where it leads, after all states of the hundred.
+                // The targets of links (mode a000 and above) follow the states of all hundred paths.
                 StringBuilder tail = new StringBuilder();
                 for (int i = from; i < to; i++) {
                     answer.append(stated.get(i)).append('\n');

@@ -114,7 +114,7 @@ class PackagesCorporaTest extends FactsCorpora {
         counted(153);
     }
 
-    /** How many versions are an epoch alone in the sample. */
+    /** The number of versions in the sample that have only an epoch. */
     private int installed(PackageList list, Path file) throws IOException {
         JsonNode fact = JSON.readTree(file.toFile()).get("fact");
         List<PackageKey> keys =

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Services of real hosts. */
 class ServicesCorporaTest extends FactsCorpora {
 
-    /** systemctl show -p ... -- UNIT...: one block of lines a unit, in the order asked for. */
+    /** systemctl show -p ... -- UNIT...: one block per unit, in the requested order. */
     private static final String SHOW = """
             BEGIN { for (i = 2; i < ARGC; i++) { if (after) unit[++n] = ARGV[i]; if (ARGV[i] == "--") after = 1; ARGV[i] = "" } }
             { load[$1] = $2; active[$1] = $3; sub_[$1] = $4; file[$1] = $5 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What sources make of answers: right ones, and ones that are cut off or nothing like it. */
+/** Tests how sources parse valid, truncated and invalid answers. */
 class SourcesTest {
 
     private static final String SUM = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
@@ -32,7 +32,7 @@ class SourcesTest {
                     + "zj0EAwIDRwAwRAIgUMGGybyunFGfP/JJ31cZXYiPdCO+MIKqf2ZS8nvOymECIDppezFyinsc3pJKDHLLssmejg6yJirl"
                     + "mlHc2eujkxI8";
 
-    /** A source, what it was asked, an answer as its script prints it, and what that means. */
+    /** A source, a query, the output of its script, and the expected result. */
     record Sample<K, V>(FactSource<K, V> source, List<K> keys, String output, Map<K, V> meaning) {
         @Override
         public String toString() {

@@ -29,12 +29,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
 /**
- * Merges that other tools do, in a folder {@code merge-cases} of the corpora: what those tools mark in their own ways is
- * written with our tags, and the result must be theirs, unless we differ on purpose.
+ * Merge cases from other tools, in the corpus {@code merge-cases}. Their markers are translated to our tags. The
+ * results must match, unless we differ on purpose.
  */
 class MergeCasesTest {
 
-    /** The kinds of merging that we have. */
+    /** The kinds of merge that suil supports. */
     private static final Set<String> OURS = Set.of(
             "dict-deep",
             "scalar-replace",
@@ -126,7 +126,7 @@ class MergeCasesTest {
         assertThat(unexplained).isEmpty();
         Set<String> stale = new HashSet<>(DECIDED.keySet());
         stale.removeAll(different.keySet());
-        assertThat(stale).as("said to differ, and do not").isEmpty();
+        assertThat(stale).as("cases that are listed as different but match").isEmpty();
         assertThat(same).isGreaterThan(50);
     }
 
@@ -173,7 +173,7 @@ class MergeCasesTest {
         return equal(result, expected) ? null : result + " instead of " + expected;
     }
 
-    /** Numbers are compared by what they are, in whatever class. */
+    /** Numbers are compared by value, regardless of their class. */
     private static boolean equal(JsonNode a, JsonNode b) {
         if (a.isObject() && b.isObject()) {
             return a.size() == b.size()

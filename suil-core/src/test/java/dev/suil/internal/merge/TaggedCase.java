@@ -48,7 +48,7 @@ record TaggedCase(boolean replaceLists, boolean prefixes, boolean patches, Set<S
         return new TaggedCase(replaces, tool.startsWith("reclass"), k8s, byName, replacing);
     }
 
-    /** A layer; the lowest has nothing to say what to do with. */
+    /** Writes a layer. The lowest layer needs no merge tags. */
     Written layer(JsonNode layer, boolean lowest) {
         if (!lowest && patches && layer.path(PATCH).asText().equals("replace")) {
             return new Mapping(Entries.empty(), HERE);

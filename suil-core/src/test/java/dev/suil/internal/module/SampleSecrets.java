@@ -5,12 +5,12 @@ import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
 import java.nio.charset.StandardCharsets;
 
-/** Real ciphertexts, of a key that was discarded. */
+/** Real ciphertexts. Their key was discarded. */
 final class SampleSecrets {
 
     private SampleSecrets() {}
 
-    /** A secret as data writes it. */
+    /** A secret as it appears in a data file. */
     static String payload() {
         Recipients recipients = Recipients.parse(Age.newKey().recipient());
         return EncryptedValue.write(Age.encrypt("irrelevant".getBytes(StandardCharsets.UTF_8), recipients));

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * The page about templates lists every name, filter, test and function, with the words of the code. With
- * {@code -Dsuil.templates=write} it is written again.
+ * The templates page lists every name, filter, test and function, with the descriptions from the code.
+ * {@code -Dsuil.templates=write} regenerates it.
  */
 class TemplatesPageTest {
 

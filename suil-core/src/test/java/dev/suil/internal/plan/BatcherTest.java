@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class BatcherTest {
 
-    /** Joint with those of its own kind. */
+    /** Can be batched with operations of the same kind. */
     private record Load(String kind, List<String> what) implements Batch {
 
         static Operation of(String kind, List<String> what) {

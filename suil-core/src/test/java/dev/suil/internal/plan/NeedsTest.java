@@ -86,7 +86,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Mistakes that show before an apply: what operations need is neither on the node nor declared before. */
+/** Mistakes that are found before an apply: a prerequisite is neither on the node nor declared earlier. */
 class NeedsTest {
 
     private static final Set<String> FOLDERS = Set.of(
@@ -104,7 +104,7 @@ class NeedsTest {
     private static final List<SshKey> KEY = List.of(new SshKey("AAAAx", "ssh-ed25519 AAAAx"));
     private static final Origin PLACE = new Origin("modules/m/module.yaml", 2, 3);
 
-    /** @param earlier what, declared before, makes it right; null if only the node can have it */
+    /** @param earlier the earlier declaration that fixes the mistake; null if only the node can provide it */
     record Mistake(Resource resource, String why, @Nullable Resource earlier) {
         @Override
         public String toString() {

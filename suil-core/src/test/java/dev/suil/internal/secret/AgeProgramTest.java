@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Secrets go both ways between suil and the program {@code age}. */
+/** suil and the program {@code age} can decrypt each other's secrets. */
 @Tag("slow")
 class AgeProgramTest {
 
@@ -37,7 +37,7 @@ class AgeProgramTest {
         for (byte[] plain : samples()) {
             Files.write(folder.resolve("file"), Age.encrypt(plain, Recipients.parse(key.recipient())));
             Files.writeString(folder.resolve("key"), "# a comment\n" + key.identity() + "\n");
-            // Through standard output, since age makes no file for an empty text.
+            // Uses standard output, because age creates no file for empty content.
             run("sh", "-c", "age --decrypt --identity key file > plain");
             assertThat(folder.resolve("plain")).hasBinaryContent(plain);
         }

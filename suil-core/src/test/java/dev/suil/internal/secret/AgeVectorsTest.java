@@ -23,8 +23,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The test vectors of the age format, in a folder {@code age-vectors} below the system property {@code suil.corpora}.
- * Those that are binary and for X25519 keys count, since nothing else is used in a workspace.
+ * The age test vectors, in the folder {@code age-vectors} below {@code suil.corpora}. Only binary vectors for X25519
+ * keys are tested, because a workspace uses nothing else.
  */
 class AgeVectorsTest {
 

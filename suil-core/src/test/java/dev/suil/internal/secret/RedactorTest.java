@@ -118,7 +118,7 @@ class RedactorTest {
         }
     }
 
-    /** What bash itself prints: words to type again, variables, traces. Each line is one spelling. */
+    /** The forms that bash prints: quoted words, variables and traces. Each line is one form. */
     @ParameterizedTest
     @ValueSource(
             strings = {"printf '%q\\n' \"x $S y\"", "declare -p S", "echo \"${S@Q}\"", "echo \"$S\"", "set -x; : \"$S\""

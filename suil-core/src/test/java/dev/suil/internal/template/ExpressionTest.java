@@ -253,7 +253,7 @@ class ExpressionTest {
         assertStopped(template);
     }
 
-    /** They end, but in years. */
+    /** These templates would run for years. */
     @ParameterizedTest
     @Tag("slow")
     @ValueSource(

@@ -84,7 +84,7 @@ class MessagesTest {
         assertThatThrownBy(() -> Messages.text("none")).hasMessage("no message has the key none");
     }
 
-    /** Each key exists once, is used, and gets as many values as its text has numbers. */
+    /** Each key is defined once, is used, and gets one value for each placeholder. */
     @Test
     void codeAndFilesHaveTheSameMessages() throws IOException {
         Map<String, Integer> written = new TreeMap<>();

@@ -39,7 +39,7 @@ class AlternativeOnNodeTest {
         assertThat(folder.resolve("x").toRealPath())
                 .isEqualTo(folder.resolve("two").toRealPath());
 
-        // By hand, which update-alternatives does not know of.
+        // A manual change that update-alternatives does not know about.
         Files.delete(folder.resolve("links/x"));
         Files.createSymbolicLink(folder.resolve("links/x"), folder.resolve("one"));
         assertThat(node.apply(auto).changes()).hasSize(1);

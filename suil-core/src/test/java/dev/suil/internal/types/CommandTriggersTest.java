@@ -28,7 +28,10 @@ class CommandTriggersTest {
     private static final Command DONE = new Command(List.of("is-done"), true);
     private static final Command NEEDED = new Command(List.of("is-needed"), true);
 
-    /** What the host recorded, whether {@code unless} and {@code only_if} succeed (empty: not declared), and what follows. */
+    /**
+     * The recorded triggers, whether {@code unless} and {@code only_if} succeed (empty: not declared), and the expected
+     * result.
+     */
     @ParameterizedTest
     @CsvSource({
         "nothing, , , not done",
@@ -71,7 +74,7 @@ class CommandTriggersTest {
         }
     }
 
-    /** The private rendering has other triggers than the public one, and both must lead to the same script. */
+    /** The private and public renderings have different triggers, but must give the same script. */
     @Test
     void theScriptDoesNotDependOnTheValueOfATrigger() {
         Facts facts = Facts.of(Map.of(

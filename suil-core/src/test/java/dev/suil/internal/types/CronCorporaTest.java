@@ -22,7 +22,10 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 
-/** Jobs of real crontabs, declared as {@code cron}: the file says the same. The counts are those of docs/development/facts-corpora.md. */
+/**
+ * Declares jobs from real crontabs as {@code cron} resources and compares the files. The counts are listed in
+ * docs/development/facts-corpora.md.
+ */
 class CronCorporaTest {
 
     private static final NodeContext NODE =

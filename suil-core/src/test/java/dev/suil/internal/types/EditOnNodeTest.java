@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lines, blocks and replaced text, for real. */
+/** Tests lines, blocks and replacements in real shells. */
 class EditOnNodeTest {
 
     @TempDir
@@ -164,7 +164,7 @@ class EditOnNodeTest {
         }
     }
 
-    /** The node and the dry run do the same to any file. */
+    /** The dry run predicts the edit on the node, for any file. */
     @Tag("slow")
     @Property(tries = 400, edgeCases = EdgeCasesMode.NONE)
     void editIsPredictedByteForByte(

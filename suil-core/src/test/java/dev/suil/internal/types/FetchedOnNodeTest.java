@@ -375,7 +375,7 @@ class FetchedOnNodeTest {
                 """);
     }
 
-    /** Runs the operation on another list of users than this machine's. */
+    /** Runs the operation with a separate user database. */
     private static void runKeys(LocalNode node, Path passwd, Path file, AuthorizedKeyResource resource)
             throws IOException {
         var account = new UserAccount(true, 0L, null, Set.of(), null, null, null, null);

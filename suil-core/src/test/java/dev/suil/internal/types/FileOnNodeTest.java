@@ -69,7 +69,7 @@ class FileOnNodeTest {
         return folder + "/" + name;
     }
 
-    /** An apply with nothing to do reads hundreds of files, and a process for each would be most of what it costs the host. */
+    /** An apply with nothing to do reads hundreds of files. One process per file would dominate its cost. */
     @Test
     void aFileWithTheExpectedContentIsNotMeasured() throws IOException {
         Path file = Files.writeString(folder.resolve("abc"), "abc");

@@ -536,7 +536,7 @@ class HostileUserTest {
             for (int at = 1; at <= whole.commands(); at += STEP) {
                 prepare(work, "home");
                 assertThat(decoded(attacked(work, read, at, "files").output()))
-                        .as("struck before command %d", at)
+                        .as("attacked before command %d", at)
                         .doesNotContain("root's");
             }
         }

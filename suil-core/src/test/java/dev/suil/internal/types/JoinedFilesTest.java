@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that are new, written by one operation. */
+/** One operation writes several new files. */
 class JoinedFilesTest {
 
     @TempDir
@@ -45,7 +45,7 @@ class JoinedFilesTest {
                 file("g++", "plus", "0640"));
         List<Operation> operations = joined(node, files);
 
-        // A name that tar may not take is one more operation, and what follows it another.
+        // A name that tar may reject gets its own operation, and the files after it get another.
         assertThat(operations)
                 .extracting(Operation::summary)
                 .containsExactly("write " + path("empty"), "write " + path("a block"), "write 5 files in " + folder);

@@ -22,12 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** This machine as a node: scripts run in one of its shells, as the contracts say, with nothing in between. */
+/** This machine as a node: scripts run directly in one of its shells. */
 record LocalNode(String name, List<String> shell, String searchPath) {
 
     private static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    /** Every kind of node that this machine can play; {@code folder} takes the links to BusyBox's tools. */
+    /** Every kind of node that this machine can simulate. Links to the BusyBox tools are created in {@code folder}. */
     static List<LocalNode> all(Path folder) {
         List<LocalNode> nodes = new ArrayList<>();
         nodes.add(new LocalNode("sh", List.of("/bin/sh"), SYSTEM_PATH));
@@ -102,7 +102,7 @@ record LocalNode(String name, List<String> shell, String searchPath) {
         return run(script, input == null ? new byte[0] : input);
     }
 
-    /** Runs {@code script} as a file would be, so that standard input is the operation's own. */
+    /** Runs {@code script} like a file, so that the operation has standard input to itself. */
     private Output run(String script, byte[] input) {
         try {
             Path file = Files.createTempFile("script", ".sh");
@@ -153,7 +153,7 @@ record LocalNode(String name, List<String> shell, String searchPath) {
         return name;
     }
 
-    /** How a script ended. */
+    /** The result of a script. */
     record Output(int status, byte[] out, String err) {
         @Override
         public String toString() {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The nodes of this machine, looked for once. */
+/** The nodes of this machine. They are detected once. */
 final class Nodes {
 
     private static final List<LocalNode> ALL = LocalNode.all(toolFolder());

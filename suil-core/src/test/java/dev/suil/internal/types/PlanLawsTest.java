@@ -35,7 +35,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 
-/** What holds for every resource of every type, on a node in whatever state. */
+/** Properties of every resource of every type, on a node in any state. */
 @Tag("slow")
 class PlanLawsTest {
 
@@ -115,7 +115,7 @@ class PlanLawsTest {
         }
     }
 
-    /** Otherwise suil would report that the resource and itself undo each other. */
+    /** Otherwise suil would report that the resource conflicts with itself. */
     @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
     void fullyManagedFileIsNotAlsoEdited(@ForAll("cases") States.Case any) {
         assertThat(Collections.disjoint(any.resource().fills(), any.resource().edits()))

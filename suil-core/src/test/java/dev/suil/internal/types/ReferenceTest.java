@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The reference of the resource types says what the types say, and its examples are ones that they take. */
+/** The reference matches the resource types, and its examples are valid. */
 class ReferenceTest {
 
     private static final Path PAGE = Path.of("..", "docs", "reference", "resources.md");

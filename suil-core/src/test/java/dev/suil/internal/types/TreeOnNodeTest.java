@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Directories, links and commands, for real. */
+/** Tests directories, links and commands in real shells. */
 class TreeOnNodeTest {
 
     private static final Attributes PRIVATE = new Attributes(null, null, "0700");
@@ -458,7 +458,7 @@ class TreeOnNodeTest {
         return resource.plan(Facts.of(nothing), true);
     }
 
-    /** The dry run says what the script says, which looks again. */
+    /** The dry run reports the same as the script, which checks again. */
     static String refused(LocalNode node, Resource resource) {
         String said = null;
         try {

@@ -17,10 +17,10 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Reads the os-release files of real systems that {@code suil.corpora} holds, and compares with what others read. */
+/** Reads the os-release files of real systems in {@code suil.corpora}, and compares the results with other parsers. */
 class OsReleaseCorpusTest {
 
-    /** Ansible's families by ours. Families that Ansible has for a single distribution are not compared. */
+    /** Maps our families to Ansible's. Ansible families with a single distribution are not compared. */
     private static final Map<String, String> FAMILIES = Map.of(
             "Debian",
             "debian",

@@ -24,10 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the quick reader does not decline it reads as the library does, places included. */
+/** If the fast reader accepts a document, its result must match the library's, including locations. */
 class BlockReaderTest {
 
-    /** Those of all texts that are read here, as for the files of a workspace. */
+    /** Shared by all documents in this test, as by the files of a workspace. */
     private static final SharedTexts TEXTS = new SharedTexts();
 
     private static final List<String> PIECES = List.of(
@@ -207,7 +207,7 @@ class BlockReaderTest {
         return YamlReader.read(SourceText.decode(text.getBytes(StandardCharsets.UTF_8), "f"), TagSet.LAYER);
     }
 
-    /** A tree with types and places. */
+    /** A tree with types and locations. */
     private static String described(@Nullable Written value) {
         if (value == null) {
             return "nothing";

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.nio.file.Path;
 
-/** Other people's files, in the folder that the system property {@code suil.corpora} names. */
+/** Files from other projects, in the folder that the system property {@code suil.corpora} names. */
 public final class Corpora {
 
     private Corpora() {}

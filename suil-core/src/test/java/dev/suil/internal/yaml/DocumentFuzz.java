@@ -10,10 +10,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** However a document is broken, it is read or refused with a place; and whichever way it is read, it says the same. */
+/** A broken document is read, or refused with a location. All ways of reading it give the same result. */
 class DocumentFuzz {
 
-    /** Those of all texts that are read here, as for the files of a workspace. */
+    /** Shared by all documents in this test, as by the files of a workspace. */
     private static final SharedTexts TEXTS = new SharedTexts();
 
     @Test

@@ -14,7 +14,7 @@ final class HostileTexts {
 
     private HostileTexts() {}
 
-    /** By name, with the code of the problem that they must end in after a blank; nothing for a value. */
+    /** The inputs by name. If a problem is expected, its code follows the name after a space. */
     static Map<String, Supplier<byte[]>> all() {
         Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
         all.put("nothing", () -> bytes("a: b\n"));

@@ -13,7 +13,7 @@ import java.math.BigInteger;
 import java.util.Iterator;
 import java.util.Locale;
 
-/** Compares what was read with JSON as data: the order of keys is free, and 1 equals 1.0. */
+/** Compares parsed values with JSON. Key order is ignored, and 1 equals 1.0. */
 final class PlainJson {
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

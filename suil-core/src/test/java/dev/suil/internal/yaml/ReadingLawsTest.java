@@ -151,7 +151,7 @@ class ReadingLawsTest {
         }
     }
 
-    /** Data as YAML text, and as its values show themselves. */
+    /** Data as YAML text, and the string form of its values. */
     record Data(List<String> lines, String shown) {
         String text() {
             return String.join("\n", lines) + "\n";

@@ -21,7 +21,7 @@ final class Reads {
         return YamlReader.readLayer(text.getBytes(StandardCharsets.UTF_8), FILE);
     }
 
-    /** The data of a layer in which nothing is wrong. */
+    /** The data of a valid layer. */
     static Written data(String text) {
         ReadFile read = layer(text);
         if (!read.problems().isEmpty()) {
@@ -30,7 +30,7 @@ final class Reads {
         return Objects.requireNonNull(read.root());
     }
 
-    /** The value at a path of keys, in a layer in which nothing is wrong. */
+    /** The value at a key path in a valid layer. */
     static Written at(String text, String... path) {
         return within(data(text), path);
     }
@@ -47,7 +47,7 @@ final class Reads {
         return value instanceof Mapping mapping ? mapping.entries() : ((WrittenMapping) value).entries();
     }
 
-    /** Problems as {@code code line:column path}, as far as they have these. */
+    /** Problems as {@code code line:column path}. Missing parts are left out. */
     static List<String> problems(String text) {
         return brief(layer(text));
     }

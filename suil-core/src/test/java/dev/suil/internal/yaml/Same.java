@@ -6,7 +6,7 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 
-/** Whether two values are equal, places included. */
+/** Whether two values are equal, including their locations. */
 final class Same {
 
     private Same() {}

@@ -24,13 +24,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
-/** The YAML test suite, in a folder {@code yaml-test-suite} of the corpora: a value that is right, or a typed refusal. */
+/** The YAML test suite, in the corpus {@code yaml-test-suite}. Each case gives the correct value or a known problem. */
 class YamlTestSuiteTest {
 
     /** The library is lenient about the indentation inside brackets and quotes, as most readers of YAML are. */
     private static final Set<String> LENIENT = Set.of("9C9N", "QB6E", "Y79Y-003");
 
-    /** For what a document may be refused that the suite takes for good. */
+    /** The allowed reasons to refuse a document that the suite considers valid. */
     private static final Set<ProblemCode> DECIDED = Set.of(
             ProblemCode.YAML_DOCUMENTS,
             ProblemCode.YAML_UNKNOWN_TAG,

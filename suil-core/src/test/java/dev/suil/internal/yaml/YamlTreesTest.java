@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
-/** Layered data as others write it, in a folder {@code yaml-trees} of the corpora: accepted with the values expected. */
+/** Layered data from other projects, in the corpus {@code yaml-trees}. It must give the expected values. */
 class YamlTreesTest {
 
-    /** Has {@code *domain:} for a key: to YAML 1.2 the colon is a part of the alias. */
+    /** Uses {@code *domain:} as a key. In YAML 1.2, the colon is part of the alias. */
     private static final String ALIAS_WITH_COLON = "wikimedia/hieradata/role/common/wikidough.yaml";
 
     private int equal;

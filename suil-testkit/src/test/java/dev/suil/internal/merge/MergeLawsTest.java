@@ -56,7 +56,7 @@ final class MergeLawsTest {
         List<String> all = new ArrayList<>(below);
         all.add(deletion.toString());
         List<String> none =
-                new ArrayList<>(Collections.nCopies(all.size(), "")); // the same files, so that places are the same
+                new ArrayList<>(Collections.nCopies(all.size(), "")); // the same files, so that locations are the same
         all.addAll(above);
         none.addAll(above);
         assertThat(MergedTrees.withPlaces(Stack.read(all).merged().data()))
@@ -179,7 +179,7 @@ final class MergeLawsTest {
         return scalar.matches() ? scalar.group(2) : written;
     }
 
-    /** The layer with the keys of mappings leading to lists, those of lists to scalars, those of scalars to mappings. */
+    /** The layer with changed types: mappings become lists, lists become scalars, and scalars become mappings. */
     private static String withOtherKinds(String text) {
         return KEY.matcher(text)
                 .replaceAll(key -> switch (key.group(1)) {

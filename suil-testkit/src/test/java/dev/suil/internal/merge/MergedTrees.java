@@ -15,7 +15,7 @@ final class MergedTrees {
 
     private MergedTrees() {}
 
-    /** Every value below, holders before what they hold, and every key, as its mapping and its position in it. */
+    /** Visits every value, parents before children, and every key, as its mapping and its position. */
     static void all(
             Entries<? extends Written> entries,
             Consumer<Written> values,
@@ -39,7 +39,7 @@ final class MergedTrees {
         }
     }
 
-    /** The tree with the place of every key and value. */
+    /** The tree with the location of every key and value. */
     static String withPlaces(Entries<? extends Written> entries) {
         StringBuilder text = new StringBuilder();
         all(

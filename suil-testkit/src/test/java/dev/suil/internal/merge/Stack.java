@@ -32,7 +32,7 @@ record Stack(List<String> texts, List<Layer> layers) {
     }
 
     @SuppressWarnings(
-            "unchecked") // entries are immutable, so those of values may be taken for those of anything written
+            "unchecked") // entries are immutable, so this cast is safe
     private static Entries<Written> data(String text, int file) {
         ReadFile read = YamlReader.readLayer(text.getBytes(StandardCharsets.UTF_8), Integer.toString(file));
         assertThat(read.problems()).as(text).isEmpty();
@@ -42,7 +42,7 @@ record Stack(List<String> texts, List<Layer> layers) {
     /** The result of a merge: data and problems. */
     record Result(Entries<Written> data, List<Problem> problems) {}
 
-    /** Merges them one after the other, nothing kept. */
+    /** Merges the layers in order, without a cache. */
     Result merged() {
         Problems problems = new Problems();
         Entries<Written> data = Entries.empty();
@@ -52,7 +52,7 @@ record Stack(List<String> texts, List<Layer> layers) {
         return new Result(data, problems.list());
     }
 
-    /** What the text says from a place to the end of its line. */
+    /** The text from a location to the end of its line. */
     String textAt(Origin place) {
         String line = texts.get(Integer.parseInt(place.file())).lines().toList().get(place.line() - 1);
         return line.substring(line.offsetByCodePoints(0, place.column() - 1));

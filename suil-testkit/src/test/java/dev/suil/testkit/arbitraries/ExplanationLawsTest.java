@@ -35,7 +35,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** What an explanation says of a value must be what merging and looking up made of it. */
+/** The explanation of a value must match the result of merging and lookups. */
 final class ExplanationLawsTest {
 
     private static final KeyPath APP = KeyPath.of("app");

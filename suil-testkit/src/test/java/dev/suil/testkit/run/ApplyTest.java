@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The whole way, from the files of a workspace over SSH to the files of a node. */
+/** End-to-end tests: from the files of a workspace, over SSH, to the files of a node. */
 @Tag("slow")
 final class ApplyTest {
 
@@ -190,7 +190,7 @@ final class ApplyTest {
         }
     }
 
-    /** A node's file that leads to the embedded node. */
+    /** A node file that points to the embedded node. */
     private String[] lines(String... more) {
         List<String> lines = new ArrayList<>(List.of(more));
         lines.add("deployment:");

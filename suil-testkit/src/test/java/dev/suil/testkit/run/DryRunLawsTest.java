@@ -40,8 +40,8 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterProperty;
 
 /**
- * A dry run says what an apply then does, on a node in whatever state: the operations are those, the paths that change are
- * those, and nothing is left to do.
+ * A dry run predicts the apply on a node in any state: the same operations run, the same paths change, and nothing is
+ * left to do.
  */
 @Tag("slow")
 final class DryRunLawsTest {

@@ -46,7 +46,7 @@ class AgentTest {
         agent = new ProcessBuilder("ssh-agent", "-D", "-a", socket.toString())
                 .redirectErrorStream(true)
                 .start();
-        // it prints where it listens once it does
+        // the agent prints its socket when it is ready
         assertThat(agent.getInputStream().read()).isPositive();
     }
 

@@ -42,7 +42,7 @@ abstract class ConnectorContract {
     @TempDir
     Path folder = Path.of("");
 
-    /** The way to the server under test that works. */
+    /** Working connection settings for the server under test. */
     abstract Way way();
 
     abstract int port();
@@ -50,10 +50,10 @@ abstract class ConnectorContract {
     /** Ends every connection abruptly. */
     abstract void drop();
 
-    /** Gives the server other host keys. */
+    /** Replaces the host keys of the server. */
     abstract void changeHostKeys() throws IOException;
 
-    /** Lets a key in. */
+    /** Authorizes a key. */
     abstract void authorize(Path publicKey) throws IOException;
 
     @AfterEach
@@ -134,14 +134,14 @@ abstract class ConnectorContract {
         }
     }
 
-    /** A server ends a connection whose client speaks of a channel that is closed on both sides. */
+    /** A server ends the connection if the client refers to a channel that both sides have closed. */
     @Test
     void connectionSurvivesCommandsThatEndWhileBeingClosed() throws Exception {
         try (Connection connection = connect(way())) {
             for (int i = 0; i < 300; i++) {
                 try (Exec exec = connection.exec("echo")) {
                     assertThat(exec.stdout().read()).isEqualTo('\n');
-                    // until that comes, which is now and then when the command has ended
+                    // vary the delay, so that the command sometimes ends before it is closed
                     for (int spin = 0; spin < 50 * (i % 100); spin++) {
                         Thread.onSpinWait();
                     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The contract against the embedded node, and what only that one promises. */
+/** Tests the embedded node against the contract, and its additional features. */
 class EmbeddedNodeTest extends ConnectorContract {
 
     @SuppressWarnings("NullAway.Init")

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The contract against this machine's own sshd. */
+/** Tests the local sshd against the contract. */
 class OpenSshServerTest extends ConnectorContract {
 
     @SuppressWarnings("NullAway.Init")

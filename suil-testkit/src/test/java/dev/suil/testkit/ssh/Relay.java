@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 
-/** Stands between a client and a port of this machine, for one connection, and can swallow what both say. */
+/** Relays one connection to a local port, and can drop its traffic. */
 final class Relay implements AutoCloseable {
 
     private final ServerSocket door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -26,7 +26,7 @@ final class Relay implements AutoCloseable {
         return door.getLocalPort();
     }
 
-    /** Lets nothing through any more, in either direction. */
+    /** Drops all further traffic in both directions. */
     void silence() {
         silent = true;
     }

@@ -138,7 +138,7 @@ class SshConfigurationTest {
     void hostIsReachedThroughAProxyCommand() throws Exception {
         assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start()) {
-            // sshd itself, speaking on its standard input and output: the name leads nowhere
+            // runs sshd on standard input and output; the host name does not resolve
             Path config = config("Host *\n  HostKeyAlias [127.0.0.1]:%d\n  ProxyCommand %s -i -f %s/sshd_config\n"
                     .formatted(server.port(), OpenSshServer.program().orElseThrow(), server.folder()));
             Way way = Way.of(server.deployment()).named("nowhere.invalid").config(config);

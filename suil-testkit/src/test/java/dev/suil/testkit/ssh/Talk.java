@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Runs a command to its end, with both outputs read at once as they must be. */
+/** Runs a command to its end. Reads both outputs concurrently, so that neither blocks. */
 final class Talk {
 
     static final Duration LIMIT = Duration.ofSeconds(60);

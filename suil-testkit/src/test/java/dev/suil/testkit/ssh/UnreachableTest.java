@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Hosts that are not well. */
+/** Hosts that disconnect, stop responding or refuse sessions. */
 @Timeout(60)
 @Tag("slow")
 class UnreachableTest {
@@ -85,7 +85,7 @@ class UnreachableTest {
         }
     }
 
-    /** So that at the default of 15 s a host that is gone is known to be within 45. */
+    /** With the default of 15 s, a dead host is detected within 45 s. */
     @Test
     void silentHostIsDroppedAfterTwoUnansweredKeepAlives() throws Exception {
         assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
@@ -103,7 +103,7 @@ class UnreachableTest {
                 assertThat(catchThrowable(() -> exec.await(Duration.ofSeconds(30))))
                         .isInstanceOf(TransportException.class);
             }
-            // two questions, and the good-bye
+            // two keep-alive messages and the disconnect
             assertThat(relay.heard()).isBetween(1, 3);
         }
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A deployment under construction; what a test does not set is as strict as can be, and nothing of this machine's. */
+/** Builds connection settings. The defaults are as strict as possible and use nothing from this machine. */
 final class Way {
 
     private String host;
@@ -40,7 +40,7 @@ final class Way {
         return new Way(host, port, user);
     }
 
-    /** As the {@code deployment} of a node's data says. */
+    /** The settings from the {@code deployment} in a node's data. */
     static Way of(Map<String, String> data) {
         Way way = new Way(
                 Objects.requireNonNull(data.get("ssh_host")),
@@ -51,12 +51,12 @@ final class Way {
         return way;
     }
 
-    /** A host that only a configuration knows. */
+    /** A host that is defined only in an ssh configuration. */
     static Way toNamed(String host) {
         return new Way(host, null, null);
     }
 
-    /** The same by a name that a configuration knows. */
+    /** The same settings with a host name from an ssh configuration. */
     Way named(String name) {
         host = name;
         port = null;

@@ -1,4 +1,4 @@
-# What is written is compared with main.golden: suil test --module ssh --update
+# The result is compared with main.golden. To update it: suil test --module ssh --update
 the defaults: {}
 
 only two groups may log in:

@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The documented schemas of what a run leaves. */
+/** The documented schemas of run records. */
 public final class RecordSchemas {
 
     private static final Path FOLDER = Path.of("../docs/schemas");
 
     private RecordSchemas() {}
 
-    /** Every file of every run in {@code workspace} is as its schema says; there must be some of each kind. */
+    /** Checks every file of every run in {@code workspace} against its schema. Each kind of file must occur. */
     public static void check(Path workspace) throws IOException {
         check(workspace, "run.json");
         check(workspace, "record.json");

@@ -45,7 +45,7 @@ final class AddressesCorporaTest {
                     name = text.split(":? ")[1];
                 } else if (text.startsWith("inet")) {
                     if (text.contains("scope global")) {
-                        // as -o prints it: one line an address
+                        // the format of -o: one line per address
                         shown.add("2: " + name + "    " + text + "\\       valid_lft forever preferred_lft forever");
                         wanted.add(text.split(" ")[1].replaceFirst("/.*", ""));
                     }

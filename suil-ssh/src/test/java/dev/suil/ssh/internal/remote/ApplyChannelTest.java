@@ -364,7 +364,7 @@ final class ApplyChannelTest {
         run(shell, resource(":"));
         assertThat(folder.resolve("owed")).hasContent("kernel/reboot\nnginx/reload nginx\n");
 
-        Files.delete(folder.resolve("reboot")); // as everything below /run goes
+        Files.delete(folder.resolve("reboot")); // a reboot empties /run
         run(shell, resource(":"));
 
         assertThat(folder.resolve("owed")).hasContent("nginx/reload nginx\n");
@@ -655,7 +655,7 @@ final class ApplyChannelTest {
         return new ShellConnection(shell, "/bin/sh", folder);
     }
 
-    /** A pipe with a name: opening it waits for the other side. */
+    /** A named pipe: opening it waits for the other side. */
     private Path fifo(String name) throws Exception {
         Path fifo = folder.resolve(name);
         assertThat(new ProcessBuilder("mkfifo", fifo.toString()).start().waitFor())
@@ -671,7 +671,7 @@ final class ApplyChannelTest {
         Path unused = inTime(() -> Files.writeString(fifo, "go\n"));
     }
 
-    /** On a thread of its own, since nothing can interrupt an open that waits. */
+    /** Uses a separate thread, because a blocked open cannot be interrupted. */
     private static <T> T inTime(Callable<T> action) throws Exception {
         FutureTask<T> task = new FutureTask<>(action);
         Thread thread = new Thread(task, "fifo");

@@ -39,7 +39,7 @@ public final class ShellConnection implements Connection {
         environment.put("SUIL_NODE_STATE", state.toString());
     }
 
-    /** The shells of this machine, as they are called. */
+    /** The commands that start the shells of this machine. */
     static Stream<String> shells() {
         return Stream.of("/bin/dash", "/bin/bash", "/bin/busybox sh")
                 .filter(shell -> Files.exists(Path.of(shell.split(" ")[0])));
@@ -131,7 +131,7 @@ public final class ShellConnection implements Connection {
             }
         }
 
-        /** False for a process that has ended, also if its parent has not noticed that yet. */
+        /** False for a process that has ended, even if its parent has not noticed yet. */
         private static boolean holdsFiles(ProcessHandle process) {
             try {
                 return !Files.readString(Path.of("/proc/" + process.pid() + "/stat"))
@@ -142,8 +142,8 @@ public final class ShellConnection implements Connection {
         }
 
         /**
-         * Ends what runs first: a stream of a process cannot be closed while it is being read. A killed process can keep
-         * the lock of the host for a moment, so this waits for its end.
+         * Ends the processes first, because a stream cannot be closed while it is being read. Then waits for them,
+         * because a killed process can keep the host lock for a moment.
          */
         @Override
         public void close() {

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Modules that decide by facts of the host. */
+/** Modules whose resources depend on facts of the host. */
 final class FactsOfModulesTest extends WorkspaceFixture {
 
     @BeforeEach

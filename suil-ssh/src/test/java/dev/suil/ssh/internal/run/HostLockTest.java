@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A host that is locked when an apply comes. */
+/** Tests an apply on a host that is already locked. */
 final class HostLockTest extends RunEngineFixture {
 
     private final Operator me = Operator.current(Instant.now().minusSeconds(60));
@@ -33,7 +33,7 @@ final class HostLockTest extends RunEngineFixture {
         holder.destroyForcibly();
     }
 
-    /** Also of a run of this process, such as one that lost its connection. */
+    /** This includes a run of this process, such as one that lost its connection. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void applyWaitsForTheLockOfAFinishedLocalRun(boolean own) throws Exception {
@@ -74,7 +74,7 @@ final class HostLockTest extends RunEngineFixture {
         assertThat(HostLock.hasEnded("ann@a (process " + dead + ", since then)", here))
                 .isFalse();
         assertThat(HostLock.hasEnded("", here)).isFalse();
-        // Another process has its number by now.
+        // Another process has reused its ID.
         assertThat(HostLock.hasEnded(
                         "ann@a (process " + ProcessHandle.current().pid() + ", since 2001-01-01T00:00:00Z)", here))
                 .isTrue();

@@ -54,7 +54,7 @@ final class ReviewedPlanTest extends WorkspaceFixture {
                 .isEqualTo("the node no longer matches the reviewed plan: file " + root
                         + "/a would be changed in another way");
         assertThat(root.resolve("a")).hasContent("edited\n");
-        assertThat(nodes.state("a")).as("it is not even locked").doesNotExist();
+        assertThat(nodes.state("a")).as("the host is not even locked").doesNotExist();
     }
 
     @Test

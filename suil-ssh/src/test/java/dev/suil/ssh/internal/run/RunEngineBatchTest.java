@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Operations of several resources that are done as one. */
+/** Operations of several resources that run as one batch. */
 final class RunEngineBatchTest extends RunEngineFixture {
 
     @Test
@@ -56,7 +56,7 @@ final class RunEngineBatchTest extends RunEngineFixture {
         assertThat(ended("a").changes()).isZero();
     }
 
-    /** A file that is made together with those before and after it. */
+    /** A file that is created in a batch with its neighbours. */
     private record Together(List<FileResource> files) implements Resource, Batch {
 
         @Override

@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Modules that must know something of a node before they can say what they want of it. */
+/** Modules that probe a node before they declare their resources. */
 final class RunEngineProbesTest extends RunEngineFixture {
 
     private Fact<?, Boolean> there;
@@ -57,7 +57,7 @@ final class RunEngineProbesTest extends RunEngineFixture {
         nodes.reset();
 
         assertThat(apply().nodes()).containsEntry("a", NodeResult.UNCHANGED);
-        // one for the probe and the answers, one for the file that the answers bring
+        // one for the probe and its answers, one for the file that is declared as a result
         assertThat(nodes.execs.get()).isEqualTo(2);
     }
 

@@ -57,7 +57,7 @@ final class SafeTextTest {
         assertThat(safe.of("password tr0ub4dor!")).isEqualTo("password ***!");
     }
 
-    /** An event that is new, or has a new field, is safe too. */
+    /** This also covers events and fields that are added later. */
     @ParameterizedTest
     @MethodSource("records")
     void everyTextOfEveryEventAndRecordIsSafe(Class<? extends Record> type) throws ReflectiveOperationException {
@@ -84,7 +84,7 @@ final class SafeTextTest {
                         NodeRecord.Remaining.class));
     }
 
-    /** An object whose texts are all what a hostile host would send. */
+    /** An object with hostile content in every string. */
     private static <T> T hostile(Class<T> type) throws ReflectiveOperationException {
         RecordComponent[] components = type.getRecordComponents();
         @Nullable Object[] values = new @Nullable Object[components.length];

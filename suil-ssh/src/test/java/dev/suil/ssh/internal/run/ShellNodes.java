@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Nodes that are shells of this machine, each with its state in a folder; counts what reaches them. */
+/** Nodes that are local shells, each with its own state folder. Counts their connections and commands. */
 final class ShellNodes implements Connector {
 
     final AtomicInteger connections = new AtomicInteger();
@@ -33,7 +33,7 @@ final class ShellNodes implements Connector {
         execs.set(0);
     }
 
-    /** The state that a node keeps of suil. */
+    /** The state that suil stores on a node. */
     Path state(String node) {
         return folder.resolve(node);
     }
@@ -49,7 +49,7 @@ final class ShellNodes implements Connector {
         return folder.resolve("programs").resolve(node);
     }
 
-    /** Ends all that runs on the connection that was opened last. */
+    /** Ends all commands on the most recent connection. */
     void cut() {
         newest.close();
     }

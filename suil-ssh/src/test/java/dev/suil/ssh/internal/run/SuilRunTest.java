@@ -51,7 +51,7 @@ final class SuilRunTest extends WorkspaceFixture {
 
     @BeforeEach
     void twoHosts() throws IOException {
-        // Hosts do not share folders, and what another apply left in one is removed.
+        // Hosts do not share folders, because an apply removes the leftovers of another.
         for (String name : List.of("a", "b", "c", "d")) {
             Files.createDirectories(root.resolve(name));
         }
@@ -124,7 +124,7 @@ final class SuilRunTest extends WorkspaceFixture {
         running.await();
         apply.cancel(true);
         while (Objects.requireNonNull(caller.get()).isInterrupted()) {
-            Thread.onSpinWait(); // until the run knows it
+            Thread.onSpinWait(); // wait until the run notices
         }
         Files.createFile(go);
         pool.shutdown();
@@ -265,7 +265,7 @@ final class SuilRunTest extends WorkspaceFixture {
         });
     }
 
-    /** Web servers that are in no file. */
+    /** Web servers that have no node file. */
     private record Inventory(Set<String> hosts) implements LayerSource {
 
         Inventory(String... hosts) {

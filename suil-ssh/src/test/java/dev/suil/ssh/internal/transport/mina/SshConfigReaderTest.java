@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What both ways of reading a configuration must agree on, and what only the real ssh can. */
+/** Both ways of reading a configuration must agree. Some directives need the real ssh. */
 class SshConfigReaderTest {
 
     private static final String NO_CLIENT = "/does/not/exist/ssh";

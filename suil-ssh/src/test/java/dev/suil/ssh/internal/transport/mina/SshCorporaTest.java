@@ -158,7 +158,7 @@ final class SshCorporaTest {
         Path home = Path.of(System.getProperty("user.home"));
         String host = options.getOrDefault("hostname", name);
         String port = options.getOrDefault("port", "22");
-        // ssh prints the command as it is written, and fills it in as it runs it
+        // ssh prints the command unexpanded, and expands it when it runs it
         @Nullable String command = options.get("proxycommand");
         return "host=" + host + " port=" + port
                 + " user=" + options.getOrDefault("user", System.getProperty("user.name"))
