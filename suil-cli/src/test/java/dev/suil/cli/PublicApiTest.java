@@ -32,7 +32,7 @@ final class PublicApiTest {
     private static final Pattern PACKAGES = Pattern.compile("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])");
 
     @ArchTest
-    static void signaturesHaveNoInternalTypesAndNoneOfLibraries(JavaClasses classes) {
+    static void signaturesHaveNoInternalOrLibraryTypes(JavaClasses classes) {
         Set<String> wrong = new TreeSet<>();
         api(classes).forEach(type -> {
             Stream.concat(type.getRawSuperclass().stream(), type.getRawInterfaces().stream())
@@ -60,7 +60,7 @@ final class PublicApiTest {
      * again with {@code -Dtest=PublicApiTest -Dsuil.api=write}.
      */
     @ArchTest
-    static void theApiIsTheOneThatIsWrittenDown(JavaClasses classes) throws IOException {
+    static void apiMatchesTheRecordedFile(JavaClasses classes) throws IOException {
         String now = api(classes).map(PublicApiTest::describe).collect(Collectors.joining("\n"));
         if ("write".equals(System.getProperty("suil.api"))) {
             Files.writeString(DUMP, now);

@@ -55,7 +55,7 @@ final class StartScriptTest {
     }
 
     @Test
-    void itFindsItsOwnFolderThroughSymbolicLinksFromAnywhere() throws Exception {
+    void findsItsOwnFolderThroughSymbolicLinksFromAnywhere() throws Exception {
         Path absolute = Files.createSymbolicLink(folder.resolve("absolute"), script);
         Path bin = Files.createDirectories(folder.resolve("else where/bin"));
         Path relative = Files.createSymbolicLink(bin.resolve("relative"), Path.of("../../absolute"));
@@ -87,7 +87,7 @@ final class StartScriptTest {
     }
 
     @Test
-    void itStartsWithoutAnArchiveIfMakingOneFails() throws Exception {
+    void startsWithoutAnArchiveIfMakingOneFails() throws Exception {
         java("17.0.9", "case $* in *Rehearsal*) exit 1 ;; esac");
 
         Started started = start(script);

@@ -66,7 +66,7 @@ final class RealNodesLeaksTest {
             hunt.commandsThatConnectToNothing();
             hunt.runs();
             hunt.nodeAfterNode();
-            hunt.whatWasRecorded();
+            hunt.showRecords();
         } finally {
             processes.stop();
             programs.stop(hunt.findings, "programs that were started on the node");
@@ -280,7 +280,7 @@ final class RealNodesLeaksTest {
             Files.delete(dump);
         }
 
-        void whatWasRecorded() {
+        void showRecords() {
             for (String line : new String[] {"runs", "runs --json", "runs show -v", "runs show --json", "runs diff"}) {
                 assertThat(inProcess(here, line).exit()).as(line).isZero();
             }

@@ -23,6 +23,12 @@ class WordsTest {
                     + "|stands? behind|anew|apply holds the node|a text(?! file| editor| block)|thereof|whereby|hereby|lest)\\b",
             Pattern.CASE_INSENSITIVE);
 
+    /** Phrases that can be correct in a sentence, but make the name of a test a riddle. */
+    private static final Pattern UNCLEAR_NAME = Pattern.compile(
+            "(?<=^void |^ Arch Rule )(?:what(?:ever)?|who|those|they|it)\\b"
+                    + "|\\b(?:But For|That (?:Is|Are) None|Gives? Way|Something To Do|Reckon\\w*|Also If|Taken For"
+                    + "|As It Should Be|Lets In)\\b");
+
     private static final Pattern CODE = Pattern.compile("`[^`\n]*`|\\{@(?:code|link) [^}\n]*}");
     private static final Pattern ALL = Pattern.compile(".+");
     private static final Pattern XML = Pattern.compile("(?s)<!--.*?-->");
@@ -40,6 +46,16 @@ class WordsTest {
                 .containsExactly("A.java:1: Mend", "A.java:2: is no name", "A.java:3: Is Said");
         assertThat(unclear("run", "mend # anew")).containsExactly("run:1: anew");
         assertThat(unclear("pom.xml", "<mend/><!-- anew -->")).containsExactly("pom.xml:1: anew");
+    }
+
+    @Test
+    void namesHaveStricterRulesThanComments() {
+        assertThat(unclear("A.java", """
+                        void whatIsOldGivesWay() {} // what is old gives way
+                        ArchRule itHasNoCycles;
+                        void itemShowsWhatToDo() {}
+                        """))
+                .containsExactly("A.java:1: what", "A.java:1: Gives Way", "A.java:2: it");
     }
 
     @Test
@@ -76,12 +92,15 @@ class WordsTest {
         };
         List<String> found = new ArrayList<>();
         for (Matcher part = prose.matcher(content); part.find(); ) {
-            String words = part.group().matches("(void|ArchRule) \\w+")
+            boolean name = part.group().matches("(void|ArchRule) \\w+");
+            String words = name
                     ? part.group().replaceAll("(?=[A-Z])", " ")
                     : CODE.matcher(part.group()).replaceAll("`").replaceAll("\n[ *]*", " ");
-            for (Matcher phrase = UNCLEAR.matcher(words); phrase.find(); ) {
-                long line = content.substring(0, part.start() + 1).lines().count();
-                found.add(file + ":" + line + ": " + phrase.group());
+            for (Pattern pattern : name ? List.of(UNCLEAR, UNCLEAR_NAME) : List.of(UNCLEAR)) {
+                for (Matcher phrase = pattern.matcher(words); phrase.find(); ) {
+                    long line = content.substring(0, part.start() + 1).lines().count();
+                    found.add(file + ":" + line + ": " + phrase.group());
+                }
             }
         }
         return found;

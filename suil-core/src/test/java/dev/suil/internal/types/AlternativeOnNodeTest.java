@@ -25,7 +25,7 @@ class AlternativeOnNodeTest {
     Path folder;
 
     @OnEveryNode
-    void whatIsSelectedStaysUntilItIsChanged(LocalNode any) throws IOException {
+    void selectionStaysUntilItIsChanged(LocalNode any) throws IOException {
         LocalNode node = withOwnAlternatives(any);
         AlternativeType one = new AlternativeType("x", Optional.of(folder + "/one"));
         AlternativeType auto = new AlternativeType("x", Optional.empty());
@@ -47,7 +47,7 @@ class AlternativeOnNodeTest {
     }
 
     @OnEveryNode
-    void aMissingValueIsKnownBefore(LocalNode any) throws IOException {
+    void missingValueIsDetectedDuringPlanning(LocalNode any) throws IOException {
         LocalNode node = withOwnAlternatives(any);
         assertThat(missing(node, new AlternativeType("x", Optional.of(folder + "/one"))))
                 .isEmpty();

@@ -48,7 +48,7 @@ class EditOnNodeTest {
     }
 
     @OnEveryNode
-    void lineIsAddedOnceAndTakenOut(LocalNode node) throws IOException {
+    void lineIsAddedOnceAndRemoved(LocalNode node) throws IOException {
         Files.writeString(file(), "one\ntwo");
         applyAndCheck(node, line("it's $three", null));
         assertThat(file()).hasContent("one\ntwo\nit's $three\n");
@@ -57,7 +57,7 @@ class EditOnNodeTest {
     }
 
     @OnEveryNode
-    void lineThatMatchesGivesWay(LocalNode node) throws IOException {
+    void matchingLineIsReplaced(LocalNode node) throws IOException {
         Files.writeString(file(), "#Port 22\nPort 23\nHost *\n");
         applyAndCheck(node, line("Port 24", "^#?Port[[:space:]]"));
         assertThat(file()).hasContent("#Port 22\nPort 24\nHost *\n");
@@ -74,7 +74,7 @@ class EditOnNodeTest {
     }
 
     @OnEveryNode
-    void fileThatIsMissingIsMadeOnlyWhenAskedTo(LocalNode node) throws IOException {
+    void missingFileIsCreatedOnlyOnRequest(LocalNode node) throws IOException {
         Resource strict = line("a", null);
         assertThatExceptionOfType(PlanException.class)
                 .isThrownBy(() -> strict.plan(node.read(strict), false))
@@ -96,7 +96,7 @@ class EditOnNodeTest {
     }
 
     @OnEveryNode
-    void validationThatFailsLeavesTheFile(LocalNode node) throws IOException {
+    void failedValidationLeavesTheFileUnchanged(LocalNode node) throws IOException {
         Files.writeString(file(), "good\n");
         Command validate = new Command(List.of("! grep -q bad %s"), true);
         EditedFile checked = new EditedFile(file().toString(), false, validate, false);
@@ -109,7 +109,7 @@ class EditOnNodeTest {
     }
 
     @OnEveryNode
-    void blockIsAddedChangedAndTakenOut(LocalNode node) throws IOException {
+    void blockIsAddedChangedAndRemoved(LocalNode node) throws IOException {
         Files.writeString(file(), "one\ntwo\n");
         EditedFile edited = new EditedFile(file().toString(), false, null, false);
         Anchor top = new Anchor(null, "^two");

@@ -65,7 +65,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void fileIsFetchedAndPutInPlaceOnlyIfItIsTheOneThatWasMeant(LocalNode node) throws IOException {
+    void downloadIsInstalledOnlyIfItsDigestMatches(LocalNode node) throws IOException {
         Files.writeString(folder.resolve("there"), "new");
         Files.writeString(folder.resolve("tool"), "old");
         String url = "file://" + folder + "/there";
@@ -104,7 +104,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void archiveDecidesNeitherAboutItsDirectoryNorWhoIsRoot(LocalNode node) throws IOException {
+    void unpackingKeepsTheDirectoryModeAndRestrictsFileModes(LocalNode node) throws IOException {
         Files.createDirectory(folder.resolve("in"));
         Files.writeString(folder.resolve("in/tool"), "x");
         shell(node, "chmod 4777 in/tool; chmod 0777 in; tar -C in -cf x.tar ./ ; mkdir out; chmod 0700 out");
@@ -205,7 +205,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void archiveThatIsNotTheOneThatWasMeantIsNotUnpacked(LocalNode node) throws IOException {
+    void archiveWithTheWrongDigestIsNotUnpacked(LocalNode node) throws IOException {
         Files.writeString(folder.resolve("x.tar"), "other");
         Resource archive = archive(path("x"), "file://" + folder + "/x.tar", Bytes.of("this one"), "tar", 0);
         LocalNode.Output output =
@@ -299,7 +299,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void branchIsNotTakenForOneWhoseNameEndsSo(LocalNode node) {
+    void branchIsNotConfusedWithAnotherThatHasTheSameSuffix(LocalNode node) {
         assumeFalse(node.name().equals("busybox"), "there is no git among its tools");
         shell(node, ORIGIN + "git branch zeta/main v1\n");
         String url = "file://" + folder + "/origin";
@@ -310,7 +310,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void filesThatWereChangedByHandGiveWayWhenForcedUnlessTheyAreDeclared(LocalNode node) throws IOException {
+    void forceOverwritesManualChangesExceptInDeclaredFiles(LocalNode node) throws IOException {
         assumeFalse(node.name().equals("busybox"), "there is no git among its tools");
         shell(node, ORIGIN);
         GitResource forced = new GitResource(path("t"), "file://" + folder + "/origin", "main", false, true);
@@ -327,7 +327,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void keysAreGivenChangedAndTaken(LocalNode node) throws IOException {
+    void keysAreAddedChangedAndRemoved(LocalNode node) throws IOException {
         String user = System.getProperty("user.name");
         Path home = Files.createDirectory(folder.resolve("home"));
         Path passwd = folder.resolve("passwd");
@@ -394,7 +394,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void waitingEndsWhenItIsThereAndFailsInTime(LocalNode node) throws IOException {
+    void waitSucceedsWhenItsConditionIsMetOrTimesOut(LocalNode node) throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Resource port = wait(Integer.toString(socket.getLocalPort()));
             assertThat(port.plan(node.read(port), false)).isEqualTo(Plan.nothing());
@@ -416,7 +416,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void settingsOfTheKernelAreRead(LocalNode node) {
+    void kernelSettingsAreRead(LocalNode node) {
         var known = node.read(Set.of(
                 Sysctls.of("kernel/ostype"),
                 Sysctls.of("net/ipv4/ip_local_port_range"),
@@ -467,7 +467,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void otherThingsAreReadWithoutComplaint(LocalNode node) {
+    void factsOfOtherTypesAreReadWithoutErrors(LocalNode node) {
         node.read(
                 new HostnameResource("x"),
                 new TimezoneResource("Europe/Berlin"),

@@ -86,7 +86,7 @@ class FileOnNodeTest {
     }
 
     @OnEveryNode
-    void fileIsCreatedAndThenAsItShouldBe(LocalNode node) throws IOException {
+    void fileIsCreatedAndConverges(LocalNode node) throws IOException {
         FileResource file = FileResource.of(path("motd"), Bytes.of("hello\n"), PLAIN);
         node.apply(file);
         assertThat(folder.resolve("motd")).hasContent("hello\n");
@@ -96,7 +96,7 @@ class FileOnNodeTest {
     }
 
     @OnEveryNode
-    void namesThatAShellWouldTakeForSomethingElseAreJustNames(LocalNode node) throws IOException {
+    void shellMetacharactersInNamesAreLiteral(LocalNode node) throws IOException {
         List<Resource> files = new ArrayList<>();
         for (String name : HOSTILE) {
             files.add(FileResource.of(path(name), Bytes.of(name), PLAIN));
@@ -115,7 +115,7 @@ class FileOnNodeTest {
     }
 
     @OnEveryNode
-    void contentOfAnyBytesArrivesAsItIs(LocalNode node) throws IOException {
+    void binaryContentArrivesUnchanged(LocalNode node) throws IOException {
         byte[] bytes = new byte[3 * 256];
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = (byte) i;
@@ -173,7 +173,7 @@ class FileOnNodeTest {
     }
 
     @OnEveryNode
-    void newFileWithASecretIsReadableByItsOwnerAlone(LocalNode node) throws IOException {
+    void newFileWithASecretIsReadableOnlyByItsOwner(LocalNode node) throws IOException {
         Resource file =
                 FileResource.of(path("key"), Bytes.of("x"), Attributes.ANY).confidential();
         node.apply(file);
@@ -182,7 +182,7 @@ class FileOnNodeTest {
     }
 
     @OnEveryNode
-    void linkAtThePathIsReplacedAndWhatItPointsAtIsLeftAlone(LocalNode node) throws IOException {
+    void linkIsReplacedAndItsTargetIsUnchanged(LocalNode node) throws IOException {
         Path target = Files.writeString(folder.resolve("target"), "untouched");
         Files.createSymbolicLink(folder.resolve("link"), target);
         Files.createDirectory(folder.resolve("directory"));
@@ -248,7 +248,7 @@ class FileOnNodeTest {
     }
 
     @OnEveryNode
-    void fileThatFailsItsValidationIsNotPutInPlace(LocalNode node) throws IOException {
+    void fileThatFailsValidationIsNotInstalled(LocalNode node) throws IOException {
         for (String name : List.of("conf", "it's odd; $x", "quoted")) {
             Path inside = Files.createDirectories(folder.resolve("dir " + name));
             Files.writeString(inside.resolve("f"), "good old");

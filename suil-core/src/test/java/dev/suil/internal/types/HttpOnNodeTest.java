@@ -47,7 +47,7 @@ class HttpOnNodeTest {
     }
 
     @OnEveryNode
-    void answerAsDeclaredNeedsNoWaiting(LocalNode node) {
+    void expectedResponseNeedsNoWaiting(LocalNode node) {
         assertThat(plan(node, "200", Map.of())).isEqualTo(Plan.nothing());
         assertThat(plan(node, "200", Map.of("contains", "is ready"))).isEqualTo(Plan.nothing());
         assertThat(plan(node, "404", Map.of("status", List.of("200", "404")))).isEqualTo(Plan.nothing());
@@ -55,7 +55,7 @@ class HttpOnNodeTest {
     }
 
     @OnEveryNode
-    void failureSaysWhatTheLastAnswerWas(LocalNode node) {
+    void failureShowsTheLastResponse(LocalNode node) {
         assertThat(failure(node, url + "503", Map.of()))
                 .startsWith("it was not ready after 1 s: it answers with 503")
                 .endsWith(", not with 200\n");

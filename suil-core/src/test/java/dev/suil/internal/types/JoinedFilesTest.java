@@ -28,7 +28,7 @@ class JoinedFilesTest {
     Path folder;
 
     @OnEveryNode
-    void filesWrittenTogetherAreAsIfWrittenEachByItself(LocalNode node) throws IOException {
+    void joinedWriteGivesTheSameFilesAsSeparateWrites(LocalNode node) throws IOException {
         List<FileResource> files = List.of(
                 file("empty", "", "0644"),
                 file("a block", "", "0644"),
@@ -70,7 +70,7 @@ class JoinedFilesTest {
     }
 
     @OnEveryNode
-    void whatBecameADirectoryMeanwhileStaysAndNothingTemporaryIsLeft(LocalNode node) throws IOException {
+    void directoryCreatedAfterPlanningStaysAndNoTemporaryFileRemains(LocalNode node) throws IOException {
         List<Operation> operations = joined(node, List.of(file("a", "1", "0644"), file("b", "2", "0644")));
         Files.createDirectory(folder.resolve("b"));
 
@@ -81,7 +81,7 @@ class JoinedFilesTest {
     }
 
     @OnEveryNode
-    void aLinkThatCameMeanwhileIsReplacedAndNotFollowed(LocalNode node) throws IOException {
+    void linkCreatedAfterPlanningIsReplacedAndNotFollowed(LocalNode node) throws IOException {
         List<Operation> operations = joined(node, List.of(file("a", "1", "0644"), file("b", "2", "0644")));
         Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
         Files.createSymbolicLink(folder.resolve("a"), elsewhere);
@@ -94,7 +94,7 @@ class JoinedFilesTest {
 
     /** The folder may be shared with other hosts, which make private folders there too. */
     @OnEveryNode
-    void onlyWhatABrokenWriteOfThisHostLeftIsRemoved(LocalNode node) throws IOException {
+    void onlyLeftoversFromThisHostAreRemoved(LocalNode node) throws IOException {
         LocalNode.Output prepared = node.run(Operation.of("prepare", "cd " + Sh.quote(folder.toString()) + """
 
                 host=$(cat /etc/machine-id /proc/sys/kernel/hostname 2>/dev/null | sha256sum | cut -c1-8)

@@ -163,7 +163,7 @@ class OtherFilesOnNodeTest {
     }
 
     @OnEveryNode
-    void linksInACircleAreRefused(LocalNode node) throws IOException {
+    void linkLoopIsRefused(LocalNode node) throws IOException {
         Files.createSymbolicLink(folder.resolve("a"), Path.of("b"));
         Files.createSymbolicLink(folder.resolve("b"), Path.of("a"));
 

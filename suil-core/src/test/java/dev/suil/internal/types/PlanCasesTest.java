@@ -101,7 +101,7 @@ class PlanCasesTest {
                         List.of("mode: 0644 -> 0600", "content: old -> new"),
                         List.of("write /etc/x")),
                 new Case(
-                        "file with another mode alone",
+                        "file that differs only in its mode",
                         FileResource.of("/etc/x", Bytes.of("old"), MODE),
                         file("/etc/x", regular(0644, "old")),
                         List.of("mode: 0644 -> 0600"),
@@ -195,7 +195,7 @@ class PlanCasesTest {
                         List.of("target: /y -> ../y"),
                         List.of("link /etc/x to ../y")),
                 new Case(
-                        "line that gives way to the text around its value",
+                        "line that is replaced by the text around its value",
                         new LineResource(
                                 new EditedFile("/etc/x", false, null, false),
                                 new LineRewrite("^#(.*)=.*", "\\1=new", false)),
@@ -211,7 +211,7 @@ class PlanCasesTest {
                         List.of("content: on\nb on\non on off\nc on\n -> on\nb on\noff off off\nc on\n"),
                         List.of("edit /etc/x")),
                 new Case(
-                        "mount of another device than before",
+                        "mount of a different device",
                         new MountResource("/srv", "/dev/b /srv ext4 defaults 0 0", true),
                         mounted("/dev/a /srv ext4 defaults 0 0", Mounts.State.AS_DECLARED),
                         List.of(
@@ -220,7 +220,7 @@ class PlanCasesTest {
                                 "mounted: false -> true"),
                         List.of("mount /srv")),
                 new Case(
-                        "mount with other options than before",
+                        "mount with different options",
                         new MountResource("/srv", "/dev/b /srv ext4 defaults 0 0", true),
                         mounted("/dev/b  /srv\text4 noatime 0 0", Mounts.State.AS_DECLARED),
                         List.of(
@@ -234,7 +234,7 @@ class PlanCasesTest {
                         List.of(),
                         List.of()),
                 new Case(
-                        "mount in whose place somebody mounted another",
+                        "mount that was replaced by another mount",
                         new MountResource("/srv", "/dev/b /srv ext4 defaults 0 0", true),
                         mounted("/dev/b /srv ext4 defaults 0 0", Mounts.State.ANOTHER),
                         List.of("mounted: true -> false", "mounted: false -> true"),
@@ -338,7 +338,7 @@ class PlanCasesTest {
                         List.of("command: not done -> done"),
                         List.of("run x")),
                 new Case(
-                        "packages of which some are there, in one transaction",
+                        "partly installed list of packages, in one transaction",
                         new PackageResource(
                                 Apt.INSTANCE, List.of("curl", "nginx", "awk", "git"), new PackageState.Present()),
                         apt(Map.of(
@@ -405,7 +405,7 @@ class PlanCasesTest {
                                 "git: 2.39 -> absent"),
                         List.of("remove perl, git")),
                 new Case(
-                        "package whose installation broke off, to be removed",
+                        "package whose installation was interrupted, to be removed",
                         new PackageResource(Apt.INSTANCE, List.of("curl"), new PackageState.Absent()),
                         apt(Map.of("curl", new PackageStatus(false, "7.0", null, null))),
                         List.of("curl: 7.0, half installed -> absent"),
@@ -682,7 +682,7 @@ class PlanCasesTest {
                         List.of("user: absent -> present", "password_expire_max: null -> 90"),
                         List.of("add user ann")),
                 new Case(
-                        "locale that is there ready made",
+                        "precompiled locale",
                         new LocaleResource("de_DE.UTF-8", false, false),
                         with(file("/etc/locale.gen", FileState.ABSENT), Locales.of("de_DE.UTF-8"), true),
                         List.of(),

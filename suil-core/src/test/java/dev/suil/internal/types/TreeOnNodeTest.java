@@ -57,7 +57,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void directoryIsMadeWithThoseAboveItAndRemoved(LocalNode node) throws IOException {
+    void directoryIsCreatedWithItsParentsAndRemoved(LocalNode node) throws IOException {
         List<Resource> made = new ArrayList<>();
         for (String name : FileOnNodeTest.HOSTILE) {
             made.add(DirectoryResource.of(path("above/" + name), PRIVATE));
@@ -84,7 +84,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void directoryThatIsNotEmptyGoesOnlyWhenAskedTo(LocalNode node) throws IOException {
+    void nonEmptyDirectoryIsRemovedOnlyOnRequest(LocalNode node) throws IOException {
         Files.createDirectories(folder.resolve("full/inside"));
         DirectoryResource full = new DirectoryResource(path("full"), Attributes.ANY, true, false);
         assertThatExceptionOfType(PlanException.class)
@@ -97,7 +97,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void directoryThatIsEmptiedBeforeCanGo(LocalNode node) throws IOException {
+    void directoryEmptiedEarlierCanBeRemoved(LocalNode node) throws IOException {
         Files.createDirectories(folder.resolve("full/inside"));
         Files.createFile(folder.resolve("full/file"));
         DirectoryResource full = new DirectoryResource(path("full"), Attributes.ANY, true, false);
@@ -115,7 +115,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void bitsThatAModeDoesNotHaveAreTakenFromADirectory(LocalNode node) throws IOException {
+    void extraModeBitsAreRemovedFromADirectory(LocalNode node) throws IOException {
         Files.createDirectories(folder.resolve("shared/in it"));
         node.run(
                 Operation.of("prepare", "chmod 2777 " + Sh.quote(path("shared")) + "/in* " + Sh.quote(path("shared"))));
@@ -126,7 +126,7 @@ class TreeOnNodeTest {
 
     /** Only the facts show mount points: to programs, a bind mount looks like any other folder. */
     @OnEveryNode
-    void whatIsMountedInADirectoryIsNotPartOfIt(LocalNode node) throws IOException {
+    void mountInsideADirectoryIsNotPartOfIt(LocalNode node) throws IOException {
         for (String name : List.of("top/mount", "top/a/mount")) {
             Files.createDirectories(folder.resolve(name));
             Files.setPosixFilePermissions(folder.resolve(name), PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -154,7 +154,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void whatWasMountedMeanwhileIsLookedFor(LocalNode node) {
+    void mountAddedAfterPlanningIsDetected(LocalNode node) {
         assertThat(node.read(Set.of(MountPoints.in("/proc"))).get(MountPoints.in("/proc")))
                 .contains("/proc");
         assertThat(node.run(Operation.of("x", MountedBelow.guard("/proc"))).err())
@@ -222,7 +222,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void modeHoldsForTheFoldersInIt(LocalNode node) throws IOException {
+    void modeAppliesToSubfolders(LocalNode node) throws IOException {
         Path deep = Files.createDirectories(folder.resolve("top/in it/deep"));
         Path file = Files.createFile(folder.resolve("top/file"));
         Files.createSymbolicLink(folder.resolve("top/link"), folder);
@@ -239,7 +239,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void changeOfModesAppliesToEachFolder(LocalNode node) throws IOException {
+    void relativeModeAppliesToEachFolder(LocalNode node) throws IOException {
         Files.createDirectories(folder.resolve("top/open"));
         Files.createDirectories(folder.resolve("top/closed"));
         node.run(Operation.of(
@@ -251,7 +251,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void ownerThatIsNotThereYetIsSomethingToDo(LocalNode node) throws IOException {
+    void ownerThatDoesNotExistYetCountsAsAChange(LocalNode node) throws IOException {
         Files.createDirectories(folder.resolve("top/in"));
         Attributes nobody = new Attributes("no-such-user", null, null);
         DirectoryResource top = new DirectoryResource(path("top"), nobody, false, true);
@@ -259,7 +259,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void purgeTakesWhatNoResourceIsAbout(LocalNode node) throws IOException {
+    void purgeRemovesUndeclaredEntries(LocalNode node) throws IOException {
         Path top = Files.createDirectory(folder.resolve("top"));
         Path kept = Files.createDirectories(top.resolve("a/b*"));
         Files.createFile(kept.resolve("file"));
@@ -284,7 +284,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void linkIsMadeMovedAndRemoved(LocalNode node) throws IOException {
+    void linkIsCreatedChangedAndRemoved(LocalNode node) throws IOException {
         Files.createDirectory(folder.resolve("directory"));
         List<Resource> made = new ArrayList<>();
         List<Resource> moved = new ArrayList<>();
@@ -306,7 +306,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void fileGivesWayToALinkOnlyWhenForcedAndADirectoryNever(LocalNode node) throws IOException {
+    void linkReplacesAFileOnlyWhenForcedAndNeverADirectory(LocalNode node) throws IOException {
         Files.writeString(folder.resolve("file"), "kept");
         Files.createDirectory(folder.resolve("directory"));
         assertThat(refused(node, LinkResource.of(path("file"), "x"))).contains("force: true");
@@ -383,7 +383,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void wordsOfACommandReachItAsTheyAre(LocalNode node) throws IOException {
+    void commandArgumentsArePassedUnchanged(LocalNode node) throws IOException {
         List<Resource> commands = new ArrayList<>();
         for (String name : FileOnNodeTest.HOSTILE) {
             Command touch = new Command(List.of("touch", "--", name), false);
@@ -397,7 +397,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void checkThatIsNotACommandAtAllIsANo(LocalNode node) {
+    void checkThatCannotRunCountsAsFalse(LocalNode node) {
         for (Command broken : List.of(
                 new Command(List.of("if ( ) '"), true),
                 new Command(List.of("if", "then"), false),
