@@ -69,7 +69,7 @@ class ManyThreadsTest {
     void concurrentCallsGiveTheSameResultsAsSequentialCalls() throws Exception {
         List<String> alone = new ArrayList<>();
         for (Run run : RUNS) {
-            alone.add(told(Suil.open(folder), run));
+            alone.add(description(Suil.open(folder), run));
         }
         ExecutorService pool = Executors.newFixedThreadPool(THREADS);
         try {
@@ -98,45 +98,45 @@ class ManyThreadsTest {
             }
             Collections.shuffle(order, random);
             start.await();
-            String[] told = new String[RUNS.size()];
+            String[] description = new String[RUNS.size()];
             for (int i : order) {
-                told[i] = told(opened, RUNS.get(i));
+                description[i] = description(opened, RUNS.get(i));
             }
-            return List.of(told);
+            return List.of(description);
         };
     }
 
     /** The full result of a run: each value with its location, and one node resolved for another OS. */
-    private static String told(OpenWorkspace opened, Run run) {
+    private static String description(OpenWorkspace opened, Run run) {
         Directory directory = opened.resolve(run);
         StringBuilder text = new StringBuilder();
         text.append(directory.phases()).append(directory.seen());
         for (Node node : directory.nodes()) {
-            tell(node, text);
+            describe(node, text);
         }
-        tell(directory.probed(directory.nodes().get(0).name(), TRIXIE), text);
+        describe(directory.probed(directory.nodes().get(0).name(), TRIXIE), text);
         return text.toString();
     }
 
-    private static void tell(Node node, StringBuilder text) {
+    private static void describe(Node node, StringBuilder text) {
         text.append('\n')
                 .append(node.name())
                 .append(node.phase())
                 .append(node.os())
                 .append(node.modules());
-        tell(node.config(), text);
-        tell(node.data(), text);
+        describe(node.config(), text);
+        describe(node.data(), text);
     }
 
-    private static void tell(Value value, StringBuilder text) {
+    private static void describe(Value value, StringBuilder text) {
         text.append(' ').append(value.origin()).append(' ');
         if (value instanceof Mapping mapping) {
             for (int i = 0; i < mapping.entries().size(); i++) {
                 text.append(mapping.entries().key(i)).append(mapping.entries().keyOrigin(i));
-                tell(mapping.entries().value(i), text);
+                describe(mapping.entries().value(i), text);
             }
         } else if (value instanceof Sequence sequence) {
-            sequence.items().forEach(item -> tell(item, text));
+            sequence.items().forEach(item -> describe(item, text));
         } else {
             text.append(value);
         }

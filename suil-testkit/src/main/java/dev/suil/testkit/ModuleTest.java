@@ -106,10 +106,10 @@ public final class ModuleTest {
         TestWorkspace whole =
                 workspace.role("test", "modules: [" + module + "]").node(NODE, lines.toArray(String[]::new));
         return new ModuleTest(whole, module, code).in(folder -> {
-            List<String> said = run(folder, true);
+            List<String> planned = run(folder, true);
             List<String> done = run(folder, false);
-            if (!said.equals(done)) {
-                throw new AssertionError("the dry run said " + said + ", but changed was " + done);
+            if (!planned.equals(done)) {
+                throw new AssertionError("the dry run planned " + planned + ", but the apply changed " + done);
             }
             List<String> again = run(folder, false);
             if (!again.isEmpty()) {

@@ -66,7 +66,7 @@ final class ApplyCommand implements Subcommand {
                         Option.values(MODULE, "MODULE", Messages.text("ApplyCommand.applyOnlyModuleCan")),
                         Option.flag(TESTS, Messages.text("ApplyCommand.firstRunTestsModules")))
                 .with(PlanOptions.ALL)
-                .with(TouchingRun.OPTIONS)
+                .with(HostCommands.OPTIONS)
                 .example("suil apply --role web", Messages.text("ApplyCommand.showNodesPhasesModules"))
                 .example("suil apply --role web --dry-run", Messages.text("ApplyCommand.whatWouldChangeWeb"))
                 .example("suil apply --role web --confirm", Messages.text("ApplyCommand.changeWebServers"))
@@ -83,12 +83,12 @@ final class ApplyCommand implements Subcommand {
                 invocation,
                 Stream.concat(RunOptions.ALL.stream().map(Option::name), Stream.of(FORCE, HANDLERS, MODULE)));
         Run run = plan.map(SavedPlan::applied).orElseGet(() -> RunOptions.of(invocation));
-        RunSettings given = TouchingRun.settings(invocation)
+        RunSettings given = HostCommands.settings(invocation)
                 .withDryRun(dryRun)
                 .withForce(invocation.has(FORCE))
                 .withHandlersLater(handlersLater(invocation))
                 .withKeepGoing(invocation.has(KEEP_GOING))
-                .withKeep(TouchingRun.number(invocation, KEEP))
+                .withKeep(HostCommands.number(invocation, KEEP))
                 .withModules(Set.copyOf(invocation.options(MODULE)));
         RunSettings settings = plan.map(saved -> saved.settings(given)).orElse(given);
         Diffs diffs = diffs(invocation);
@@ -102,8 +102,8 @@ final class ApplyCommand implements Subcommand {
         }
         RunResult result = dryRun && (markdown || out.isPresent())
                 ? planned(invocation, run, settings, diffs, markdown, out)
-                : TouchingRun.run(invocation, run, settings, false, diffs);
-        int exitCode = TouchingRun.exitCode(result);
+                : HostCommands.run(invocation, run, settings, false, diffs);
+        int exitCode = HostCommands.exitCode(result);
         boolean wouldChange = dryRun && invocation.has(DETAILED_EXIT_CODE) && result.changes();
         return exitCode == ExitCode.OK && wouldChange ? ExitCode.WOULD_CHANGE : exitCode;
     }
@@ -112,10 +112,10 @@ final class ApplyCommand implements Subcommand {
     private static RunResult planned(
             Invocation invocation, Run run, RunSettings settings, Diffs diffs, boolean markdown, Optional<Path> out) {
         PrintStream results = markdown ? new PrintStream(OutputStream.nullOutputStream()) : invocation.out();
-        RunListener text = TouchingRun.text(invocation, results, false, diffs);
+        RunListener text = HostCommands.text(invocation, results, false, diffs);
         PlanRecorder recorder = new PlanRecorder(
-                invocation.workspace(), settings, markdown ? text : TouchingRun.listener(invocation, text));
-        RunResult result = TouchingRun.told(invocation, run, settings, recorder, SuilRun::apply);
+                invocation.workspace(), settings, markdown ? text : HostCommands.listener(invocation, text));
+        RunResult result = HostCommands.runWithListener(invocation, run, settings, recorder, SuilRun::apply);
         if (result.interrupted()) {
             throw new CommandException(ExitCode.INTERRUPTED, Messages.text("ApplyCommand.interruptedNoPlanMade"), null);
         }

@@ -24,7 +24,7 @@ final class ExecCommand implements Subcommand {
                 .takingAll("COMMAND", Messages.text("ExecCommand.command"))
                 .with(RunOptions.ALL)
                 .with(Option.value(AS, "USER", Messages.text("ExecCommand.runCommandUser")))
-                .with(TouchingRun.OPTIONS)
+                .with(HostCommands.OPTIONS)
                 .example("suil exec --role web uptime", Messages.text("ExecCommand.runCommandEveryWeb"))
                 .example(
                         "suil exec --all --as nobody -- test -r /etc/passwd",
@@ -35,7 +35,7 @@ final class ExecCommand implements Subcommand {
     @Override
     public int run(Invocation invocation) {
         Run run = RunOptions.of(invocation);
-        RunSettings settings = TouchingRun.settings(invocation);
+        RunSettings settings = HostCommands.settings(invocation);
         String user = invocation.option(AS).orElse(null);
         if (user != null && !user.matches("[A-Za-z0-9_][A-Za-z0-9_.@-]*")) {
             throw CommandException.usage(Messages.text("ExecCommand.needsUserNameBut", AS, user), null);
@@ -47,7 +47,7 @@ final class ExecCommand implements Subcommand {
                 invocation.errColours(),
                 invocation.verbosity());
         String script = script(invocation.arguments().positionals());
-        return TouchingRun.exitCode(TouchingRun.run(
+        return HostCommands.exitCode(HostCommands.run(
                 invocation, run, settings, text, (started, listener) -> started.exec(script, user, listener)));
     }
 

@@ -23,19 +23,19 @@ final class FactsCommand implements Subcommand {
                         Messages.text("FactsCommand.readFactsNodes"),
                         Messages.text("FactsCommand.connectsNodesSavesTheir"))
                 .with(RunOptions.ALL)
-                .with(TouchingRun.OPTIONS)
+                .with(HostCommands.OPTIONS)
                 .example("suil facts --role web", Messages.text("FactsCommand.readFactsWebServers"));
     }
 
     @Override
     public int run(Invocation invocation) {
         Run run = RunOptions.of(invocation);
-        RunResult result = TouchingRun.run(invocation, run, TouchingRun.settings(invocation), true, Diffs.NONE);
+        RunResult result = HostCommands.run(invocation, run, HostCommands.settings(invocation), true, Diffs.NONE);
         if (!invocation.json() && invocation.verbosity() >= 0) {
             invocation.text().print(systems(invocation.open().resolveForReading(run, KeyPath.of("deployment"))));
         }
         SuilException.throwIfAny(result.problems());
-        return TouchingRun.exitCode(result);
+        return HostCommands.exitCode(result);
     }
 
     private static String systems(Directory directory) {

@@ -27,7 +27,7 @@ final class HandlersCommand implements Subcommand {
                 .maybeTaking("HANDLER", Messages.text("HandlersCommand.listedWebRestartNginx"))
                 .with(RunOptions.HOSTS)
                 .with(Option.flag(DROP, Messages.text("HandlersCommand.discardThemNeedsRole")))
-                .with(TouchingRun.READING)
+                .with(HostCommands.READING)
                 .example("suil handlers", Messages.text("HandlersCommand.pendingHandlersAllHosts"))
                 .example(
                         "suil handlers --node web-01.example.com --drop 'restart nginx'",
@@ -45,7 +45,7 @@ final class HandlersCommand implements Subcommand {
         }
         Run run = drop ? RunOptions.of(invocation) : RunOptions.orAll(invocation);
         Map<String, List<HandlerRef>> found = new TreeMap<>();
-        return TouchingRun.print(
+        return HostCommands.print(
                 invocation,
                 run,
                 (hosts, listener) -> drop

@@ -29,7 +29,7 @@ final class HistoryCommand implements Subcommand {
                         Messages.text("HistoryCommand.readsLogAppliesAll"))
                 .with(RunOptions.HOSTS)
                 .with(Option.value(SINCE, "TIME", Messages.text("HistoryCommand.onlyAppliesSinceThen")))
-                .with(TouchingRun.READING)
+                .with(HostCommands.READING)
                 .example("suil history --since 7d", Messages.text("HistoryCommand.whatChangedLastWeek"))
                 .example("suil history --node web-01.example.com", Messages.text("HistoryCommand.allAppliesOneHost"));
     }
@@ -41,7 +41,7 @@ final class HistoryCommand implements Subcommand {
                 .map(text -> moment(text, invocation.times()))
                 .orElse(Instant.EPOCH);
         List<Apply> applies = new ArrayList<>();
-        return TouchingRun.print(
+        return HostCommands.print(
                 invocation,
                 RunOptions.orAll(invocation),
                 (run, listener) -> run.history(

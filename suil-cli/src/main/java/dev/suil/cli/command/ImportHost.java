@@ -63,7 +63,7 @@ final class ImportHost {
                     Messages.text("ImportHost.nothingWrittenChooseAnother", MODULE));
         }
         List<ModuleDraft> drafts = new ArrayList<>();
-        return TouchingRun.print(
+        return HostCommands.print(
                 invocation,
                 Run.node(node),
                 (hosts, listener) -> {

@@ -30,13 +30,13 @@ public final class Pager {
         Optional<String> named = Stream.of(settings.raw("SUIL_PAGER"), settings.raw("PAGER"))
                 .flatMap(Optional::stream)
                 .findFirst();
-        String command = named.orElseGet(() -> isThere("less", env) ? "less" : "");
+        String command = named.orElseGet(() -> isInstalled("less", env) ? "less" : "");
         return command.isBlank() || command.equals("cat") || !settings.paints()
                 ? Optional.empty()
                 : Optional.of(new Pager(command, env));
     }
 
-    private static boolean isThere(String program, Map<String, String> env) {
+    private static boolean isInstalled(String program, Map<String, String> env) {
         return Stream.of(env.getOrDefault("PATH", "").split(File.pathSeparator))
                 .filter(folder -> folder.startsWith("/"))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));

@@ -48,9 +48,9 @@ public final class Terminal {
         int rows = number(env.getOrDefault("LINES", ""));
         int columns = number(env.getOrDefault("COLUMNS", ""));
         if (rows == 0 || columns == 0) {
-            String[] said = stty("size").orElse("").split(" ");
-            rows = rows > 0 || said.length != 2 ? rows : number(said[0]);
-            columns = columns > 0 || said.length != 2 ? columns : number(said[1]);
+            String[] output = stty("size").orElse("").split(" ");
+            rows = rows > 0 || output.length != 2 ? rows : number(output[0]);
+            columns = columns > 0 || output.length != 2 ? columns : number(output[1]);
         }
         return new Size(rows == 0 ? 24 : rows, columns == 0 ? 80 : columns);
     }
@@ -64,8 +64,8 @@ public final class Terminal {
                     .redirectInput(DEVICE)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            return process.waitFor() == 0 ? Optional.of(said) : Optional.empty();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            return process.waitFor() == 0 ? Optional.of(output) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         } catch (InterruptedException e) {

@@ -45,7 +45,7 @@ final class AnnotatedYaml {
      * Formats a value as the text after {@code key:}, which is the rest of that line and the indented lines below it.
      */
     String of(@Nullable Part part, Value value, int indent) {
-        behind("", part, value, indent, "");
+        writeAfter("", part, value, indent, "");
         int width = lines.stream()
                 .filter(line -> !line.comment().isEmpty())
                 .mapToInt(line -> line.text().length())
@@ -65,7 +65,7 @@ final class AnnotatedYaml {
     }
 
     /** Adds a value after {@code before}, which is a key with its colon, or the dash of an item. */
-    private void behind(String before, @Nullable Part part, Value value, int indent, String comment) {
+    private void writeAfter(String before, @Nullable Part part, Value value, int indent, String comment) {
         if (value instanceof Mapping mapping && !mapping.entries().isEmpty()) {
             lines.add(new Line(before, comment));
             entries(part, mapping, indent, "");
@@ -101,7 +101,7 @@ final class AnnotatedYaml {
             String key = mapping.entries().key(i);
             Value value = mapping.entries().value(i);
             Part entry = part(part, key);
-            behind(lead + YamlScalars.text(key) + ":", entry, value, indent + 2, comment(entry, value));
+            writeAfter(lead + YamlScalars.text(key) + ":", entry, value, indent + 2, comment(entry, value));
             lead = " ".repeat(indent);
         }
         for (Part gone : part == null ? List.<Part>of() : part.parts()) {
@@ -137,7 +137,7 @@ final class AnnotatedYaml {
             if (value instanceof Mapping mapping && !mapping.entries().isEmpty()) {
                 entries(item, mapping, indent + 2, dash + " ");
             } else {
-                behind(dash, item, value, indent + 2, comment(item, value));
+                writeAfter(dash, item, value, indent + 2, comment(item, value));
             }
         }
     }

@@ -79,9 +79,9 @@ final class SourceLines {
 
     /** Where to start if the line is too long: the caret should be in the middle. */
     private static int start(String line, int at, int width) {
-        int behind = line.codePointCount(at, line.length());
+        int charsAfter = line.codePointCount(at, line.length());
         int before = line.codePointCount(0, at);
-        int skipped = Math.min(before - width / 2, before + behind - width);
+        int skipped = Math.min(before - width / 2, before + charsAfter - width);
         return skipped <= 0 ? 0 : line.offsetByCodePoints(0, skipped);
     }
 

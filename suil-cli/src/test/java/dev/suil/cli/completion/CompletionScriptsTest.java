@@ -83,7 +83,7 @@ final class CompletionScriptsTest {
 
     @Test
     void completionWorksInZsh() throws Exception {
-        assumeTrue(isThere("zsh"), "zsh is not installed");
+        assumeTrue(isInstalled("zsh"), "zsh is not installed");
         answers("apply\tShow it.\nlabel.");
         String driver =
                 "compdef() { :; }; source ./script.zsh; compadd() { print -r -- compadd \"$@\" : ${(P)@[-1]} }; "
@@ -97,7 +97,7 @@ final class CompletionScriptsTest {
 
     @Test
     void completionWorksInFish() throws Exception {
-        assumeTrue(isThere("fish"), "fish is not installed");
+        assumeTrue(isInstalled("fish"), "fish is not installed");
         answers("apply\tShow it.\nautoupdate\tMove versions.");
         assertThat(shell("fish", "-N", "-c", "source ./script.fish; complete -C 'suil -C x a'"))
                 .isEqualTo("apply\tShow it.\nautoupdate\tMove versions.\n");
@@ -124,7 +124,7 @@ final class CompletionScriptsTest {
         return printed;
     }
 
-    private static boolean isThere(String program) {
+    private static boolean isInstalled(String program) {
         return Stream.of(System.getenv("PATH").split(":"))
                 .anyMatch(place -> Files.isExecutable(Path.of(place, program)));
     }

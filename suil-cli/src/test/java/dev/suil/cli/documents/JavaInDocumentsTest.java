@@ -90,10 +90,10 @@ final class JavaInDocumentsTest {
         }
         Path source = Files.writeString(
                 scratch.resolve("Piece.java"), CLASS.formatted(known, piece.replace("Path.of(", "workspace.resolve(")));
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
         int compiled = ToolProvider.getSystemJavaCompiler()
-                .run(null, said, said, "-cp", System.getProperty("java.class.path"), source.toString());
-        assertThat(compiled).as(said.toString(StandardCharsets.UTF_8)).isZero();
+                .run(null, output, output, "-cp", System.getProperty("java.class.path"), source.toString());
+        assertThat(compiled).as(output.toString(StandardCharsets.UTF_8)).isZero();
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {scratch.toUri().toURL()})) {
             loader.loadClass("Piece")

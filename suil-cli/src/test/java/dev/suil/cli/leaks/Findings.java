@@ -92,9 +92,9 @@ public final class Findings {
     }
 
     private boolean note(String kind, String place, Set<String> found, long bytes) {
-        Set<String> said = new TreeSet<>();
-        found.forEach(secret -> said.add(secret + " in " + kind + ": " + place));
-        add(kind, 1, bytes, said);
+        Set<String> seen = new TreeSet<>();
+        found.forEach(secret -> seen.add(secret + " in " + kind + ": " + place));
+        add(kind, 1, bytes, seen);
         return found.isEmpty();
     }
 

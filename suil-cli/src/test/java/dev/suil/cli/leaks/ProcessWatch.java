@@ -70,7 +70,7 @@ public final class ProcessWatch {
     }
 
     /** Adds the results to {@code findings}. Call it after {@link #stop}. */
-    public void tell(Findings findings) {
+    public void report(Findings findings) {
         findings.add("arguments and environments of processes here", texts - elsewhere, bytes, found);
         findings.add("arguments and environments of processes on the node", elsewhere, bytesElsewhere, Set.of());
     }

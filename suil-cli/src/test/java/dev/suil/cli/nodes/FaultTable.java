@@ -83,10 +83,10 @@ final class FaultTable {
     /**
      * A cell of the table.
      *
-     * @param said suil's message about the node; empty if nothing failed
+     * @param message suil's message about the node; empty if nothing failed
      * @param rest the number of operations that were left for the next run
      */
-    record Cell(int exit, String said, int rest) {}
+    record Cell(int exit, String message, int rest) {}
 
     /** Causes the fault and checks the result. Every failed check is an assertion error. */
     Cell run(Step step, Fault fault, Path scratch) throws IOException, InterruptedException {
@@ -117,10 +117,10 @@ final class FaultTable {
             release();
         }
         String err = Files.readString(scratch.resolve("err"));
-        String said = said(out);
-        assertThat(exit).as("exit code: %s%s", said, err).isEqualTo(fault.exit(step));
+        String message = message(out);
+        assertThat(exit).as("exit code: %s%s", message, err).isEqualTo(fault.exit(step));
         if (exit == 1) {
-            assertThat(said).as("message").isNotBlank();
+            assertThat(message).as("message").isNotBlank();
         }
         assertThat(out + err).doesNotContain("\tat ").doesNotContain("Exception");
         record(site, exit, step);
@@ -135,7 +135,7 @@ final class FaultTable {
                 .as("temporary files")
                 .isEmpty();
         noSecret(scratch, out + err);
-        return new Cell(exit, said, left);
+        return new Cell(exit, message, left);
     }
 
     private void release() {
@@ -216,17 +216,17 @@ final class FaultTable {
     }
 
     /** suil's last message about the node. */
-    private static String said(String out) throws IOException {
-        String said = "";
+    private static String message(String out) throws IOException {
+        String message = "";
         for (String line : out.lines().toList()) {
             if (line.startsWith("{") && line.contains("\"event\":\"node_ended\"")) {
                 JsonNode event = JSON.readTree(line);
-                said = event.path("message").isNull()
+                message = event.path("message").isNull()
                         ? ""
                         : event.path("message").asText();
             }
         }
-        return said;
+        return message;
     }
 
     /**

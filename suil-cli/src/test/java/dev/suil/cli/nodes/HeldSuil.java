@@ -89,9 +89,9 @@ final class HeldSuil {
             if (end < 0) {
                 return;
             }
-            boolean told = line.substring(0, end).contains(event);
+            boolean reported = line.substring(0, end).contains(event);
             line.delete(0, end + 1);
-            if (told && passing-- == 0) {
+            if (reported && passing-- == 0) {
                 out.write((HELD + "\n").getBytes(StandardCharsets.UTF_8));
                 out.flush();
                 while (System.in.read() > '\n') {

@@ -109,11 +109,11 @@ final class RealNodesFamiliesTest {
         assertThat(second.all()).contains("nothing to do");
     }
 
-    private void refused(String name, String said) {
+    private void refused(String name, String output) {
         SuilCommand.Result result =
                 site("{package: " + name + "}").suil().run(ExampleSite.applyArguments("--node", HOST));
         assertThat(result.exit()).as(result.all()).isEqualTo(1);
-        assertThat(result.all()).contains(said).doesNotContain("\tat ");
+        assertThat(result.all()).contains(output).doesNotContain("\tat ");
     }
 
     private ExampleSite site(String item) {

@@ -126,8 +126,8 @@ final class RealNodesFaultTableTest {
         }
         text.append("\nMessages:\n\n");
         results.forEach((place, result) -> {
-            if (result instanceof Cell cell && !cell.said().isEmpty()) {
-                text.append("- ").append(place).append(": ").append(cell.said()).append('\n');
+            if (result instanceof Cell cell && !cell.message().isEmpty()) {
+                text.append("- ").append(place).append(": ").append(cell.message()).append('\n');
             }
         });
         Path report = Path.of(REPORT);

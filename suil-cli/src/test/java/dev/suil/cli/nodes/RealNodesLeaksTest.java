@@ -54,47 +54,47 @@ final class RealNodesLeaksTest {
 
     @Test
     void secretsAppearOnlyInTheirTargetFiles() throws Exception {
-        assumeTrue(isThere("strace"), "needs strace");
+        assumeTrue(isInstalled("strace"), "needs strace");
         nodes.reset(HOST);
         String password = nodes.host(HOST).password();
         shapes.add("password", password, password);
         Needles needles = shapes.needles();
-        Hunt hunt = new Hunt(new VaultSite(scratch, nodes.host(HOST), shapes), needles);
+        LeakSearch leakSearch = new LeakSearch(new VaultSite(scratch, nodes.host(HOST), shapes), needles);
         ProcessWatch processes = new ProcessWatch(needles);
-        ProgramTrace programs = new ProgramTrace(hunt.sshd(), scratch.resolve("programs"));
+        ProgramTrace programs = new ProgramTrace(leakSearch.sshd(), scratch.resolve("programs"));
         try {
-            hunt.commandsThatConnectToNothing();
-            hunt.runs();
-            hunt.nodeAfterNode();
-            hunt.showRecords();
+            leakSearch.commandsThatConnectToNothing();
+            leakSearch.runs();
+            leakSearch.nodeAfterNode();
+            leakSearch.showRecords();
         } finally {
             processes.stop();
-            programs.stop(hunt.findings, "programs that were started on the node");
+            programs.stop(leakSearch.findings, "programs that were started on the node");
         }
-        processes.tell(hunt.findings);
-        hunt.filesHere();
-        hunt.node();
+        processes.report(leakSearch.findings);
+        leakSearch.filesHere();
+        leakSearch.node();
         assertMeantFilesAreExact();
-        System.out.println(hunt.findings.report());
-        assertThat(hunt.findings.leaks()).isEmpty();
+        System.out.println(leakSearch.findings.report());
+        assertThat(leakSearch.findings.leaks()).isEmpty();
         for (String kind : List.of(
                 "arguments and environments of processes on the node",
                 "programs that were started on the node",
                 "files of the node",
                 DUMPS)) {
-            assertThat(hunt.findings.places(kind)).as(kind).isPositive();
+            assertThat(leakSearch.findings.places(kind)).as(kind).isPositive();
         }
     }
 
     /** Runs the commands and searches for leaks. {@code decrypt} prints a secret, so only its errors are searched. */
-    private final class Hunt {
+    private final class LeakSearch {
 
         private final VaultSite site;
         private final Needles needles;
         private final Findings findings;
         private final SuilCommand here;
 
-        Hunt(VaultSite site, Needles needles) throws IOException {
+        LeakSearch(VaultSite site, Needles needles) throws IOException {
             this.site = site;
             this.needles = needles;
             this.findings = new Findings(needles);
@@ -265,8 +265,8 @@ final class RealNodesLeaksTest {
                                 dump.toString())
                         .redirectErrorStream(true)
                         .start();
-                String said = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                assertThat(jcmd.waitFor()).as(said).isZero();
+                String output = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                assertThat(jcmd.waitFor()).as(output).isZero();
                 suil.getOutputStream().close();
                 reader.lines().forEach(line -> findings.text(OUTPUTS, "apply --all --json", line));
                 assertThat(suil.waitFor(2, TimeUnit.MINUTES)).isTrue();
@@ -426,7 +426,7 @@ final class RealNodesLeaksTest {
         assertThat(nodes.shell(HOST, "getent shadow vault | cut -d: -f2")).isEqualTo(shapes.text("hash"));
     }
 
-    private static boolean isThere(String program) {
+    private static boolean isInstalled(String program) {
         return Stream.of(System.getenv("PATH").split(":"))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     }

@@ -41,7 +41,7 @@ final class ProgressTest {
 
     @Test
     void changeIsShownWithItsLocationAndDiff() {
-        tell(0, false, planned(DIFF, MODE), new RunEvent.HandlerPlanned("a", "nginx", "reload nginx", false), next());
+        report(0, false, planned(DIFF, MODE), new RunEvent.HandlerPlanned("a", "nginx", "reload nginx", false), next());
 
         assertThat(out()).isEqualTo("""
                         a: to change
@@ -57,7 +57,7 @@ final class ProgressTest {
 
     @Test
     void theCommandsAroundAChangeAreShownWithTheHostsTheyRunOn() {
-        tell(
+        report(
                 0,
                 false,
                 new RunEvent.CommandPlanned("a", "before", List.of("lb-01", "lb-02"), "drain a"),
@@ -78,7 +78,7 @@ final class ProgressTest {
         RunEvent.ResourcePlanned perhaps = new RunEvent.ResourcePlanned(
                 "a", "web", new ResourceId("file", "/x"), null, List.of(MODE), List.of("remove /x"), true);
 
-        tell(0, false, perhaps, new RunEvent.HandlerPlanned("a", "web", "reload nginx", true), next());
+        report(0, false, perhaps, new RunEvent.HandlerPlanned("a", "web", "reload nginx", true), next());
 
         assertThat(out()).isEqualTo("""
                         a: to change
@@ -89,7 +89,7 @@ final class ProgressTest {
 
     @Test
     void aChangeWithASecretShowsNeitherSide() {
-        tell(0, false, planned(SECRET), next());
+        report(0, false, planned(SECRET), next());
 
         assertThat(out()).contains("content differs (secret)");
     }
@@ -114,13 +114,13 @@ final class ProgressTest {
     void longNoticeIsTruncatedUnlessFullOutputIsRequested() {
         RunEvent notice = new RunEvent.Notice("a", "many:" + "\n  one".repeat(3000));
 
-        tell(0, false, notice);
+        report(0, false, notice);
         assertThat(err())
                 .startsWith("a: many:\n  one\n")
                 .hasLineCount(11)
                 .endsWith("  ... and 2991 more; -v shows all\n");
         err.reset();
-        tell(1, false, notice);
+        report(1, false, notice);
         assertThat(err()).hasLineCount(3001);
     }
 
@@ -172,17 +172,17 @@ final class ProgressTest {
 
     @Test
     void coloursAreUsedOnlyOnATerminal() {
-        tell(0, false, planned(DIFF), next());
+        report(0, false, planned(DIFF), next());
         assertThat(out()).doesNotContain("\u001B");
 
-        tell(0, true, planned(DIFF), next());
+        report(0, true, planned(DIFF), next());
         assertThat(out()).contains("\u001B[32m+new\u001B[0m").contains("\u001B[31m-old\u001B[0m");
     }
 
     @ParameterizedTest
     @CsvSource({"-1, unknown", "-2, too long", "7, status 7"})
     void failedOperationShowsItsStatusAndStandardError(int status, String how) {
-        tell(0, false, new RunEvent.OperationEnded("a", "m", "file /x", "write /x", status, "one\ntwo\n", TOOK));
+        report(0, false, new RunEvent.OperationEnded("a", "m", "file /x", "write /x", status, "one\ntwo\n", TOOK));
 
         assertThat(out()).isEmpty();
         assertThat(err()).contains("write /x").contains(how).contains("file /x").contains("| one\n  | two");
@@ -193,7 +193,7 @@ final class ProgressTest {
         String output =
                 "mount: /srv: special device /dev/x does not exist.\n       dmesg(1) may have more information.\n";
 
-        tell(0, false, new RunEvent.OperationEnded("a", "m", "mount /srv", "mount /srv", 32, output, TOOK));
+        report(0, false, new RunEvent.OperationEnded("a", "m", "mount /srv", "mount /srv", 32, output, TOOK));
 
         assertThat(err()).contains("status 32: mount: /srv: special device /dev/x does not exist.\n");
     }
@@ -202,7 +202,7 @@ final class ProgressTest {
     void aFailureIsReportedOnceInFullAndThenOnlyNamed() {
         String message = "file /etc/motd (modules/nginx/module.yaml:3:5): 'write /etc/motd' failed with status 1: full";
 
-        tell(
+        report(
                 0,
                 false,
                 planned(DIFF),
@@ -222,7 +222,7 @@ final class ProgressTest {
 
     @Test
     void nodeFailureWithASeparateCauseShowsThatCause() {
-        tell(
+        report(
                 0,
                 false,
                 new RunEvent.OperationEnded("a", "nginx", "file /x", "write /x", 1, "", TOOK),
@@ -235,7 +235,7 @@ final class ProgressTest {
     void consequenceOfAReportedFailureIsShown() {
         String message = "file /x: 'write /x' failed with status 1\nthe host undid these changes";
 
-        tell(
+        report(
                 0,
                 false,
                 new RunEvent.OperationEnded("a", "nginx", "file /x", "write /x", 1, "", TOOK),
@@ -246,14 +246,14 @@ final class ProgressTest {
 
     @Test
     void aFailedNodeSaysWhatToDo() {
-        tell(-1, false, new RunEvent.NodeEnded("a", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK));
+        report(-1, false, new RunEvent.NodeEnded("a", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK));
 
         assertThat(err()).isEqualTo("a: failed: no route to host\n  check the name\n");
     }
 
     @Test
     void quietShowsOnlyFailuresAndTheSummary() {
-        tell(
+        report(
                 -1,
                 false,
                 new RunEvent.PhaseStarted("main", List.of("a")),
@@ -268,10 +268,10 @@ final class ProgressTest {
 
     @Test
     void dataOnlyModuleIsShownAndAnUnchangedModuleOnlyOnRequest() {
-        tell(0, false, new RunEvent.ModuleUnchanged("a", "m", true), new RunEvent.ModuleUnchanged("a", "n", false));
+        report(0, false, new RunEvent.ModuleUnchanged("a", "m", true), new RunEvent.ModuleUnchanged("a", "n", false));
         assertThat(err()).isEqualTo("a: m: data only, nothing to do\n");
 
-        tell(1, false, new RunEvent.ModuleUnchanged("a", "n", false));
+        report(1, false, new RunEvent.ModuleUnchanged("a", "n", false));
         assertThat(err()).endsWith("a: n: nothing to do\n");
     }
 
@@ -285,7 +285,7 @@ final class ProgressTest {
         "INTERRUPTED, 1 interrupted"
     })
     void summaryCountsNodesByResult(NodeResult result, String text) {
-        tell(0, false, ended(result));
+        report(0, false, ended(result));
 
         assertThat(out()).startsWith(text);
     }
@@ -346,7 +346,7 @@ final class ProgressTest {
         return new RunEvent.RunEnded(new RunResult(Run.all(), Map.of("a", result), false, List.of()), null, TOOK);
     }
 
-    private void tell(int verbosity, boolean colours, RunEvent... events) {
+    private void report(int verbosity, boolean colours, RunEvent... events) {
         RunListener listener = text(verbosity, new Colours(colours), Integer.MAX_VALUE, Diffs.SHORT, false);
         for (RunEvent event : events) {
             listener.on(event);

@@ -93,7 +93,7 @@ final class EditorsTest {
     @ParameterizedTest
     @EnumSource
     void noEditorKeepsPlainText(Editor editor) throws IOException {
-        Assumptions.assumeTrue(Screen.canBe(), "tmux is not installed");
+        Assumptions.assumeTrue(Screen.isAvailable(), "tmux is not installed");
         Assumptions.assumeTrue(editor.isInstalled(), editor.program + " is not installed");
         Age.NewKey key = Age.newKey();
         Path site = scratch.resolve("site");

@@ -30,7 +30,7 @@ final class Screen implements AutoCloseable {
     }
 
     /** Whether tmux is installed. */
-    static boolean canBe() {
+    static boolean isAvailable() {
         return installed("tmux");
     }
 
@@ -149,9 +149,9 @@ final class Screen implements AutoCloseable {
                     .redirectInput(new File("/dev/null"))
                     .redirectErrorStream(true)
                     .start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor()).as(said).isZero();
-            return said;
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(process.waitFor()).as(output).isZero();
+            return output;
         } catch (IOException e) {
             throw new AssertionError(e);
         } catch (InterruptedException e) {

@@ -31,14 +31,14 @@ public abstract class Screens {
 
     @BeforeEach
     void make() throws IOException {
-        assumeTrue(Screen.canBe(), "there is no tmux");
+        assumeTrue(Screen.isAvailable(), "there is no tmux");
         folder = Path.of("/tmp/suil-" + ThreadLocalRandom.current().nextInt(10_000_000, 99_999_999));
         Files.createDirectory(folder);
     }
 
     @AfterEach
     void delete() throws IOException {
-        if (Screen.canBe()) {
+        if (Screen.isAvailable()) {
             FileTrees.delete(folder);
         }
     }

@@ -126,10 +126,10 @@ final class JqExpression {
 
     /** The message of jq on one line. For syntax errors, this leaves out the long list of expected tokens. */
     private static String words(Throwable e) {
-        Throwable said = e.getCause() == null ? e : e.getCause();
-        String message = said.getMessage();
+        Throwable cause = e.getCause() == null ? e : e.getCause();
+        String message = cause.getMessage();
         return message == null
-                ? said.getClass().getSimpleName()
+                ? cause.getClass().getSimpleName()
                 : message.lines().findFirst().orElse("").strip().replaceAll("[.,]$", "");
     }
 

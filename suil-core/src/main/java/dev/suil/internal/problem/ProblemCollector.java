@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProblemCollector {
 
-    private final Map<Key, Same> problems = new LinkedHashMap<>();
+    private final Map<Key, Duplicates> problems = new LinkedHashMap<>();
 
     /**
      * The properties that equal problems share.
@@ -37,12 +37,12 @@ public final class ProblemCollector {
     }
 
     /** Equal problems of several nodes. */
-    private static final class Same {
+    private static final class Duplicates {
         private final Set<String> nodes = new HashSet<>();
         private Problem first;
         private int others;
 
-        Same(Problem first) {
+        Duplicates(Problem first) {
             this.first = first;
         }
 
@@ -65,13 +65,13 @@ public final class ProblemCollector {
     }
 
     public void addAll(List<Problem> more) {
-        more.forEach(problem -> problems.computeIfAbsent(Key.of(problem), key -> new Same(problem))
+        more.forEach(problem -> problems.computeIfAbsent(Key.of(problem), key -> new Duplicates(problem))
                 .add(problem));
     }
 
     /** All problems, in the order in which they were added. */
     public List<Problem> list() {
-        List<Problem> all = problems.values().stream().map(Same::problem).toList();
+        List<Problem> all = problems.values().stream().map(Duplicates::problem).toList();
         List<Problem> badTags = all.stream()
                 .filter(problem -> problem.code() == ProblemCode.YAML_UNKNOWN_TAG)
                 .toList();

@@ -111,7 +111,7 @@ final class LayerSchema {
                 return schema;
             }
             ObjectNode body = Json.object();
-            ObjectNode told = Json.object();
+            ObjectNode described = Json.object();
             for (Map.Entry<String, JsonNode> keyword : object.properties()) {
                 String name = keyword.getKey();
                 JsonNode value = keyword.getValue();
@@ -132,12 +132,12 @@ final class LayerSchema {
                 } else if (KEPT.contains(name) && !(EXACT.contains(name) && isBoolean(object.path("type")))) {
                     body.set(name, value);
                     if (name.equals("description") || name.equals("title")) {
-                        told.set(name, value);
+                        described.set(name, value);
                     }
                 }
             }
             ObjectNode tolerant = SchemaParts.value(body);
-            told.properties().forEach(entry -> tolerant.set(entry.getKey(), entry.getValue()));
+            described.properties().forEach(entry -> tolerant.set(entry.getKey(), entry.getValue()));
             return tolerant;
         }
 

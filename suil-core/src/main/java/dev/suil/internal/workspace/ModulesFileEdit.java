@@ -216,22 +216,22 @@ public final class ModulesFileEdit {
     /** Reads the edited file again, and checks that only the new versions and commits are different. */
     private void check(byte[] after, Map<String, Move> moves) {
         ModulesFile before = ModulesFile.of(text.getBytes(StandardCharsets.UTF_8));
-        if (!said(ModulesFile.of(after), Map.of()).equals(said(before, moves))) {
+        if (!summary(ModulesFile.of(after), Map.of()).equals(summary(before, moves))) {
             throw failed(Origin.file(ModulesFile.FILE), Messages.text("ModulesFileEdit.suilCannotChangeThese"));
         }
     }
 
     /** The repositories in {@code file} after {@code moves}, each by its module and its limit. */
-    private static Map<String, String> said(ModulesFile file, Map<String, Move> moves) {
-        Map<String, String> said = new LinkedHashMap<>();
-        file.sources().forEach((module, source) -> said.put(module, said(source, moves.get(module))));
+    private static Map<String, String> summary(ModulesFile file, Map<String, Move> moves) {
+        Map<String, String> summary = new LinkedHashMap<>();
+        file.sources().forEach((module, source) -> summary.put(module, summary(source, moves.get(module))));
         file.versions()
                 .forEach((module, versions) -> versions.forEach((limit, source) ->
-                        said.put(module + " " + limit, said(source, moves.get(module + "@" + source.version())))));
-        return said;
+                        summary.put(module + " " + limit, summary(source, moves.get(module + "@" + source.version())))));
+        return summary;
     }
 
-    private static String said(ModuleSource source, @Nullable Move move) {
+    private static String summary(ModuleSource source, @Nullable Move move) {
         if (!(source instanceof ModuleSource.Git git)) {
             return source.getClass().getSimpleName();
         }

@@ -89,11 +89,11 @@ final class BlockReader {
         List<Value> items = new ArrayList<>();
         while (indent == column && atDash()) {
             at++;
-            Origin behindDash = here();
+            Origin afterDash = here();
             skipSpaces();
             if (atLineEnd()) {
                 nextLine();
-                items.add(indent > column ? node(depth + 1) : nothing(behindDash));
+                items.add(indent > column ? node(depth + 1) : nothing(afterDash));
             } else if (atDash() || keyEnd() >= 0) {
                 indent = at - lineStart;
                 items.add(node(depth + 1));
@@ -120,7 +120,7 @@ final class BlockReader {
             Origin place = here();
             String key = string(at, end);
             at = end + 1;
-            Origin behindKey = here();
+            Origin afterKey = here();
             skipSpaces();
             if (!atLineEnd()) {
                 mapping.add(key, place, scalar());
@@ -128,7 +128,7 @@ final class BlockReader {
             } else {
                 nextLine();
                 boolean nested = indent > column || indent == column && atDash();
-                mapping.add(key, place, nested ? node(depth + 1) : nothing(behindKey));
+                mapping.add(key, place, nested ? node(depth + 1) : nothing(afterKey));
             }
         }
         if (indent > column) {

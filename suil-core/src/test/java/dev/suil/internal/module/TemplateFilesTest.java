@@ -32,7 +32,7 @@ class TemplateFilesTest {
     private String render(String template, String configuration) {
         workspace.file("modules/m/templates/t", template);
         return Objects.requireNonNull(
-                workspace.things("m", configuration).get(0).said().get("template"));
+                workspace.things("m", configuration).get(0).fieldValues().get("template"));
     }
 
     private Problem problem(String template, String configuration) {

@@ -37,7 +37,7 @@ record ThingType(
         @Description("A field that is called like a type.") Optional<String> job)
         implements ResourceType {
 
-    record Thing(String name, Map<String, String> said) implements Resource {
+    record Thing(String name, Map<String, String> fieldValues) implements Resource {
         @Override
         public ResourceId id() {
             return new ResourceId("thing", name);
@@ -56,21 +56,21 @@ record ThingType(
 
     @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
-        Map<String, String> said = new TreeMap<>();
-        content.ifPresent(text -> said.put("content", text(text)));
-        wanted.ifPresent(flag -> said.put("wanted", flag.toString()));
-        count.ifPresent(number -> said.put("count", number.toString()));
-        words.ifPresent(all -> said.put("words", String.join("|", all)));
-        variables.ifPresent(all -> said.put(
+        Map<String, String> fieldValues = new TreeMap<>();
+        content.ifPresent(text -> fieldValues.put("content", text(text)));
+        wanted.ifPresent(flag -> fieldValues.put("wanted", flag.toString()));
+        count.ifPresent(number -> fieldValues.put("count", number.toString()));
+        words.ifPresent(all -> fieldValues.put("words", String.join("|", all)));
+        variables.ifPresent(all -> fieldValues.put(
                 "variables", all.entrySet().stream().map(Object::toString).collect(Collectors.joining("|"))));
-        mode.ifPresent(digits -> said.put("mode", digits.toString()));
-        run.ifPresent(command -> said.put("run", command.shell() + " " + command.line()));
-        template.ifPresent(file -> said.put("template", files.template(text(file))));
-        source.ifPresent(file -> said.put("source", text(Bytes.of(files.moduleFile(text(file))))));
-        if (said.getOrDefault("content", "").startsWith("refuse")) {
-            throw new BadResource("'" + said.get("content") + "' is refused");
+        mode.ifPresent(digits -> fieldValues.put("mode", digits.toString()));
+        run.ifPresent(command -> fieldValues.put("run", command.shell() + " " + command.line()));
+        template.ifPresent(file -> fieldValues.put("template", files.template(text(file))));
+        source.ifPresent(file -> fieldValues.put("source", text(Bytes.of(files.moduleFile(text(file))))));
+        if (fieldValues.getOrDefault("content", "").startsWith("refuse")) {
+            throw new BadResource("'" + fieldValues.get("content") + "' is refused");
         }
-        return List.of(new Thing(name, Map.copyOf(said)));
+        return List.of(new Thing(name, Map.copyOf(fieldValues)));
     }
 
     private static String text(Bytes bytes) {

@@ -54,13 +54,13 @@ class YamlModuleTest {
                 "name: a");
 
         assertThat(thing.name()).isEqualTo("a");
-        assertThat(thing.said()).containsEntry("content", "web-01.example.com web debian 12 192.0.2.11");
+        assertThat(thing.fieldValues()).containsEntry("content", "web-01.example.com web debian 12 192.0.2.11");
     }
 
     @Test
     void reservedWordsWinOverConfigurationKeys() {
         assertThat(thing("{thing: a, content: '{{ node.name }}'}", "node: {name: evil}\nos: x")
-                        .said())
+                        .fieldValues())
                 .containsEntry("content", "web-01.example.com");
     }
 
@@ -68,7 +68,7 @@ class YamlModuleTest {
     @ValueSource(strings = {"0644", "1.10", "0x1F", "1e3", "18446744073709551616", "8080", "-1", ".inf", "0o17", "1.0"})
     void numbersPrintAsTheyAreWritten(String number) {
         assertThat(thing("{thing: a, content: 'p={{ n }}{{ l[0] }}'}", "n: " + number + "\nl: [" + number + "]")
-                        .said())
+                        .fieldValues())
                 .containsEntry("content", "p=" + number + number);
     }
 
@@ -78,23 +78,23 @@ class YamlModuleTest {
                                 "{thing: a, content: '{{ port + 1 }} {% if mode > 600 %}more{% endif %}"
                                         + "{% if version == \"1.10\" %} same{% endif %}'}",
                                 "port: 8080\nmode: 0644\nversion: 1.10")
-                        .said())
+                        .fieldValues())
                 .containsEntry("content", "8081 more same");
     }
 
     @ParameterizedTest
     @CsvSource({"yes, true", "No, false", "ON, true", "off, false", "true, true", "False, false", "'\"yes\"', true"})
     void commonBooleanSpellingsAreAccepted(String written, String flag) {
-        assertThat(thing("{thing: a, wanted: " + written + "}", "{}").said()).containsEntry("wanted", flag);
-        assertThat(thing("{thing: a, wanted: '{{ on }}'}", "on: " + written).said())
+        assertThat(thing("{thing: a, wanted: " + written + "}", "{}").fieldValues()).containsEntry("wanted", flag);
+        assertThat(thing("{thing: a, wanted: '{{ on }}'}", "on: " + written).fieldValues())
                 .containsEntry("wanted", flag);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0644", "'0644'", "644", "0o644", "00644"})
     void modesAreOctalDigitsHoweverTheyAreWritten(String mode) {
-        assertThat(thing("{thing: a, mode: " + mode + "}", "{}").said()).containsEntry("mode", "0644");
-        assertThat(thing("{thing: a, mode: '{{ m }}'}", "m: " + mode).said()).containsEntry("mode", "0644");
+        assertThat(thing("{thing: a, mode: " + mode + "}", "{}").fieldValues()).containsEntry("mode", "0644");
+        assertThat(thing("{thing: a, mode: '{{ m }}'}", "m: " + mode).fieldValues()).containsEntry("mode", "0644");
     }
 
     @ParameterizedTest
@@ -122,9 +122,9 @@ class YamlModuleTest {
 
     @Test
     void commandIsAShellLineOrAnArgumentList() {
-        assertThat(thing("{thing: a, run: 'echo $HOME'}", "{}").said()).containsEntry("run", "true echo $HOME");
-        assertThat(thing("{thing: a, run: [echo, 'a b']}", "{}").said()).containsEntry("run", "false echo 'a b'");
-        assertThat(thing("{thing: a, run: '{{ words }}'}", "words: [echo, 1]").said())
+        assertThat(thing("{thing: a, run: 'echo $HOME'}", "{}").fieldValues()).containsEntry("run", "true echo $HOME");
+        assertThat(thing("{thing: a, run: [echo, 'a b']}", "{}").fieldValues()).containsEntry("run", "false echo 'a b'");
+        assertThat(thing("{thing: a, run: '{{ words }}'}", "words: [echo, 1]").fieldValues())
                 .containsEntry("run", "false echo 1");
     }
 
@@ -140,7 +140,7 @@ class YamlModuleTest {
         assertThat(thing(
                                 "{thing: a, variables: " + variables + "}",
                                 "port: 0755\nenvironment: {A: x, B: 0755}\nlines: [A=x, B=0755]")
-                        .said())
+                        .fieldValues())
                 .containsEntry("variables", "A=x|B=0755");
     }
 
@@ -415,7 +415,7 @@ class YamlModuleTest {
                 """);
         String configuration = SampleSecrets.yaml("token");
 
-        assertThat(workspace.things("m", configuration).get(0).said().get("content"))
+        assertThat(workspace.things("m", configuration).get(0).fieldValues().get("content"))
                 .startsWith("pw=sha256:");
         assertThat(workspace
                         .declareAll("m", configuration, secret -> "hunter2")
@@ -458,13 +458,13 @@ class YamlModuleTest {
     void aSecretMayAppearInTheModuleItself() {
         module("resources: [{thing: a, content: " + SampleSecrets.payload() + "}]");
 
-        assertThat(workspace.things("m", "{}").get(0).said().get("content")).startsWith("sha256:");
+        assertThat(workspace.things("m", "{}").get(0).fieldValues().get("content")).startsWith("sha256:");
         assertThat(((Thing) workspace
                                 .declareAll("m", "{}", secret -> "x")
                                 .resources()
                                 .get(0)
                                 .resource())
-                        .said())
+                        .fieldValues())
                 .containsEntry("content", "x");
     }
 

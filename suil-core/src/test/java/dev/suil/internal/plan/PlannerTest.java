@@ -126,10 +126,10 @@ final class PlannerTest {
 
     @Test
     void pendingHandlersRunEvenThoughNothingDiffers() {
-        Set<HandlerRef> owed =
+        Set<HandlerRef> pending =
                 Set.of(new HandlerRef("m", "h"), new HandlerRef("gone", "h"), new HandlerRef("m", "gone"));
 
-        NodePlan plan = Planner.plan(List.of(module("m", set("a", "1"))), Setting.facts("a", "1"), owed);
+        NodePlan plan = Planner.plan(List.of(module("m", set("a", "1"))), Setting.facts("a", "1"), pending);
 
         assertThat(handlers(plan, 0)).containsExactly("m/h");
         assertThat(plan.modules().get(0).handlers().get(0).pending()).isTrue();
@@ -139,7 +139,7 @@ final class PlannerTest {
 
     @Test
     void aServiceThatNoResourceNotifiesAnyMoreIsNotPending() {
-        Set<HandlerRef> owed = Set.of(
+        Set<HandlerRef> pending = Set.of(
                 new HandlerRef("m", "restart auditd"),
                 new HandlerRef("m", "reload nginx"),
                 new HandlerRef("n", "restart cron"),
@@ -148,7 +148,7 @@ final class PlannerTest {
         Desired untouched = n.with(false, false);
 
         NodePlan plan = Planner.plan(
-                List.of(module("m", set("a", "1", "reload nginx")), untouched), Setting.facts("a", "1"), owed);
+                List.of(module("m", set("a", "1", "reload nginx")), untouched), Setting.facts("a", "1"), pending);
 
         assertThat(handlers(plan, 0)).containsExactly("m/reload nginx");
         assertThat(plan.forgotten())

@@ -178,17 +178,17 @@ class EditOnNodeTest {
             Operation operation = Operation.of("edit", FileScripts.edit(path.toString(), false, fresh, null, edit));
             Bytes input = edit.input();
             LocalNode.Output output = node.run(operation.withInput(input == null ? new byte[0] : input.toArray()));
-            Optional<Bytes> foretold = foretold(edit, text);
-            assertThat(output.status() == 0).as(output.toString()).isEqualTo(foretold.isPresent());
+            Optional<Bytes> predicted = predicted(edit, text);
+            assertThat(output.status() == 0).as(output.toString()).isEqualTo(predicted.isPresent());
             assertThat(Files.readAllBytes(path))
-                    .isEqualTo(foretold.orElse(Bytes.of(text)).toArray());
+                    .isEqualTo(predicted.orElse(Bytes.of(text)).toArray());
         } finally {
             Files.delete(path);
             Files.delete(folder);
         }
     }
 
-    private static Optional<Bytes> foretold(FileEdit edit, String text) {
+    private static Optional<Bytes> predicted(FileEdit edit, String text) {
         try {
             return Optional.of(edit.apply(Bytes.of(text)));
         } catch (PlanException e) {

@@ -157,7 +157,7 @@ class PlanCasesTest {
                 new Case(
                         "file behind a link",
                         existing(new GivenContent(Bytes.of("new")), false, true),
-                        Map.of(new Fact<>(FollowedFiles.INSTANCE, FileKey.content("/etc/x", null)), behind("/srv/y")),
+                        Map.of(new Fact<>(FollowedFiles.INSTANCE, FileKey.content("/etc/x", null)), linkTarget("/srv/y")),
                         List.of("mode: 0644 -> 0600", "content: old -> new"),
                         List.of("write /srv/y")),
                 new Case(
@@ -925,7 +925,7 @@ class PlanCasesTest {
     }
 
     /** The file at {@code path}, to which a link leads. */
-    private static FileState behind(String path) {
+    private static FileState linkTarget(String path) {
         FileState file = regular(0644, "old");
         return new FileState(
                 file.type(), file.mode(), file.owner(), file.group(), 3, file.sha256(), file.content(), path);

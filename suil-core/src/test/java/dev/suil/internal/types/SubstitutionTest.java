@@ -39,7 +39,7 @@ class SubstitutionTest {
     private static void check(
             List<Case> cases,
             Function<Substitution, byte[]> commands,
-            BiFunction<Substitution, String, String> foretold) {
+            BiFunction<Substitution, String, String> predicted) {
         StringBuilder program = new StringBuilder();
         StringBuilder input = new StringBuilder();
         StringBuilder expected = new StringBuilder();
@@ -53,7 +53,7 @@ class SubstitutionTest {
                     .append("}\n");
             for (String text : one.lines()) {
                 input.append(text).append('\n');
-                expected.append(foretold.apply(one.substitution(), text)).append('\n');
+                expected.append(predicted.apply(one.substitution(), text)).append('\n');
             }
         }
         Operation replace = Operation.of("replace", "sed -E " + Sh.quote(program.toString()))

@@ -460,15 +460,15 @@ class TreeOnNodeTest {
 
     /** The dry run reports the same as the script, which checks again. */
     static String refused(LocalNode node, Resource resource) {
-        String said = null;
+        String refusal = null;
         try {
             resource.plan(node.read(resource), false);
         } catch (PlanException e) {
-            said = e.getMessage();
+            refusal = e.getMessage();
         }
         LocalNode.Output output = node.run(onNothing(resource).operations().get(0));
         assertThat(output.status()).isNotZero();
-        assertThat(said).isNotNull().startsWith(output.err().strip());
+        assertThat(refusal).isNotNull().startsWith(output.err().strip());
         return output.err();
     }
 

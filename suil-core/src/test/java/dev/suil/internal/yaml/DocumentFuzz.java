@@ -33,7 +33,7 @@ class DocumentFuzz {
         @Nullable Value simple = BlockReader.read(bytes, "f", TEXTS);
         if (wrong == null && simple != null) {
             ReadFile full = YamlReader.read(SourceText.decode(bytes, "f"), TagSet.LAYER);
-            if (!full.problems().isEmpty() || full.root() == null || !Same.written(simple, full.root())) {
+            if (!full.problems().isEmpty() || full.root() == null || !EqualValues.written(simple, full.root())) {
                 return "read in block style as " + simple + " and else as " + full;
             }
         }

@@ -149,7 +149,7 @@ final class MergeLawsTest {
                 stack.merged().data(),
                 value -> {
                     if (value instanceof Scalar scalar) {
-                        assertThat(said(stack.textAt(scalar.origin())))
+                        assertThat(meaning(stack.textAt(scalar.origin())))
                                 .startsWith(scalar.text().replace("\"", "\\\""));
                     }
                 },
@@ -174,7 +174,7 @@ final class MergeLawsTest {
     }
 
     /** A scalar's text without its tag and its opening quote. */
-    private static String said(String written) {
+    private static String meaning(String written) {
         Matcher scalar = WRITTEN_SCALAR.matcher(written);
         return scalar.matches() ? scalar.group(2) : written;
     }

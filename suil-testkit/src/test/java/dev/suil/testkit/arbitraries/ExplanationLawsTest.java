@@ -98,11 +98,11 @@ final class ExplanationLawsTest {
     }
 
     private static Contribution highest(Part part) {
-        List<Contribution> said = part.contributions().stream()
+        List<Contribution> contributions = part.contributions().stream()
                 .filter(one -> one.effect() != Effect.NOTHING)
                 .toList();
-        assertThat(said).as(part.path().toString()).isNotEmpty();
-        return said.get(said.size() - 1);
+        assertThat(contributions).as(part.path().toString()).isNotEmpty();
+        return contributions.get(contributions.size() - 1);
     }
 
     private static List<Part> everyPart(Part root) {

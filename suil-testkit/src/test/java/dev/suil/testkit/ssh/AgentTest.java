@@ -67,7 +67,7 @@ class AgentTest {
             add(key);
             node.authorize(Files.readString(folder.resolve(type + ".pub")));
             try (Connection connection = connect(way().key(null).agent())) {
-                Talk.run(connection, "true").ok();
+                SshResult.run(connection, "true").ok();
             }
             run("ssh-add", "-q", "-D");
         }
@@ -108,15 +108,15 @@ class AgentTest {
         assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start()) {
             add(server.key());
-            Way way = Way.of(server.deployment()).config(configuration());
+            TestSettings way = TestSettings.of(server.deployment()).config(configuration());
             try (Connection connection = connect(way.forwardAgent())) {
-                assertThat(Talk.run(connection, "ssh-add -L").ok().text())
+                assertThat(SshResult.run(connection, "ssh-add -L").ok().text())
                         .startsWith(Files.readString(server.folder().resolve("id.pub"))
                                 .substring(0, 60));
             }
-            Way without = Way.of(server.deployment()).config(configuration());
+            TestSettings without = TestSettings.of(server.deployment()).config(configuration());
             try (Connection connection = connect(without)) {
-                assertThat(Talk.run(connection, "echo $SSH_AUTH_SOCK").ok().text())
+                assertThat(SshResult.run(connection, "echo $SSH_AUTH_SOCK").ok().text())
                         .isBlank();
             }
         }
@@ -135,8 +135,8 @@ class AgentTest {
     }
 
     /** The agent is named by the configuration: a test cannot set a variable of its own process. */
-    private Way way() throws IOException {
-        return Way.of(node.deployment()).config(configuration());
+    private TestSettings way() throws IOException {
+        return TestSettings.of(node.deployment()).config(configuration());
     }
 
     private Path configuration() throws IOException {
@@ -144,7 +144,7 @@ class AgentTest {
                 folder.resolve("config"), "Host *\n  IdentityAgent " + socket + "\n  IdentityFile none\n");
     }
 
-    private Connection connect(Way way) throws TransportException {
+    private Connection connect(TestSettings way) throws TransportException {
         return connector.connect(way.build(), credential -> "");
     }
 }

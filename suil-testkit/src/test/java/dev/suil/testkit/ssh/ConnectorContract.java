@@ -43,7 +43,7 @@ abstract class ConnectorContract {
     Path folder = Path.of("");
 
     /** Working connection settings for the server under test. */
-    abstract Way way();
+    abstract TestSettings way();
 
     abstract int port();
 
@@ -64,7 +64,7 @@ abstract class ConnectorContract {
     @Test
     void returnsSeparateOutputStreamsAndTheExitStatus() throws Exception {
         try (Connection connection = connect(way())) {
-            Talk talk = Talk.run(connection, "echo out; echo err >&2; exit 7");
+            SshResult talk = SshResult.run(connection, "echo out; echo err >&2; exit 7");
             assertThat(talk.text()).isEqualTo("out\n");
             assertThat(talk.errors()).isEqualTo("err\n");
             assertThat(talk.status()).isEqualTo(7);
@@ -74,8 +74,8 @@ abstract class ConnectorContract {
     @Test
     void signalExitStatusIs128PlusItsNumber() throws Exception {
         try (Connection connection = connect(way())) {
-            assertThat(Talk.run(connection, "kill -KILL $$").status()).isEqualTo(137);
-            assertThat(Talk.run(connection, "kill -TERM $$").status()).isEqualTo(143);
+            assertThat(SshResult.run(connection, "kill -KILL $$").status()).isEqualTo(137);
+            assertThat(SshResult.run(connection, "kill -TERM $$").status()).isEqualTo(143);
         }
     }
 
@@ -84,9 +84,9 @@ abstract class ConnectorContract {
         byte[] bytes = new byte[LARGE];
         new Random(1).nextBytes(bytes);
         try (Connection connection = connect(way())) {
-            assertThat(Arrays.equals(Talk.run(connection, "cat", bytes).ok().out(), bytes))
+            assertThat(Arrays.equals(SshResult.run(connection, "cat", bytes).ok().out(), bytes))
                     .isTrue();
-            assertThat(Arrays.equals(Talk.run(connection, "cat >&2", bytes).ok().err(), bytes))
+            assertThat(Arrays.equals(SshResult.run(connection, "cat >&2", bytes).ok().err(), bytes))
                     .isTrue();
         }
     }
@@ -94,9 +94,9 @@ abstract class ConnectorContract {
     @Test
     void aCommandThatReadsNothingDoesNotBlockItsSender() throws Exception {
         try (Connection connection = connect(way())) {
-            Talk talk;
+            SshResult talk;
             try {
-                talk = Talk.run(connection, "exit 5", new byte[LARGE]);
+                talk = SshResult.run(connection, "exit 5", new byte[LARGE]);
             } catch (IOException closed) {
                 // the server may report that the input is closed
                 return;
@@ -116,7 +116,7 @@ abstract class ConnectorContract {
                 assertThat(answers.readLine()).isEqualTo("got " + line);
             }
             in.close();
-            assertThat(exec.await(Talk.LIMIT)).hasValue(0);
+            assertThat(exec.await(SshResult.LIMIT)).hasValue(0);
         }
     }
 
@@ -124,12 +124,12 @@ abstract class ConnectorContract {
     void oneConnectionRunsManyCommandsSequentiallyAndInParallel() throws Exception {
         try (Connection connection = connect(way())) {
             for (int i = 0; i < 20; i++) {
-                assertThat(Talk.run(connection, "echo " + i).ok().text()).isEqualTo(i + "\n");
+                assertThat(SshResult.run(connection, "echo " + i).ok().text()).isEqualTo(i + "\n");
             }
             try (Exec waiting = connection.exec("read line; echo \"$line\"")) {
-                assertThat(Talk.run(connection, "echo beside").ok().text()).isEqualTo("beside\n");
+                assertThat(SshResult.run(connection, "echo beside").ok().text()).isEqualTo("beside\n");
                 waiting.stdin().write("now\n".getBytes(StandardCharsets.UTF_8));
-                assertThat(waiting.await(Talk.LIMIT)).hasValue(0);
+                assertThat(waiting.await(SshResult.LIMIT)).hasValue(0);
             }
         }
     }
@@ -147,7 +147,7 @@ abstract class ConnectorContract {
                     }
                 }
             }
-            assertThat(Talk.run(connection, "echo still").ok().text()).isEqualTo("still\n");
+            assertThat(SshResult.run(connection, "echo still").ok().text()).isEqualTo("still\n");
         }
     }
 
@@ -157,7 +157,7 @@ abstract class ConnectorContract {
                 Exec exec = connection.exec("read line; exit 4")) {
             assertThat(exec.await(Duration.ofMillis(50))).isEmpty();
             exec.stdin().write('\n');
-            assertThat(exec.await(Talk.LIMIT)).hasValue(4);
+            assertThat(exec.await(SshResult.LIMIT)).hasValue(4);
         }
     }
 
@@ -173,7 +173,7 @@ abstract class ConnectorContract {
             // The command reports its own end, or was killed. Either way, no process has its name any more.
             // The pattern must not match the process that searches.
             String name = gone.resolveSibling("[g]one") + "; exit";
-            Talk.run(
+            SshResult.run(
                             connection,
                             "i=0; while [ $i -lt 500 ] && ! [ -e " + gone + " ] && pgrep -f '" + name
                                     + "' >/dev/null; do i=$((i+1)); done; [ $i -lt 500 ]")
@@ -187,7 +187,7 @@ abstract class ConnectorContract {
                 Exec exec = connection.exec("echo up; cat")) {
             assertThat(exec.stdout().readNBytes(3)).hasSize(3);
             drop();
-            assertThatThrownBy(() -> exec.await(Talk.LIMIT)).satisfies(is(Kind.LOST));
+            assertThatThrownBy(() -> exec.await(SshResult.LIMIT)).satisfies(is(Kind.LOST));
             assertThatThrownBy(() -> exec.stdout().read()).isInstanceOf(IOException.class);
             assertThat(connection.isOpen()).isFalse();
             assertThatThrownBy(() -> connection.exec("true")).satisfies(is(Kind.LOST));
@@ -225,7 +225,7 @@ abstract class ConnectorContract {
         Files.writeString(file, "# first line\n");
         connect(way().knownHosts(file).acceptUnknown()).close();
         changeHostKeys();
-        for (Way way : new Way[] {way().knownHosts(file), way().knownHosts(file).acceptUnknown()}) {
+        for (TestSettings way : new TestSettings[] {way().knownHosts(file), way().knownHosts(file).acceptUnknown()}) {
             TransportException refused = refused(way);
             assertThat(refused.kind()).isEqualTo(Kind.HOST_KEY_CHANGED);
             assertThat(refused).hasMessageContaining(file + ":2");
@@ -294,7 +294,7 @@ abstract class ConnectorContract {
             OpenSshServer.keygen(key, type, "");
             authorize(folder.resolve(type + ".pub"));
             try (Connection connection = connect(way().key(key))) {
-                Talk.run(connection, "true").ok();
+                SshResult.run(connection, "true").ok();
             }
         }
     }
@@ -305,7 +305,7 @@ abstract class ConnectorContract {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             free = socket.getLocalPort();
         }
-        TransportException refused = refused(Way.to("127.0.0.1", free, "u").retries(2));
+        TransportException refused = refused(TestSettings.to("127.0.0.1", free, "u").retries(2));
         assertThat(refused.kind()).isEqualTo(Kind.UNREACHABLE);
         assertThat(refused).hasMessageContaining("refuses").hasMessageContaining(String.valueOf(free));
         assertThat(refused.hint()).contains("sshd");
@@ -313,17 +313,17 @@ abstract class ConnectorContract {
 
     @Test
     void unresolvableNameIsUnreachable() {
-        TransportException refused = refused(Way.to("no-such-host.invalid", 22, "u"));
+        TransportException refused = refused(TestSettings.to("no-such-host.invalid", 22, "u"));
         assertThat(refused.kind()).isEqualTo(Kind.UNREACHABLE);
         assertThat(refused).hasMessageContaining("no-such-host.invalid");
         assertThat(refused.hint()).contains("ssh_host");
     }
 
-    Connection connect(Way way) throws TransportException {
+    Connection connect(TestSettings way) throws TransportException {
         return connector.connect(way.build(), ConnectorContract::plain);
     }
 
-    TransportException refused(Way way) {
+    TransportException refused(TestSettings way) {
         TransportException thrown = catchThrowableOfType(
                 TransportException.class, () -> connect(way).close());
         assertThat(thrown).as("connecting fails").isNotNull();
@@ -331,7 +331,7 @@ abstract class ConnectorContract {
     }
 
     static java.util.function.Consumer<Throwable> is(Kind kind) {
-        return thrown -> assertThat(Talk.kind(thrown)).isEqualTo(kind);
+        return thrown -> assertThat(SshResult.kind(thrown)).isEqualTo(kind);
     }
 
     private static String plain(Credential credential) {

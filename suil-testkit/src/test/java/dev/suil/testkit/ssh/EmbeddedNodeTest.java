@@ -32,8 +32,8 @@ class EmbeddedNodeTest extends ConnectorContract {
     }
 
     @Override
-    Way way() {
-        return Way.of(node.deployment());
+    TestSettings way() {
+        return TestSettings.of(node.deployment());
     }
 
     @Override
@@ -59,8 +59,8 @@ class EmbeddedNodeTest extends ConnectorContract {
     @Test
     void connectionsAndCommandsAreCounted() throws Exception {
         try (Connection connection = connect(way())) {
-            Talk.run(connection, "true").ok();
-            Talk.run(connection, "true").ok();
+            SshResult.run(connection, "true").ok();
+            SshResult.run(connection, "true").ok();
         }
         connect(way()).close();
         assertThat(node.connections()).isEqualTo(2);
@@ -70,16 +70,16 @@ class EmbeddedNodeTest extends ConnectorContract {
     @Test
     void commandsSeeTheScratchRootAndNothingOfThisProcess() throws Exception {
         try (Connection connection = connect(way())) {
-            assertThat(Talk.run(connection, "pwd").ok().text().strip())
+            assertThat(SshResult.run(connection, "pwd").ok().text().strip())
                     .isEqualTo(node.root().toString());
-            assertThat(Talk.run(connection, "env | cut -d= -f1 | sort")
+            assertThat(SshResult.run(connection, "env | cut -d= -f1 | sort")
                             .ok()
                             .text()
                             .lines())
                     .contains("COLOUR", "HOME")
                     // the last ones are set by shells themselves
                     .isSubsetOf("COLOUR", "HOME", "LANG", "PATH", "SUIL_NODE_STATE", "PWD", "OLDPWD", "SHLVL", "_");
-            assertThat(Talk.run(connection, "echo $HOME $SUIL_NODE_STATE").ok().text())
+            assertThat(SshResult.run(connection, "echo $HOME $SUIL_NODE_STATE").ok().text())
                     .isEqualTo(node.root().resolve("home") + " " + node.root().resolve("var/lib/suil") + "\n");
         }
     }

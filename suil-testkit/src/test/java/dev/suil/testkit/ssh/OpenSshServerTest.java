@@ -37,8 +37,8 @@ class OpenSshServerTest extends ConnectorContract {
     }
 
     @Override
-    Way way() {
-        return Way.of(server.deployment());
+    TestSettings way() {
+        return TestSettings.of(server.deployment());
     }
 
     @Override
@@ -95,7 +95,7 @@ class OpenSshServerTest extends ConnectorContract {
         assertThat(refused(way().knownHosts(known)).kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
         for (String name : List.of("web.example.com", "db.example.com")) {
             Path config = Files.writeString(folder.resolve("config"), "Host *\n  HostKeyAlias " + name + "\n");
-            Way named = way().knownHosts(known).config(config);
+            TestSettings named = way().knownHosts(known).config(config);
             if (name.startsWith("web")) {
                 connect(named).close();
             } else {
@@ -112,7 +112,7 @@ class OpenSshServerTest extends ConnectorContract {
             for (String type : List.of("ed25519", "ecdsa", "rsa")) {
                 Path key = folder.resolve(type);
                 OpenSshServer.keygen(key, type, "");
-                Way way = Way.of(trusting.deployment()).key(key);
+                TestSettings way = TestSettings.of(trusting.deployment()).key(key);
                 assertThat(refused(way).kind()).isEqualTo(Kind.AUTHENTICATION);
                 OpenSshServer.certifyUser(authority, System.getProperty("user.name"), key);
                 connect(way).close();
@@ -130,7 +130,7 @@ class OpenSshServerTest extends ConnectorContract {
             Path key = folder.resolve("other");
             OpenSshServer.keygen(key, "ed25519", "");
             for (int i = 0; i < 20; i++) {
-                assertThat(refused(Way.of(strict.deployment()).key(key)))
+                assertThat(refused(TestSettings.of(strict.deployment()).key(key)))
                         .hasMessageContaining("Too many authentication failures");
             }
         }
@@ -139,7 +139,7 @@ class OpenSshServerTest extends ConnectorContract {
     @Test
     void hostThatRequiresMoreThanAKeyIsReported() throws Exception {
         try (OpenSshServer strict = OpenSshServer.start("AuthenticationMethods publickey,password")) {
-            assertThat(refused(Way.of(strict.deployment())))
+            assertThat(refused(TestSettings.of(strict.deployment())))
                     .hasMessageContaining("accepts the key, but also wants: password");
         }
     }
@@ -150,14 +150,14 @@ class OpenSshServerTest extends ConnectorContract {
             List<CompletableFuture<Void>> all = new ArrayList<>();
             ExecutorService threads = Executors.newFixedThreadPool(12);
             for (int i = 0; i < 12; i++) {
-                all.add(CompletableFuture.runAsync(() -> connectAndClose(Way.of(strict.deployment())), threads));
+                all.add(CompletableFuture.runAsync(() -> connectAndClose(TestSettings.of(strict.deployment())), threads));
             }
             threads.shutdown();
             CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).join();
         }
     }
 
-    private void connectAndClose(Way way) {
+    private void connectAndClose(TestSettings way) {
         try {
             connect(way).close();
         } catch (TransportException e) {

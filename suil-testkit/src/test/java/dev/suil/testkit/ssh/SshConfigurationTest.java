@@ -56,9 +56,9 @@ class SshConfigurationTest {
                   IdentityFile %s
                   UserKnownHostsFile %s /does/not/exist
                 """.formatted(node.port(), node.key(), node.knownHosts()));
-        try (Connection connection = connect(Way.toNamed("web").config(config))) {
+        try (Connection connection = connect(TestSettings.toNamed("web").config(config))) {
             assertThat(connection.user()).isEqualTo("somebody");
-            Talk.run(connection, "true").ok();
+            SshResult.run(connection, "true").ok();
         }
     }
 
@@ -107,7 +107,7 @@ class SshConfigurationTest {
             Files.writeString(known, Files.readString(node.knownHosts()) + Files.readString(bastion.knownHosts()));
             String jump = "suil@127.0.0.1:" + bastion.port();
             try (Connection connection = connect(way().knownHosts(known).jump(jump))) {
-                Talk.run(connection, "true").ok();
+                SshResult.run(connection, "true").ok();
             }
             assertThat(bastion.connections()).isEqualTo(1);
             assertThat(bastion.execs()).isZero();
@@ -126,7 +126,7 @@ class SshConfigurationTest {
         }
         assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer bastion = OpenSshServer.start()) {
-            Way way = Way.of(bastion.deployment())
+            TestSettings way = TestSettings.of(bastion.deployment())
                     .jump("%s@127.0.0.1:%d".formatted(System.getProperty("user.name"), bastion.port()));
             assertThat(refused(way.port(free)))
                     .hasMessageContaining("jump host 127.0.0.1 (on the way to node) cannot reach node")
@@ -141,9 +141,9 @@ class SshConfigurationTest {
             // runs sshd on standard input and output; the host name does not resolve
             Path config = config("Host *\n  HostKeyAlias [127.0.0.1]:%d\n  ProxyCommand %s -i -f %s/sshd_config\n"
                     .formatted(server.port(), OpenSshServer.program().orElseThrow(), server.folder()));
-            Way way = Way.of(server.deployment()).named("nowhere.invalid").config(config);
+            TestSettings way = TestSettings.of(server.deployment()).named("nowhere.invalid").config(config);
             try (Connection connection = connect(way)) {
-                assertThat(Talk.run(connection, "echo through").ok().text()).isEqualTo("through\n");
+                assertThat(SshResult.run(connection, "echo through").ok().text()).isEqualTo("through\n");
             }
         }
     }
@@ -175,15 +175,15 @@ class SshConfigurationTest {
         return Files.writeString(folder.resolve("config"), text);
     }
 
-    private Way way() {
-        return Way.of(node.deployment());
+    private TestSettings way() {
+        return TestSettings.of(node.deployment());
     }
 
-    private Connection connect(Way way) throws TransportException {
+    private Connection connect(TestSettings way) throws TransportException {
         return connector.connect(way.build(), credential -> Objects.requireNonNull(credential.plain()));
     }
 
-    private TransportException refused(Way way) {
+    private TransportException refused(TestSettings way) {
         return catchThrowableOfType(TransportException.class, () -> connect(way).close());
     }
 }

@@ -53,7 +53,7 @@ class UnreachableTest {
         try (server) {
             hangsUp.start();
             TransportException refused =
-                    refused(Way.to("127.0.0.1", server.getLocalPort(), "u").retries(3));
+                    refused(TestSettings.to("127.0.0.1", server.getLocalPort(), "u").retries(3));
             assertThat(refused.kind()).isEqualTo(Kind.UNREACHABLE);
             assertThat(refused.hint()).as(refused.toString()).contains("sshd");
         }
@@ -65,7 +65,7 @@ class UnreachableTest {
     void silentHostIsUnreachableAfterTheTimeout() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             TransportException refused =
-                    refused(Way.to("127.0.0.1", server.getLocalPort(), "u").timeout(Duration.ofMillis(300)));
+                    refused(TestSettings.to("127.0.0.1", server.getLocalPort(), "u").timeout(Duration.ofMillis(300)));
             assertThat(refused.kind()).isEqualTo(Kind.UNREACHABLE);
             assertThat(refused).hasMessageContaining("within 300 ms");
         }
@@ -75,7 +75,7 @@ class UnreachableTest {
     void runningCommandFailsIfTheHostStopsResponding() throws Exception {
         assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start();
-                Connection connection = connect(Way.of(server.deployment()).keepalive(Duration.ofMillis(100)));
+                Connection connection = connect(TestSettings.of(server.deployment()).keepalive(Duration.ofMillis(100)));
                 Exec exec = connection.exec("echo up; cat")) {
             assertThat(exec.stdout().readNBytes(3)).hasSize(3);
             server.freeze();
@@ -95,7 +95,7 @@ class UnreachableTest {
             deployment.put("ssh_port", String.valueOf(relay.port()));
             Path alias = Files.writeString(
                     server.folder().resolve("config"), "Host *\n  HostKeyAlias [127.0.0.1]:" + server.port() + "\n");
-            Way way = Way.of(deployment).config(alias).keepalive(Duration.ofMillis(500));
+            TestSettings way = TestSettings.of(deployment).config(alias).keepalive(Duration.ofMillis(500));
             try (Connection connection = connect(way);
                     Exec exec = connection.exec("echo up; cat")) {
                 assertThat(exec.stdout().readNBytes(3)).hasSize(3);
@@ -112,21 +112,21 @@ class UnreachableTest {
     void aCommandBeyondTheHostsLimitOfSessionsIsRefusedAndTheConnectionStaysOpen() throws Exception {
         assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start("MaxSessions 1");
-                Connection connection = connect(Way.of(server.deployment()));
+                Connection connection = connect(TestSettings.of(server.deployment()));
                 Exec first = connection.exec("cat")) {
             TransportException refused = catchThrowableOfType(
                     TransportException.class, () -> connection.exec("true").close());
             assertThat(refused.hint()).contains("MaxSessions");
             first.stdin().close();
-            assertThat(first.await(Talk.LIMIT)).hasValue(0);
+            assertThat(first.await(SshResult.LIMIT)).hasValue(0);
         }
     }
 
-    private Connection connect(Way way) throws TransportException {
+    private Connection connect(TestSettings way) throws TransportException {
         return connector.connect(way.build(), credential -> "");
     }
 
-    private TransportException refused(Way way) {
+    private TransportException refused(TestSettings way) {
         return catchThrowableOfType(TransportException.class, () -> connect(way).close());
     }
 }

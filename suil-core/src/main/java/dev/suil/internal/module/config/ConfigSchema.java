@@ -196,12 +196,12 @@ public final class ConfigSchema {
             } else if (value instanceof Mapping mapping) {
                 for (int i = 0; i < mapping.entries().size(); i++) {
                     String key = mapping.entries().key(i);
-                    Value said = mapping.entries().value(i);
-                    if (said instanceof Scalar scalar && key.equals("pattern")) {
+                    Value keywordValue = mapping.entries().value(i);
+                    if (keywordValue instanceof Scalar scalar && key.equals("pattern")) {
                         expression(scalar.text(), scalar.origin(), path.child(key), problems);
-                    } else if (said instanceof Scalar scalar && key.equals("$ref")) {
+                    } else if (keywordValue instanceof Scalar scalar && key.equals("$ref")) {
                         reference(scalar, path.child(key), problems);
-                    } else if (said instanceof Mapping expressions && key.equals("patternProperties")) {
+                    } else if (keywordValue instanceof Mapping expressions && key.equals("patternProperties")) {
                         for (int j = 0; j < expressions.entries().size(); j++) {
                             expression(
                                     expressions.entries().key(j),
@@ -210,7 +210,7 @@ public final class ConfigSchema {
                                     problems);
                         }
                     }
-                    look(said, path.child(key), problems);
+                    look(keywordValue, path.child(key), problems);
                 }
             }
         }

@@ -178,7 +178,7 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
         }
 
         private String message(@Nullable String property) {
-            String said =
+            String description =
                     error.getSchemaNode() == null ? "" : error.getSchemaNode().asText();
             return switch (error.getKeyword()) {
                 case "type" -> notOfType(wanted());
@@ -189,13 +189,13 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
                     Messages.text("Violations.missingWhichNeeds", error.getArguments()[0], error.getArguments()[1]);
                 case "propertyNames" -> Messages.text("Violations.key", property, error.getArguments()[1]);
                 case "enum" -> Messages.text("Violations.mustOne", String.join(", ", texts(error.getSchemaNode())));
-                case "const" -> Messages.text("Binder.must", said);
-                case "minimum" -> Messages.text("Violations.mustLeast", said);
-                case "maximum" -> Messages.text("Violations.mustMost", said);
-                case "exclusiveMinimum" -> Messages.text("Violations.mustMoreThan", said);
-                case "exclusiveMaximum" -> Messages.text("Violations.mustLessThan", said);
-                case "multipleOf" -> Messages.text("Violations.mustMultiple", said);
-                case "pattern" -> Messages.text("Violations.mustMatch", said);
+                case "const" -> Messages.text("Binder.must", description);
+                case "minimum" -> Messages.text("Violations.mustLeast", description);
+                case "maximum" -> Messages.text("Violations.mustMost", description);
+                case "exclusiveMinimum" -> Messages.text("Violations.mustMoreThan", description);
+                case "exclusiveMaximum" -> Messages.text("Violations.mustLessThan", description);
+                case "multipleOf" -> Messages.text("Violations.mustMultiple", description);
+                case "pattern" -> Messages.text("Violations.mustMatch", description);
                 case "uniqueItems" -> Messages.text("Violations.mustNotHaveItem");
                 case "not" -> Messages.text("Violations.mustNotMatch", error.getSchemaNode());
                 case "oneOf" -> Messages.text("Violations.mustMatchOneAlternative", error.getArguments()[0]);

@@ -238,10 +238,10 @@ public final class ModuleTests {
             merged = merged.over(layer(home.folder().resolve(os), os));
         }
         Entries.Builder<Written> own = new Entries.Builder<>();
-        Entries<? extends Written> said = test.config();
+        Entries<? extends Written> testConfig = test.config();
         Entries.Builder<Written> config = new Entries.Builder<>();
-        for (int i = 0; i < said.size(); i++) {
-            config.add(said.key(i), said.keyOrigin(i), said.value(i));
+        for (int i = 0; i < testConfig.size(); i++) {
+            config.add(testConfig.key(i), testConfig.keyOrigin(i), testConfig.value(i));
         }
         own.add(module.name(), test.place(), new WrittenMapping(config.build(), test.place()));
         merged = merged.over(new Layer(test.place().file(), own.build(), List.of()));

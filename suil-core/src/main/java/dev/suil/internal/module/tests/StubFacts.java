@@ -80,11 +80,11 @@ final class StubFacts {
             problems.add(TestCase.bad(from.origin(), path.child("from"), Messages.text("StubFacts.mustEmptyApplied")));
         }
         unknownSources(asked);
-        Map<Fact<?, ?>, Object> said = new HashMap<>();
+        Map<Fact<?, ?>, Object> stated = new HashMap<>();
         for (Map.Entry<FactSource<?, ?>, Set<Fact<?, ?>>> source : asked.entrySet()) {
-            said.putAll(said(source.getKey(), source.getValue(), facts));
+            stated.putAll(stated(source.getKey(), source.getValue(), facts));
         }
-        return facts.with(said);
+        return facts.with(stated);
     }
 
     /** The state of an empty node after everything was applied. */
@@ -142,15 +142,15 @@ final class StubFacts {
                 : Optional.empty();
     }
 
-    private Map<Fact<?, ?>, Object> said(FactSource<?, ?> source, Set<Fact<?, ?>> asked, Facts facts) {
-        Map<Fact<?, ?>, Object> said = new HashMap<>();
+    private Map<Fact<?, ?>, Object> stated(FactSource<?, ?> source, Set<Fact<?, ?>> asked, Facts facts) {
+        Map<Fact<?, ?>, Object> stated = new HashMap<>();
         Value all = state.entries().get(source.name());
         if (!(all instanceof Mapping mapping)) {
             if (all != null) {
                 problems.add(TestCase.bad(
                         all.origin(), path.child(source.name()), Messages.text("StubFacts.mustMappingNamesTheir")));
             }
-            return said;
+            return stated;
         }
         Set<String> names = new TreeSet<>();
         asked.forEach(fact -> names.add(AnswerShape.name(fact.key())));
@@ -166,27 +166,27 @@ final class StubFacts {
             Value value = entries.value(i);
             for (Fact<?, ?> fact : asked) {
                 if (AnswerShape.name(fact.key()).equals(name)) {
-                    answer(source, facts.get(fact), value, at).ifPresent(answer -> said.put(fact, answer));
+                    answer(source, facts.get(fact), value, at).ifPresent(answer -> stated.put(fact, answer));
                 }
             }
         }
-        return said;
+        return stated;
     }
 
-    private Optional<Object> answer(FactSource<?, ?> source, Object before, Value said, KeyPath at) {
+    private Optional<Object> answer(FactSource<?, ?> source, Object before, Value stated, KeyPath at) {
         try {
             AnswerShape shape = AnswerShape.of(source);
-            if (said instanceof Scalar scalar && scalar.text().equals("absent")) {
+            if (stated instanceof Scalar scalar && scalar.text().equals("absent")) {
                 return Optional.of(shape.nothing());
             } else if (before instanceof Boolean) {
-                return Optional.of(AnswerShape.isTrue(said));
-            } else if (said instanceof Mapping mapping) {
+                return Optional.of(AnswerShape.isTrue(stated));
+            } else if (stated instanceof Mapping mapping) {
                 return Optional.of(
                         before instanceof FileState file ? FileShape.with(file, mapping) : shape.with(before, mapping));
             }
             throw new IllegalArgumentException(Messages.text("StubFacts.expectedMapping", shape.components()));
         } catch (IllegalArgumentException e) {
-            problems.add(TestCase.bad(said.origin(), at, String.valueOf(e.getMessage())));
+            problems.add(TestCase.bad(stated.origin(), at, String.valueOf(e.getMessage())));
             return Optional.empty();
         }
     }
@@ -200,16 +200,16 @@ final class StubFacts {
     /** Reads the state of a file, with keys that are easier to write than those of {@link FileState}. */
     private static final class FileShape {
 
-        static FileState with(FileState before, Mapping said) {
+        static FileState with(FileState before, Mapping stated) {
             Entries.Builder<Value> others = new Entries.Builder<>();
             byte[] content = null;
             FileState.Type type = before.exists() ? before.type() : FileState.Type.FILE;
             int mode = before.exists() ? before.mode() : 0644;
             String target = before.target();
-            for (int i = 0; i < said.entries().size(); i++) {
-                Value value = said.entries().value(i);
+            for (int i = 0; i < stated.entries().size(); i++) {
+                Value value = stated.entries().value(i);
                 String text = value instanceof Sequence ? "" : TestCase.text(value);
-                switch (said.entries().key(i)) {
+                switch (stated.entries().key(i)) {
                     case "content" -> content = text.getBytes(StandardCharsets.UTF_8);
                     case "mode" -> mode = Integer.parseInt(text.replaceFirst("^0o?", ""), 8);
                     case "type" -> type = FileState.Type.valueOf(text.toUpperCase(Locale.ROOT));
@@ -217,7 +217,7 @@ final class StubFacts {
                         type = FileState.Type.LINK;
                         target = text;
                     }
-                    default -> others.add(said.entries().key(i), said.entries().keyOrigin(i), value);
+                    default -> others.add(stated.entries().key(i), stated.entries().keyOrigin(i), value);
                 }
             }
             FileState shaped = new FileState(
@@ -230,7 +230,7 @@ final class StubFacts {
                     content == null ? before.content() : Bytes.of(content),
                     type == FileState.Type.LINK ? target : null);
             return (FileState)
-                    AnswerShape.ofType(FileState.class).with(shaped, new Mapping(others.build(), said.origin()));
+                    AnswerShape.ofType(FileState.class).with(shaped, new Mapping(others.build(), stated.origin()));
         }
     }
 
@@ -294,8 +294,8 @@ final class StubFacts {
             return empty(type);
         }
 
-        /** {@code before}, with the components in {@code said} replaced. */
-        Object with(Object before, Mapping said) {
+        /** {@code before}, with the components in {@code stated} replaced. */
+        Object with(Object before, Mapping stated) {
             if (!type.isRecord()) {
                 throw new IllegalArgumentException(Messages.text("StubFacts.needsOutput"));
             }
@@ -308,7 +308,7 @@ final class StubFacts {
                     values.put(component.getName(), true);
                 }
             }
-            Entries<Value> entries = said.entries();
+            Entries<Value> entries = stated.entries();
             for (RecordComponent component : type.getRecordComponents()) {
                 Value value = entries.get(component.getName());
                 if (value != null) {
@@ -324,8 +324,8 @@ final class StubFacts {
             return make(values.values().toArray());
         }
 
-        static boolean isTrue(Value said) {
-            @Nullable Boolean word = said instanceof Scalar scalar ? Truth.ofWord(scalar.text()) : null;
+        static boolean isTrue(Value stated) {
+            @Nullable Boolean word = stated instanceof Scalar scalar ? Truth.ofWord(scalar.text()) : null;
             if (word == null) {
                 throw new IllegalArgumentException(Messages.text("StubFacts.expectedBoolean"));
             }

@@ -68,9 +68,9 @@ public record Elevation(
     }
 
     /** Whether sudo or doas refused only because it had no terminal, so that another try with a terminal may work. */
-    boolean wantsTerminal(String said) {
-        return said.contains("must have a tty")
-                || (password != null && said.contains("doas: Auth") && said.contains("required"));
+    boolean wantsTerminal(String output) {
+        return output.contains("must have a tty")
+                || (password != null && output.contains("doas: Auth") && output.contains("required"));
     }
 
     /** Matches the password prompts of sudo and doas. */

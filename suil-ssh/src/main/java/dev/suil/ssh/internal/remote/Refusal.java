@@ -21,32 +21,32 @@ final class Refusal {
      */
     static TransportException of(
             Elevation elevation, String user, Errors errors, String instead, boolean late, int status) {
-        String said = errors.text();
+        String output = errors.text();
         // sudo always prints a message to standard error when it refuses
-        if (!late && (!elevation.sudo() || said.isEmpty())) {
+        if (!late && (!elevation.sudo() || output.isEmpty())) {
             return new TransportException(
                     Kind.LOST,
                     Messages.text(
-                            "Refusal.loginShellEndedBefore", user, quoted(said.isEmpty() ? instead.strip() : said)),
+                            "Refusal.loginShellEndedBefore", user, quoted(output.isEmpty() ? instead.strip() : output)),
                     Messages.text("Refusal.checkCanRunBin", user),
                     null);
         } else if (!elevation.sudo()) {
             return new TransportException(
                     Kind.LOST,
-                    Messages.text("Refusal.shellDidNotStart", quoted(said)),
+                    Messages.text("Refusal.shellDidNotStart", quoted(output)),
                     Messages.text("Refusal.checkWhatLoginShell"),
                     null);
         }
         if (errors.wrongPassword()) {
             return sudo(Messages.text("Refusal.sudoNotAcceptPassword", user), GIVE_PASSWORD);
         }
-        String lower = said.toLowerCase(Locale.ROOT);
+        String lower = output.toLowerCase(Locale.ROOT);
         if (lower.contains("password is required")
                 || lower.contains("no password was provided")
                 || lower.contains("incorrect password")) {
             return elevation.password() == null
                     ? sudo(Messages.text("Refusal.sudoAsksPasswordBut", user), GIVE_PASSWORD)
-                    : sudo(Messages.text("Refusal.sudoNotAcceptPassword2", user, quoted(said)), GIVE_PASSWORD);
+                    : sudo(Messages.text("Refusal.sudoNotAcceptPassword2", user, quoted(output)), GIVE_PASSWORD);
         } else if (lower.contains("script: ") && lower.contains("not found")) {
             return sudo(
                     Messages.text("Refusal.sudoDoasNeedsTerminal"),
@@ -57,20 +57,20 @@ final class Refusal {
                     : sudo(Messages.text("Refusal.doasNotAcceptPassword", user), GIVE_PASSWORD);
         } else if (status == 127 || lower.contains("not found")) {
             return sudo(
-                    Messages.text("Refusal.nodeNeitherSudoNor", quoted(said)),
+                    Messages.text("Refusal.nodeNeitherSudoNor", quoted(output)),
                     Messages.text("Refusal.installSudoConnectRoot"));
         } else if (late) {
             return sudo(
-                    Messages.text("Refusal.sudoDidNotFinish", quoted(said)),
+                    Messages.text("Refusal.sudoDidNotFinish", quoted(output)),
                     Messages.text("Refusal.checkOutputSudoN", user));
         }
         if (lower.contains("doas: ")) {
             return sudo(
-                    Messages.text("Refusal.doasRefuses", user, quoted(said)),
+                    Messages.text("Refusal.doasRefuses", user, quoted(output)),
                     Messages.text("Refusal.checkWhatDoasConf", user));
         }
         return sudo(
-                Messages.text("Refusal.sudoRefuses", user, quoted(said)),
+                Messages.text("Refusal.sudoRefuses", user, quoted(output)),
                 Messages.text("Refusal.checkOutputSudoL", user));
     }
 
@@ -79,7 +79,7 @@ final class Refusal {
     }
 
     /** The host's output as the end of a message. Only the end of a long output is used. */
-    static String quoted(String said) {
-        return said.isEmpty() ? "" : ": " + said.substring(Math.max(0, said.length() - LONGEST));
+    static String quoted(String output) {
+        return output.isEmpty() ? "" : ": " + output.substring(Math.max(0, output.length() - LONGEST));
     }
 }

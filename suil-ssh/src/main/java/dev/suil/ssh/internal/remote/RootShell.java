@@ -164,16 +164,16 @@ public final class RootShell implements AutoCloseable {
 
     /** The reason why the shell's answer ended too early: the connection was lost, or the shell itself ended. */
     public TransportException ended() {
-        String said = errors.text();
+        String output = errors.text();
         int status = status(exec);
         if (errors.isEndless()) {
             return lost(BadAnswerException.endless());
         } else if (status < 0 || status >= SIGNALLED) {
-            return lost(new IOException(Messages.text("RootShell.shellEnded", Refusal.quoted(said))));
+            return lost(new IOException(Messages.text("RootShell.shellEnded", Refusal.quoted(output))));
         }
         return new TransportException(
                 Kind.LOST,
-                Messages.text("RootShell.shellHostEndedEarly", status, Refusal.quoted(said)),
+                Messages.text("RootShell.shellHostEndedEarly", status, Refusal.quoted(output)),
                 Messages.text("RootShell.checkWhatEndsBin"),
                 null);
     }

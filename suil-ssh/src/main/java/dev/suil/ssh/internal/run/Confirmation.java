@@ -148,7 +148,7 @@ final class Confirmation {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
             try {
-                return new Login(link.readAnew(Probe.lastApply(), READING), null);
+                return new Login(link.readAgain(Probe.lastApply(), READING), null);
             } catch (TransportException e) {
                 boolean mayPass = e.kind() == Kind.UNREACHABLE || e.kind() == Kind.LOST;
                 if (!mayPass || System.nanoTime() > end || !pause()) {

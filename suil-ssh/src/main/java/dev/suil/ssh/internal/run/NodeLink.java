@@ -52,7 +52,7 @@ final class NodeLink implements AutoCloseable {
      *
      * @param limit the time limit for reading
      */
-    Answer readAnew(Section section, Duration limit) throws TransportException {
+    Answer readAgain(Section section, Duration limit) throws TransportException {
         Deployment to = Objects.requireNonNull(deployment, "never connected");
         Connection fresh = interruption.openLast(() -> transport.connect(to, this::reveal));
         try {

@@ -283,12 +283,12 @@ final class ApplyChannelTest {
     @ParameterizedTest
     @MethodSource(SHELLS)
     void pendingHandlersAreSavedBeforeTheChangeAndRemovedWhenTheyRun(String shell) throws Exception {
-        Path owed = folder.resolve("owed");
+        Path pending = folder.resolve("owed");
         List<String> notes = List.of("nginx/reload nginx", "cdn/purge it's");
 
         List<Outcome> outcomes = run(
                 shell,
-                new Request(number++, Kind.RESOURCE, Operation.of("x", "cat '" + owed + "'"), LIMIT, notes, List.of()),
+                new Request(number++, Kind.RESOURCE, Operation.of("x", "cat '" + pending + "'"), LIMIT, notes, List.of()),
                 new Request(number++, Kind.RESOURCE, Operation.of("x", ":"), LIMIT, notes, List.of()),
                 new Request(
                         number++,
@@ -299,8 +299,8 @@ final class ApplyChannelTest {
                         List.of("nginx/reload nginx")));
 
         assertThat(outcomes.get(0).output().strip().lines()).containsExactlyElementsOf(notes);
-        assertThat(owed).hasContent("cdn/purge it's\n");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(owed)))
+        assertThat(pending).hasContent("cdn/purge it's\n");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(pending)))
                 .isEqualTo("rw-------");
     }
 

@@ -64,13 +64,13 @@ final class StubInputs implements RunInputs {
 
     StubInputs module(
             String name, String digest, BiFunction<Function<Secret, String>, NodeContext, Declarations> declare) {
-        modules.put(name, new Said(name, digest, Set.of(), declare));
+        modules.put(name, new StubModule(name, digest, Set.of(), declare));
         return this;
     }
 
     /** Adds a module that must know {@code probes} before it declares. */
     StubInputs probing(String name, Set<Fact<?, ?>> probes, Function<NodeContext, Declarations> declare) {
-        modules.put(name, new Said(name, "sha256:1", probes, (reveal, node) -> declare.apply(node)));
+        modules.put(name, new StubModule(name, "sha256:1", probes, (reveal, node) -> declare.apply(node)));
         return this;
     }
 
@@ -88,7 +88,7 @@ final class StubInputs implements RunInputs {
         return this;
     }
 
-    private record Said(
+    private record StubModule(
             String name,
             String digest,
             Set<Fact<?, ?>> probes,

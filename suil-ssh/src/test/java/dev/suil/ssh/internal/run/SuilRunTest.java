@@ -129,15 +129,15 @@ final class SuilRunTest extends WorkspaceFixture {
         Files.createFile(go);
         pool.shutdown();
         assertThat(pool.awaitTermination(60, TimeUnit.SECONDS)).isTrue();
-        int told = events.size();
+        int eventCount = events.size();
 
         RunResult ended = Objects.requireNonNull(result.get());
         assertThat(ended.interrupted()).isTrue();
         assertThat(ended.nodes().values()).containsOnly(NodeResult.INTERRUPTED);
         assertThat(root.resolve("a-second")).exists();
         assertThat(root.resolve("a-third")).doesNotExist();
-        assertThat(events.get(told - 2)).isInstanceOf(PhaseEnded.class);
-        assertThat(events.get(told - 1)).isInstanceOf(RunEnded.class);
+        assertThat(events.get(eventCount - 2)).isInstanceOf(PhaseEnded.class);
+        assertThat(events.get(eventCount - 1)).isInstanceOf(RunEnded.class);
         assertThat(PastRuns.of(workspace).list()).singleElement().satisfies(past -> {
             assertThat(past.record().ended()).isNotNull();
             assertThat(past.record().interrupted()).isTrue();

@@ -40,21 +40,21 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The common parts of the commands that connect to hosts. */
-final class TouchingRun {
+final class HostCommands {
 
     private static final String PARALLEL = "--parallel";
     private static final String TIMEOUT = "--timeout";
 
     /** The options of commands that read every host and print one result. */
     static final List<Option> READING =
-            List.of(Option.value(PARALLEL, "N", Messages.text("TouchingRun.numberHostsReadSame")), Options.AS_JSON);
+            List.of(Option.value(PARALLEL, "N", Messages.text("HostCommands.numberHostsReadSame")), Options.AS_JSON);
 
     static final List<Option> OPTIONS = List.of(
-            Option.value(PARALLEL, "N", Messages.text("TouchingRun.numberNodesPhaseRun")),
-            Option.value(TIMEOUT, "SECONDS", Messages.text("TouchingRun.timeLimitSecondsOperations")),
-            Option.flag(Options.JSON, Messages.text("TouchingRun.printJsonOneEvent")));
+            Option.value(PARALLEL, "N", Messages.text("HostCommands.numberNodesPhaseRun")),
+            Option.value(TIMEOUT, "SECONDS", Messages.text("HostCommands.timeLimitSecondsOperations")),
+            Option.flag(Options.JSON, Messages.text("HostCommands.printJsonOneEvent")));
 
-    private TouchingRun() {}
+    private HostCommands() {}
 
     /** The settings of a run, from the workspace's settings and the options. */
     static RunSettings settings(Invocation invocation) {
@@ -104,7 +104,7 @@ final class TouchingRun {
             RunSettings settings,
             RunListener text,
             BiFunction<SuilRun, RunListener, RunResult> work) {
-        return told(invocation, run, settings, listener(invocation, text), work);
+        return runWithListener(invocation, run, settings, listener(invocation, text), work);
     }
 
     /** Reports a run: as JSON with {@code --json}, else with {@code text}; in a CI system, the text has sections. */
@@ -115,7 +115,7 @@ final class TouchingRun {
     }
 
     /** Does {@code work} like {@link #run}, but reports only to {@code text}: for commands that print their result. */
-    static RunResult told(
+    static RunResult runWithListener(
             Invocation invocation,
             Run run,
             RunSettings settings,
@@ -170,7 +170,7 @@ final class TouchingRun {
                         .withHint(ended.hint()));
             }
         };
-        RunResult result = told(invocation, run, settings(invocation), invocation.json() ? collected : failures, read);
+        RunResult result = runWithListener(invocation, run, settings(invocation), invocation.json() ? collected : failures, read);
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, document -> {
                 document.writeStartObject();
@@ -206,8 +206,8 @@ final class TouchingRun {
                                 .err()
                                 .println(
                                         now
-                                                ? Messages.text("TouchingRun.stoppedCommandStillRunning")
-                                                : Messages.text("TouchingRun.interruptedRunningCommandsFinish"));
+                                                ? Messages.text("HostCommands.stoppedCommandStillRunning")
+                                                : Messages.text("HostCommands.interruptedRunningCommandsFinish"));
                         invocation.err().flush();
                     });
                 },
@@ -231,7 +231,7 @@ final class TouchingRun {
             return 0;
         }
         if (!text.get().matches("[1-9][0-9]{0,4}")) {
-            throw CommandException.usage(Messages.text("TouchingRun.mustBut", option, text.get()), null);
+            throw CommandException.usage(Messages.text("HostCommands.mustBut", option, text.get()), null);
         }
         return Integer.parseInt(text.get());
     }

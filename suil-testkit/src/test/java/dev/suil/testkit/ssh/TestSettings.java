@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Builds connection settings. The defaults are as strict as possible and use nothing from this machine. */
-final class Way {
+final class TestSettings {
 
     private String host;
     private @Nullable Integer port;
@@ -30,19 +30,19 @@ final class Way {
     private Duration timeout = Duration.ofSeconds(20);
     private Duration keepalive = Duration.ofSeconds(15);
 
-    private Way(String host, @Nullable Integer port, @Nullable String user) {
+    private TestSettings(String host, @Nullable Integer port, @Nullable String user) {
         this.host = host;
         this.port = port;
         this.user = user;
     }
 
-    static Way to(String host, int port, String user) {
-        return new Way(host, port, user);
+    static TestSettings to(String host, int port, String user) {
+        return new TestSettings(host, port, user);
     }
 
     /** The settings from the {@code deployment} in a node's data. */
-    static Way of(Map<String, String> data) {
-        Way way = new Way(
+    static TestSettings of(Map<String, String> data) {
+        TestSettings way = new TestSettings(
                 Objects.requireNonNull(data.get("ssh_host")),
                 Integer.parseInt(Objects.requireNonNull(data.get("ssh_port"))),
                 Objects.requireNonNull(data.get("ssh_user")));
@@ -52,84 +52,84 @@ final class Way {
     }
 
     /** A host that is defined only in an ssh configuration. */
-    static Way toNamed(String host) {
-        return new Way(host, null, null);
+    static TestSettings toNamed(String host) {
+        return new TestSettings(host, null, null);
     }
 
     /** The same settings with a host name from an ssh configuration. */
-    Way named(String name) {
+    TestSettings named(String name) {
         host = name;
         port = null;
         return this;
     }
 
-    Way port(int number) {
+    TestSettings port(int number) {
         port = number;
         return this;
     }
 
-    Way key(@Nullable Path file) {
+    TestSettings key(@Nullable Path file) {
         key = file == null ? null : file.toString();
         return this;
     }
 
-    Way keyPassword(String text) {
+    TestSettings keyPassword(String text) {
         keyPassword = text;
         return this;
     }
 
-    Way password(String text) {
+    TestSettings password(String text) {
         password = text;
         return this;
     }
 
-    Way knownHosts(Path... files) {
+    TestSettings knownHosts(Path... files) {
         knownHosts.clear();
         List.of(files).forEach(file -> knownHosts.add(file.toString()));
         return this;
     }
 
-    Way pin(String hostKey) {
+    TestSettings pin(String hostKey) {
         pin = hostKey;
         return this;
     }
 
-    Way config(Path file) {
+    TestSettings config(Path file) {
         configFile = file.toString();
         return this;
     }
 
-    Way jump(String hosts) {
+    TestSettings jump(String hosts) {
         jump = hosts;
         return this;
     }
 
-    Way acceptUnknown() {
+    TestSettings acceptUnknown() {
         acceptUnknown = true;
         return this;
     }
 
-    Way agent() {
+    TestSettings agent() {
         agent = true;
         return this;
     }
 
-    Way forwardAgent() {
+    TestSettings forwardAgent() {
         forwardAgent = true;
         return this;
     }
 
-    Way retries(int count) {
+    TestSettings retries(int count) {
         retries = count;
         return this;
     }
 
-    Way timeout(Duration limit) {
+    TestSettings timeout(Duration limit) {
         timeout = limit;
         return this;
     }
 
-    Way keepalive(Duration interval) {
+    TestSettings keepalive(Duration interval) {
         keepalive = interval;
         return this;
     }

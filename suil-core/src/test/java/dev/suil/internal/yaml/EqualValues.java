@@ -7,9 +7,9 @@ import dev.suil.data.Value;
 import dev.suil.data.Written;
 
 /** Whether two values are equal, including their locations. */
-final class Same {
+final class EqualValues {
 
-    private Same() {}
+    private EqualValues() {}
 
     static boolean written(Value a, Written b) {
         if (!a.origin().equals(b.origin())) {

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** Runs a command to its end. Reads both outputs concurrently, so that neither blocks. */
-final class Talk {
+final class SshResult {
 
     static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -22,17 +22,17 @@ final class Talk {
     private final byte[] out;
     private final byte[] err;
 
-    private Talk(int status, byte[] out, byte[] err) {
+    private SshResult(int status, byte[] out, byte[] err) {
         this.status = status;
         this.out = out;
         this.err = err;
     }
 
-    static Talk run(Connection connection, String command) throws Exception {
+    static SshResult run(Connection connection, String command) throws Exception {
         return run(connection, command, new byte[0]);
     }
 
-    static Talk run(Connection connection, String command, byte[] input) throws Exception {
+    static SshResult run(Connection connection, String command, byte[] input) throws Exception {
         try (Exec exec = connection.exec(command)) {
             CompletableFuture<byte[]> out = CompletableFuture.supplyAsync(() -> all(exec.stdout()));
             CompletableFuture<byte[]> err = CompletableFuture.supplyAsync(() -> all(exec.stderr()));
@@ -42,7 +42,7 @@ final class Talk {
                 }
             }
             int status = exec.await(LIMIT).orElseThrow(() -> new AssertionError("the command does not end"));
-            return new Talk(status, out.get(), err.get());
+            return new SshResult(status, out.get(), err.get());
         }
     }
 
@@ -66,7 +66,7 @@ final class Talk {
         return new String(err, StandardCharsets.UTF_8);
     }
 
-    Talk ok() {
+    SshResult ok() {
         assertThat(status).as(errors()).isZero();
         return this;
     }
