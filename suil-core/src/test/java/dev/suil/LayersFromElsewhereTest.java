@@ -202,13 +202,13 @@ class LayersFromElsewhereTest {
         assertThat(problems(() -> Suil.open(folder, folder.resolve("cache"), List.of(failing))
                         .resolve(Run.all())))
                 .extracting(Problem::toString)
-                .containsExactly("data/nodes: cannot be read where it comes from: connection refused"
+                .containsExactly("data/nodes: cannot be read from its source: connection refused"
                         + " [workspace.unreadable]");
         assertThat(problems(() -> Suil.open(folder, folder.resolve("cache"), List.of(failing))
                                 .resolve(Run.node(B)))
                         .get(0))
                 .hasToString("data/nodes/" + B
-                        + ".yaml: cannot be read where it comes from: permission denied [workspace.unreadable]");
+                        + ".yaml: cannot be read from its source: permission denied [workspace.unreadable]");
     }
 
     private static List<Problem> problems(Runnable work) {

@@ -47,7 +47,7 @@ final class EditCommandTest {
         SuilCommand.Result result = edit("echo 'password: !SECRET new' >\"$1\"; exit 3");
 
         assertThat(result.exit()).isEqualTo(ExitCode.FAILED);
-        assertThat(result.err()).contains("ended with 3", "nothing was changed");
+        assertThat(result.err()).contains("exited with status 3", "nothing was changed");
         assertUntouched();
     }
 

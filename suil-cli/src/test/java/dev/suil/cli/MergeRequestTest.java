@@ -77,7 +77,7 @@ final class MergeRequestTest {
         SuilCommand.Result refused = suil().run("apply", "--plan", "plan.json", "--confirm");
 
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err()).contains("no longer matches the reviewed plan", "/secret has another secret");
+        assertThat(refused.err()).contains("no longer matches the reviewed plan", "/secret has a different secret");
         assertThat(node.root().resolve("secret")).doesNotExist();
         assertThat(node.root().resolve("var/lib/suil"))
                 .as("the host is not even locked")

@@ -100,7 +100,7 @@ final class MistakesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ssh_port, 1, port 1 refuses the connection",
+        "ssh_port, 1, port 1 refused the connection",
         "ssh_host, ::1, at 0:0:0:0:0:0:0:1",
         "ssh_key, /no/such/key, /no/such/key"
     })
@@ -199,7 +199,7 @@ final class MistakesTest {
             set("ssh_allow_agent", "yes");
             set("ssh_config_file", config.toString());
 
-            assertThat(fails()).contains(NODE, "the ssh agent holds no keys", "run 'ssh-add'");
+            assertThat(fails()).contains(NODE, "the ssh agent has no keys", "run 'ssh-add'");
 
             ProcessBuilder add = new ProcessBuilder("ssh-add", host.key().toString());
             add.environment().put("SSH_AUTH_SOCK", socket);

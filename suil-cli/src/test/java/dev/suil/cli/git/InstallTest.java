@@ -118,7 +118,7 @@ class InstallTest {
         }
         modules("git: '" + repository.url() + "', version: v2.0.0");
 
-        assertThat(suil.run("install").err()).contains("has no tag 'v2.0.0'", "its highest is v1.10.0");
+        assertThat(suil.run("install").err()).contains("has no tag 'v2.0.0'", "its highest version is v1.10.0");
 
         modules("git: '" + repository.url() + "', version: 3f1c9a7e");
         assertThat(suil.run("install").err()).contains("use the full commit id, with 40 digits");

@@ -82,7 +82,7 @@ final class RealNodesFleetTest {
         ALL.forEach(host -> lines.addAll(List.of(host + ": first", host + ": " + host, host + ": root")));
         assertThat(result.out().lines()).containsExactlyElementsOf(lines);
         assertThat(result.err())
-                .contains(ONE + ": the command ended with status 3", THREE + ": the command ended with status 5")
+                .contains(ONE + ": the command exited with status 3", THREE + ": the command exited with status 5")
                 .doesNotContain(TWO)
                 .endsWith("2 of 3 nodes failed: " + ONE + ", " + THREE + "\n");
     }

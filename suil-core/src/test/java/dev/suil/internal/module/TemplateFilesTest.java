@@ -180,7 +180,7 @@ class TemplateFilesTest {
                 "{{ template }} | unknown variable 'template' | ",
                 "{% include 'nosuch' %} | there is no template 'nosuch' | ",
                 "{% include '../module.yaml' %} | there is no template '../module.yaml' | ",
-                "{% include 't' %} | templates include each other more than 50 deep | "
+                "{% include 't' %} | templates include each other more than 50 levels deep | "
             })
     void errorNamesTheTemplateLineAndTheCaller(String line, String message, String hint) {
         Problem problem = problem("first\n\n" + line + "\nlast\n", "name: x");
@@ -236,11 +236,11 @@ class TemplateFilesTest {
                         tuple(
                                 ProblemCode.MODULE_RESOURCE,
                                 1,
-                                "'" + name + "' cannot name a file in templates/ of the module"),
+                                "'" + name + "' is not a valid file name in templates/ of the module"),
                         tuple(
                                 ProblemCode.MODULE_RESOURCE,
                                 1,
-                                "'" + name + "' cannot name a file in files/ of the module"));
+                                "'" + name + "' is not a valid file name in files/ of the module"));
     }
 
     @Test

@@ -74,7 +74,7 @@ class FetchedOnNodeTest {
         LocalNode.Output output =
                 node.run(wrong.plan(node.read(wrong), false).operations().get(0));
         assertThat(output.status()).isNotZero();
-        assertThat(output.err()).contains("the file has another checksum");
+        assertThat(output.err()).contains("the file has a different checksum");
         assertThat(folder.resolve("tool")).hasContent("old");
         applyAndCheck(
                 node,
@@ -211,7 +211,7 @@ class FetchedOnNodeTest {
         LocalNode.Output output =
                 node.run(archive.plan(node.read(archive), false).operations().get(0));
         assertThat(output.status()).isNotZero();
-        assertThat(output.err()).contains("the file has another checksum");
+        assertThat(output.err()).contains("the file has a different checksum");
         assertThat(folder.resolve("x")).doesNotExist();
     }
 

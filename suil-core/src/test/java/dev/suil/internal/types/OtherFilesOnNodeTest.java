@@ -69,7 +69,7 @@ class OtherFilesOnNodeTest {
 
             Resource other = fetched(algorithm, "file://" + path("source"), wrong);
             Plan plan = other.plan(node.read(other), false);
-            assertThat(node.run(plan.operations().get(0)).err()).contains("the file has another checksum");
+            assertThat(node.run(plan.operations().get(0)).err()).contains("the file has a different checksum");
             assertThat(folder.resolve(algorithm)).hasContent("right");
         }
     }

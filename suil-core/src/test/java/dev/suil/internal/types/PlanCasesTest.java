@@ -386,7 +386,7 @@ class PlanCasesTest {
                                 apt(Map.of("crul", new PackageStatus(false, null, null, null))),
                                 AptUnlisted.of("crul"),
                                 true),
-                        List.of("crul: absent -> installed, if a newer package index knows it"),
+                        List.of("crul: absent -> installed, if a newer package index has it"),
                         List.of("install crul")),
                 new Case(
                         "package that others need, to be removed with one of them",
@@ -723,12 +723,12 @@ class PlanCasesTest {
                         "certificate that expires soon, for other names",
                         new Certificate("2027-01-30", 29, Set.of("a", "c"), true),
                         List.of("expires: 2027-01-30 -> in 365 days", "names: a, c -> a, b"),
-                        List.of("make the certificate /etc/a.pem")),
+                        List.of("create the certificate /etc/a.pem")),
                 certificate(
                         "certificate with another key",
                         new Certificate("2027-01-31", 30, Set.of("a", "b"), false),
                         List.of("key: another -> of this certificate"),
-                        List.of("make the certificate /etc/a.pem")),
+                        List.of("create the certificate /etc/a.pem")),
                 certificate(
                         "certificate whose key has another mode",
                         new Certificate("2027-01-31", 30, Set.of("a", "b"), true),
@@ -787,7 +787,7 @@ class PlanCasesTest {
         assertThat(missing(newest, PackageStatus.NEWEST, true))
                 .containsExactly("the package index cannot be updated: 'apt-get update' on the host shows why");
         assertThat(missing(newest, PackageStatus.NEWEST, false))
-                .containsExactly("no repository of the host has the release sid");
+                .containsExactly("no repository on the host has the release sid");
         assertThat(missing(newest, "7.1", true)).isEmpty();
         assertThat(missing(new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, false), "", true))
                 .singleElement()

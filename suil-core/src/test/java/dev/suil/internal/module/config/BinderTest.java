@@ -209,6 +209,6 @@ class BinderTest {
     void errorOfARecordIsHiddenIfItMayContainASecret() {
         new Binder("m", secret -> "hunter2", true, problems).bind(configuration("low: 2\nhigh: 1"), Checked.class);
 
-        assertThat(problems.list()).extracting(Problem::message).containsExactly("Checked refuses these values");
+        assertThat(problems.list()).extracting(Problem::message).containsExactly("Checked rejects these values");
     }
 }

@@ -111,8 +111,8 @@ class ConfigSchemaTest {
             {items: {anyOf: [{type: string}, {type: integer}]}}                   | [a, [], 5]      | must be a string or a whole number, not a list
             {type: integer, minimum: 1}                                           | 0               | must be at least 1
             {exclusiveMaximum: 1.50}                                              | 2               | must be less than 1.50
-            {type: array, uniqueItems: true}                                      | [a, a]          | must not have an item twice
-            {dependentRequired: {a: [b]}}                                         | {a: 1}          | 'b' is missing, which 'a' needs
+            {type: array, uniqueItems: true}                                      | [a, a]          | must not have duplicate items
+            {dependentRequired: {a: [b]}}                                         | {a: 1}          | 'b' is missing, but 'a' needs it
             {not: {type: string}}                                                 | a               | must not match {"type":"string"}
             """)
     void aViolationIsReportedInPlainWords(String schema, String value, String message) {

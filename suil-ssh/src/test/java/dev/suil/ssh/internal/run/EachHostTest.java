@@ -69,7 +69,7 @@ final class EachHostTest {
         assertThat(of(NodeEnded.class))
                 .filteredOn(ended -> ended.node().equals("c"))
                 .singleElement()
-                .satisfies(ended -> assertThat(ended.message()).isEqualTo("the command ended with status 3"));
+                .satisfies(ended -> assertThat(ended.message()).isEqualTo("the command exited with status 3"));
     }
 
     @Test

@@ -52,7 +52,7 @@ final class ReviewedPlanTest extends WorkspaceFixture {
 
         assertThat(ended("a").message())
                 .isEqualTo("the node no longer matches the reviewed plan: file " + root
-                        + "/a would be changed in another way");
+                        + "/a would be changed differently");
         assertThat(root.resolve("a")).hasContent("edited\n");
         assertThat(nodes.state("a")).as("the host is not even locked").doesNotExist();
     }
