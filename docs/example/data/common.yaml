@@ -8,7 +8,7 @@ modules:
   - base
   - node-exporter
 
-# Lookups search every host, also if a run changes only some.
+# Lookups search every host, even if a run changes only some.
 lookups: workspace
 
 # The canary goes first. If it fails, no other host is changed.

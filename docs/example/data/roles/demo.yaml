@@ -1,4 +1,4 @@
-# A host that is only a folder, for 'suil demo'. Its module writes nothing outside of it, and root rights are not needed.
+# A host that is only a folder, for 'suil demo'. Its module writes nothing outside of it, and root privileges are not needed.
 modules: !replace
   - site
 

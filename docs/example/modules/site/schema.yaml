@@ -2,7 +2,7 @@ type: object
 required: [folder]
 additionalProperties: false
 properties:
-  folder: {description: Where everything is., type: string}
+  folder: {description: The folder that contains everything., type: string}
   notice: {description: The second line of the message of the day., type: string}
   upload_limit: {description: The largest upload., type: string, pattern: "^[0-9]+[km]$"}
   sites:

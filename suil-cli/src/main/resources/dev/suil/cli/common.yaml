@@ -3,7 +3,7 @@ deployment: {}
 #  ssh_user: deploy
 #  ssh_accept_unknown_hosts: yes
 
-# A !LOOKUP reads values of other nodes. It searches every node of the workspace, whatever a run applies. With 'run' it
+# A !LOOKUP reads values of other nodes. It searches every node of the workspace, whichever nodes a run applies. With 'run' it
 # searches only the nodes of the run, so that a run of one role writes files without the others.
 lookups: workspace
 

@@ -54,7 +54,7 @@ final class ImportHost {
     private int run() {
         if (!Names.isModule(module)) {
             throw CommandException.usage(
-                    Messages.text("ModuleHomes.cannotModuleName", module),
+                    Messages.text("ModuleNames.notValidModuleName", module),
                     Messages.text("ImportHost.chooseOne", MODULE));
         } else if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
             throw new CommandException(

@@ -49,7 +49,7 @@ final class NewModuleCommand implements Subcommand {
         String name = invocation.argument(0).orElseThrow();
         if (!Names.isModule(name)) {
             throw CommandException.usage(
-                    Messages.text("ModuleHomes.cannotModuleName", name),
+                    Messages.text("ModuleNames.notValidModuleName", name),
                     Messages.text("Labels.lettersDigitsNotStarting"));
         }
         Path folder = invocation.workspace().resolve("modules").resolve(name);

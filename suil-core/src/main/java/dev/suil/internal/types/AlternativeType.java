@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-@Description("The program behind a general name such as `editor`, as `update-alternatives` selects it.")
+@Description("The program behind a generic name such as `editor`, as `update-alternatives` selects it.")
 public record AlternativeType(
         String name,
 

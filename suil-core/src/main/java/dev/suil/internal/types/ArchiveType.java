@@ -44,7 +44,7 @@ record ArchiveType(
         @Description("The group of the unpacked files, by name or number. Default: root.")
         Optional<String> group,
 
-        @Description("The mode of the unpacked files. Only folders and programs get its right to execute. Default:"
+        @Description("The mode of the unpacked files. Only folders and programs get its execute permission. Default:"
                 + " as in the archive.")
         Optional<Mode> mode)
         implements ResourceType {

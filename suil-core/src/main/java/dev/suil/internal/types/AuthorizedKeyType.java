@@ -22,7 +22,7 @@ record AuthorizedKeyType(
 
         @Description(
                 value = "Another file, as `AuthorizedKeysFile` of sshd names it: `%u` is the user. Its folder must"
-                        + " exist. Default: the file in the home of the user.",
+                        + " exist. Default: the file in the user's home directory.",
                 withAbsent = true)
         Optional<String> path,
 

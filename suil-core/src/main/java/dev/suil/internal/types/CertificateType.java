@@ -12,21 +12,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-@Description("A certificate on the host that does not expire soon. suil can make and renew a self-signed one; any other"
+@Description("A certificate on the host that does not expire soon. suil can create and renew a self-signed one; any other"
         + " is only checked, and a missing or old one is an error.")
 record CertificateType(
         String path,
 
-        @Description("For how many more days it must be valid. Default: 30.")
+        @Description("The number of days that it must remain valid. Default: 30.")
         Optional<Long> days,
 
-        @Description("Make the certificate, for these names and IP addresses, and renew it in time.")
+        @Description("Create the certificate, for these names and IP addresses, and renew it in time.")
         Optional<List<String>> selfSigned,
 
-        @Description("The path of the key that suil makes. Required with `self_signed`.")
+        @Description("The path of the key that suil creates. Required with `self_signed`.")
         Optional<String> key,
 
-        @Description("For how many days suil makes it valid. Default: 365.")
+        @Description("The lifetime in days of a certificate that suil creates. Default: 365.")
         Optional<Long> validDays,
 
         @Description("The owner of the key, by name or number. Default: unchanged; root for a new one.")

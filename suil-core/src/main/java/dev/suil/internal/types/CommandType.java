@@ -21,11 +21,11 @@ record CommandType(
         @Description("A path. If it exists, the command is done.")
         Optional<String> creates,
 
-        @Description("A command without effects. If it succeeds, the command is done.")
+        @Description("A command without side effects. If it succeeds, the command is done.")
         Optional<Command> unless,
 
         @Description(
-                "A command without effects. If it fails, there is nothing to do. If it is the only condition, it must"
+                "A command without side effects. If it fails, there is nothing to do. If it is the only condition, it must"
                         + " fail once the command is done.")
         Optional<Command> onlyIf,
 

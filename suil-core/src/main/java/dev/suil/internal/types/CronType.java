@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 record CronType(
         String name,
 
-        @Description("The command, as one line of shell. A `%` needs no backslash.")
+        @Description("The shell command, on one line. A `%` needs no backslash.")
         Optional<String> command,
 
         @Description("The user that runs it. Default: root.")

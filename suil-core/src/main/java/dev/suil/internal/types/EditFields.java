@@ -13,7 +13,7 @@ record EditFields(
                 + " all lines.")
         Optional<String> before,
 
-        @Description("Create the file if it is missing. Default: no, which is an error.")
+        @Description("Create the file if it is missing. Default: no, so a missing file is an error.")
         boolean create,
 
         @Description(value = FileType.VALIDATE, withAbsent = true)

@@ -24,7 +24,7 @@ record ExpiryFields(
         @Description("The number of days for which the user must keep a new password, or `never`.")
         Optional<String> passwordExpireMin,
 
-        @Description("The number of days before the password expires on which the user is first warned, or `never`.")
+        @Description("How many days of warning the user gets before the password expires, or `never`.")
         Optional<String> passwordExpireWarn,
 
         @Description("The number of days after the password expires until the account is disabled, or `never`.")

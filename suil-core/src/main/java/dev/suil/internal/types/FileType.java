@@ -26,7 +26,7 @@ record FileType(
                 + " Default: yes.")
         Optional<Boolean> force,
 
-        @Description("If the path is a link, manage the file to which it leads. Default: no.")
+        @Description("If the path is a link, manage the file that it points to. Default: no.")
         boolean follow,
 
         OwnerFields owner,

@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 @Description("Packets that the host accepts. The value is a name of your choice. The item `default` switches the"
-        + " firewall on: it decides about all packets that no other item accepts.")
+        + " firewall on: it decides what happens to all packets that no other item accepts.")
 record FirewallType(
         String name,
 

@@ -29,10 +29,10 @@ import java.util.Set;
 public record GroupResource(
         String name,
 
-        @Description(value = "The number of the group. Default: the next free one.", single = true)
+        @Description(value = "The numeric group ID. Default: the next free one.", single = true)
         Optional<Long> gid,
 
-        @Description("Choose the number of a new group from the system range. Default: no.")
+        @Description("Choose the ID of a new group from the system range. Default: no.")
         boolean system,
 
         @Description("Remove the group. Default: no.") boolean absent)

@@ -10,7 +10,7 @@ record IndexFields(
         @Description("For apt: update the package index before it is used. Default: no.")
         boolean updateCache,
 
-        @Description("The same, but only if the last update is longer ago than this number of seconds.")
+        @Description("The same, but only if the last update is older than this number of seconds.")
         Optional<Long> cacheValidTime) {
 
     /** The index may have any age. */

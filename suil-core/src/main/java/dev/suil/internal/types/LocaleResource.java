@@ -30,7 +30,7 @@ public record LocaleResource(
         String locale,
 
         @Description(
-                value = "Use it as the default of the system (`LANG`). Default: no.",
+                value = "Use it as the system default (`LANG`). Default: no.",
                 withAbsent = true,
                 single = true)
         boolean default_,

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-@Description("A database of MariaDB, on the server of the same host.")
+@Description("A MariaDB database, on the server of the same host.")
 public record MariadbDatabaseType(
         String name,
 

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-@Description("A user of MariaDB, on the server of the same host. The value is the name and the host from which the user"
+@Description("A MariaDB user, on the server of the same host. The value is the name and the host from which the user"
         + " connects: `shop@10.0.0.%`. Without a host it is `localhost`.")
 public record MariadbUserType(
         String name,

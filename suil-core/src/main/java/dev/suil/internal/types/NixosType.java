@@ -21,10 +21,10 @@ public record NixosType(
         Optional<String> flake,
 
         @Description("`switch` activates the system now, `boot` at the next boot. `auto` switches unless the system has"
-                + " another kernel. A key `goal` in the data of the module overrides it. Default: `auto`.")
+                + " a different kernel. A key `goal` in the data of the module overrides it. Default: `auto`.")
         Optional<Goal> goal,
 
-        @Description("Whether the host reboots for another kernel. Default: yes.")
+        @Description("Whether the host reboots for a different kernel. Default: yes.")
         Optional<Boolean> reboot,
 
         @Description("The seconds after which a host that suil cannot reach returns to its old system; 0 for never."

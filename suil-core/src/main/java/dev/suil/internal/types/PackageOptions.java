@@ -11,8 +11,8 @@ import java.util.Optional;
 record PackageOptions(
         IndexFields index,
 
-        @Description("For apt: the release to install from, such as `bookworm-backports`. Packages that are installed"
-                + " already change only with `latest` or `version`. Default: the choice of apt.")
+        @Description("For apt: the release to install from, such as `bookworm-backports`. Packages that are already"
+                + " installed change only with `latest` or `version`. Default: apt's choice.")
         Optional<String> defaultRelease,
 
         @Description(

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-@Description("A database of PostgreSQL, on the server of the same host.")
+@Description("A PostgreSQL database, on the server of the same host.")
 public record PostgresqlDatabaseType(
         String name,
 

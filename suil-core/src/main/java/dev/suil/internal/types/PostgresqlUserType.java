@@ -22,14 +22,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-@Description("A role of PostgreSQL, on the server of the same host: a user, or a group of users.")
+@Description("A PostgreSQL role, on the server of the same host: a user, or a group of users.")
 public record PostgresqlUserType(
         String name,
 
         @Description("The password, or its hash as PostgreSQL stores it. Never shown.")
         Optional<Bytes> password,
 
-        @Description("All of these that the role has: `login`, `superuser`, `createdb`, `createrole`, `replication`,"
+        @Description("The complete list of the role's attributes, out of `login`, `superuser`, `createdb`, `createrole`, `replication`,"
                 + " `bypassrls`. Default for a new role: `login`.")
         Optional<List<String>> attributes,
 
@@ -37,7 +37,7 @@ public record PostgresqlUserType(
         Optional<List<String>> memberOf,
 
         @Description(
-                "What it may do, by database: `read` or `write` for everything in the database, also for tables that"
+                "What it may do, by database: `read` or `write` for everything in the database, including tables that"
                         + " its owner adds later; `none`; or only some of `CONNECT`, `CREATE` and `TEMPORARY`.")
         Optional<Map<String, String>> privileges,
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-@Description("A package repository: on the family debian a file for apt in deb822 format, on redhat and"
+@Description("A package repository: on the OS family debian a file for apt in deb822 format, on redhat and"
         + " suse a file for yum, dnf or zypper.")
 record RepositoryType(
         String name,

@@ -10,8 +10,8 @@ import dev.suil.resource.ResourceType;
 import java.util.List;
 import java.util.Optional;
 
-@Description("A service of systemd or OpenRC. `nginx` means the unit `nginx.service`. To reload or restart"
-        + " it after a change, write `notify: reload nginx` or `notify: restart nginx` at the resource"
+@Description("A systemd or OpenRC service. `nginx` means the unit `nginx.service`. To reload or restart"
+        + " it after a change, write `notify: reload nginx` or `notify: restart nginx` on the resource"
         + " that changes.")
 record ServiceType(
         String name,

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 record UserType(
         String name,
 
-        @Description(value = "The number of the user.", single = true)
+        @Description(value = "The numeric user ID.", single = true)
         Optional<Long> uid,
 
         @Description("The primary group, by name or number. Default for a new user: a group with the same name as"
@@ -40,11 +40,11 @@ record UserType(
 
         @Description("The path of the login shell.") Optional<String> shell,
 
-        @Description("Choose the number of a new user from the system range. Default: no.")
+        @Description("Choose the ID of a new user from the system range. Default: no.")
         boolean system,
 
-        @Description("The hash of the password, as `openssl passwd -6` prints it, or `*` if no password is"
-                + " valid. Never shown.")
+        @Description("The hash of the password, as `openssl passwd -6` prints it, or `*` to disable password"
+                + " login. Never shown.")
         Optional<String> password,
 
         @Description("The same, but only for a new user, who can change it later. Use it instead of `password`.")

@@ -15,7 +15,7 @@ record WaitForType(
         String name,
 
         @Description(
-                value = "A command without effects that succeeds when everything is ready. The value is then"
+                value = "A command without side effects that succeeds when everything is ready. The value is then"
                         + " only a name.",
                 single = true)
         Optional<Command> command,

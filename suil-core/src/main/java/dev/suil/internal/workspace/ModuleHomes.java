@@ -70,7 +70,7 @@ public record ModuleHomes(
         String name = source == null ? code : ModulesFile.module(code);
         if (!Names.isModule(name)) {
             problems.add(
-                    Problem.of(ProblemCode.WORKSPACE_NAME, null, Messages.text("ModuleHomes.cannotModuleName", name)));
+                    Problem.of(ProblemCode.WORKSPACE_NAME, null, Messages.text("ModuleNames.notValidModuleName", name)));
             return Optional.empty();
         }
         if (source instanceof ModuleSource.Git git) {

@@ -175,7 +175,7 @@ public record ModulesFile(
         KeyPath path = KeyPath.of("modules", name);
         if (!Names.isModule(name)) {
             problems.add(
-                    Problem.of(ProblemCode.WORKSPACE_NAME, place, Messages.text("ModuleHomes.cannotModuleName", name))
+                    Problem.of(ProblemCode.WORKSPACE_NAME, place, Messages.text("ModuleNames.notValidModuleName", name))
                             .withPath(path)
                             .withHint(Messages.text("Labels.lettersDigitsNotStarting")));
             return;

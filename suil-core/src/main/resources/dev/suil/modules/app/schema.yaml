@@ -3,7 +3,7 @@ additionalProperties: false
 properties:
   settings:
     description: >-
-      What all services have in their section `[Service]`. By default they can write only to their own folder
+      Settings for the `[Service]` section of all services. By default they can write only to their own folder
       `/var/lib/app/NAME`.
     $ref: "#/$defs/settings"
   apps:
@@ -44,8 +44,8 @@ properties:
           default: []
         command:
           description: >-
-            The command that runs the application, as for `ExecStart` of systemd: `java -jar shop.jar`. It runs in the folder
-            of the release, where a path such as `bin/shop` starts.
+            The command that runs the application, as in systemd's `ExecStart`: `java -jar shop.jar`. It runs in the folder
+            of the release, and a path such as `bin/shop` is relative to it.
           type: string
         environment:
           description: Variables for the application. They may be secrets.
@@ -58,7 +58,7 @@ properties:
             A web address that answers when the application works. If a new version does not answer, the run fails.
           type: string
           pattern: "^https?://[^\\s%$\"']+$"
-        timeout: {description: How many seconds it may take until `health` answers., type: integer, minimum: 1, default: 60}
+        timeout: {description: How many seconds to wait for `health` to answer., type: integer, minimum: 1, default: 60}
         settings:
           description: "More lines for the section `[Service]`, such as `MemoryMax: 1G`."
           $ref: "#/$defs/settings"

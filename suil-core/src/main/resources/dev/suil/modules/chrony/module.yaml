@@ -1,4 +1,4 @@
-description: The right time, from servers in the network
+description: Time synchronization with network time servers
 facts:
   container: {command: systemd-detect-virt --container}
 resources:
@@ -11,5 +11,5 @@ resources:
     notify: restart chrony
   - service: chrony
     enabled: yes
-    # A container has the clock of its host.
+    # A container uses the clock of its host.
     running: '{{ facts.container ? "" : "yes" }}'

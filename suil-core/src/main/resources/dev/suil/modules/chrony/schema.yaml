@@ -3,8 +3,8 @@ additionalProperties: false
 properties:
   servers:
     description: >-
-      The time servers, each with its options if it needs some, such as `time.example.com nts`. Default: the servers of
-      Debian.
+      The time servers, each with its options if it needs any, such as `time.example.com nts`. Default: Debian's
+      servers.
     type: array
     items: {type: string}
   settings:

@@ -7,7 +7,7 @@ properties:
     items: {type: string}
   jails:
     description: >-
-      What to watch, by the name of a filter of fail2ban such as `nginx-http-auth`, with settings as in jail.conf(5).
+      What to watch, by the name of a fail2ban filter such as `nginx-http-auth`, with settings as in jail.conf(5).
       `enabled: false` switches one off.
     type: object
     additionalProperties: {$ref: "#/$defs/settings"}

@@ -14,7 +14,7 @@ resources:
     protocol: "{{ item.protocol }}"
     from: "{{ item.from }}"
     absent: "{{ item.absent }}"
-  # Always open, also without the module sshd
+  # Always open, even without the module sshd
   - firewall: ssh
     ports: "{{ open.ssh.ports | default(facts.ssh) | default(22) }}"
     from: "{{ open.ssh.from }}"

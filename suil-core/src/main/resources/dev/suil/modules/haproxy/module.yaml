@@ -1,4 +1,4 @@
-description: A load balancer for web sites and other services, which watches its servers
+description: A load balancer for web sites and other services, with health checks of its servers
 resources:
   - package: [haproxy, socat]
   # A name of a server may be unknown while the host starts.

@@ -9,7 +9,7 @@ properties:
       additionalProperties: false
       properties:
         port:
-          description: The port. Default `80`; with `tls` it is `443`, and port 80 leads there.
+          description: The port. Default `80`; with `tls` it is `443`, and port 80 redirects to it.
           type: integer
           minimum: 1
           maximum: 65535
@@ -40,7 +40,7 @@ properties:
             healthy if it accepts connections.
           type: string
           pattern: ^http://[^/\s]+/\S*$
-        mode: {description: "`tcp` for anything else than web sites.", enum: [http, tcp], default: http}
+        mode: {description: "`tcp` for anything other than web sites.", enum: [http, tcp], default: http}
         settings: {description: Other lines of the section `backend`., $ref: "#/$defs/settings"}
         absent: {description: Remove the backend., type: boolean}
   certificates:

@@ -1,7 +1,7 @@
-description: Settings of the kernel, logins and files that make a host harder to attack, as the dev-sec baseline asks
+description: Settings of the kernel, logins and files that make a host harder to attack, as the dev-sec baseline requires
 facts:
   container: {command: systemd-detect-virt --container}
-  # A host that gets its IPv6 address from a router must go on listening to it.
+  # A host that gets its IPv6 address from a router must keep listening to it.
   kernel:
     command: |
       sysctl -e -N {{ sysctl | keys | sh }} |

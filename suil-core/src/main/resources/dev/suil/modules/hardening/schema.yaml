@@ -23,7 +23,7 @@ properties:
     $ref: "#/$defs/settings"
   pwquality: {description: "What a new password must have, as in pwquality.conf(5).", $ref: "#/$defs/settings"}
   faillock:
-    description: "How many wrong passwords lock an account, as in faillock.conf(5). `deny: 0` is never."
+    description: "How many wrong passwords lock an account, as in faillock.conf(5). `deny: 0` never locks it."
     $ref: "#/$defs/settings"
   no_setuid:
     description: Programs that lose the right to run as their owner or group.

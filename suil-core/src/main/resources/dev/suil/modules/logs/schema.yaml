@@ -1,7 +1,7 @@
 type: object
 additionalProperties: false
 properties:
-  size: {description: "The most disk space for the journal, such as `500M`.", type: string, pattern: "^[0-9]+[KMGT]?$"}
+  size: {description: "The maximum disk space for the journal, such as `500M`.", type: string, pattern: "^[0-9]+[KMGT]?$"}
   settings:
     description: "Other settings of the journal, as in journald.conf(5), such as `MaxRetentionSec: 90day`."
     type: object

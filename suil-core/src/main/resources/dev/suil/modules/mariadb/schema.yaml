@@ -34,15 +34,15 @@ properties:
     additionalProperties: {type: [string, number, boolean]}
   from:
     description: >-
-      The address from which this host connects to servers of MariaDB. It also works on hosts without this module: all
-      servers let the address in.
+      The address from which this host connects to MariaDB servers. It also works on hosts without this module: all
+      servers allow the address.
     anyOf: [{$ref: "#/$defs/address"}, {type: array, items: {$ref: "#/$defs/address"}}]
   allow:
-    description: More addresses that can connect to this server, and networks of the sizes 8, 16 and 24.
+    description: More addresses that can connect to this server, and networks with a prefix length of 8, 16 or 24.
     type: array
     items: {$ref: "#/$defs/address"}
   clients:
-    description: All that can connect, from `from` of all hosts and `allow`. There is no need to change it.
+    description: All clients that can connect, collected from `allow` and each host's `from`. There is no need to change it.
     type: array
     items: {$ref: "#/$defs/address"}
 $defs:

@@ -25,7 +25,7 @@ properties:
             application. If the site also has a `root`, the application only gets requests for which there is no file.
           anyOf: [{type: string}, {type: array, minItems: 1, items: {type: string}}]
         redirect:
-          description: The address to which visitors are sent, such as `https://www.example.com`. The path stays.
+          description: The address to which visitors are sent, such as `https://www.example.com`. The path is kept.
           type: string
           pattern: ^https?://\S+$
         tls:
@@ -42,7 +42,7 @@ properties:
                 key: {description: "The private key, encrypted with `suil encrypt`.", type: string}
         headers:
           description: >-
-            Headers of the answers, besides those in `headers` for all sites. `no` leaves one out. For example,
+            Response headers, besides those in `headers` for all sites. `no` leaves one out. For example,
             `Strict-Transport-Security: no` does not bind browsers to TLS.
           $ref: "#/$defs/headers"
           default: {}
@@ -64,21 +64,21 @@ properties:
     additionalProperties: false
     properties:
       directory: {description: "The address of the authority, or `letsencrypt-test` to try it.", type: string}
-      email: {description: An address to which the authority can write., type: string}
+      email: {description: A contact address for the certificate authority., type: string}
       ca_file:
-        description: A file on the host with the certificate of the authority's own server. Only for one of your own.
+        description: A file on the host with the certificate of the authority's own server. Only for a private authority.
         $ref: "#/$defs/path"
       settings:
         description: Other settings of dehydrated, such as `KEY_ALGO` or `EAB_KID`.
         type: object
         additionalProperties: {type: [string, number]}
   headers:
-    description: Headers of the answers of all sites.
+    description: Response headers for all sites.
     $ref: "#/$defs/headers"
   limits:
     description: >-
-      Directives that limit what visitors of a site can do. They replace the stricter ones in `settings`, which count for
-      everything else, such as sites that other packages bring.
+      Directives that limit what visitors of a site can do. They replace the stricter ones in `settings`, which apply to
+      everything else, such as sites that other packages install.
     type: object
     additionalProperties: {type: [string, number]}
   settings:

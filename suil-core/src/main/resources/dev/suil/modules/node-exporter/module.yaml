@@ -1,4 +1,4 @@
-description: Measurements of the host, such as load, memory and disks, for prometheus to collect
+description: Host metrics, such as load, memory and disks, for prometheus to collect
 resources:
   # Debian recommends 50 more packages, with Python and a service that fails on hosts without such hardware.
   - file: /etc/apt/preferences.d/prometheus-node-exporter

@@ -11,7 +11,7 @@ properties:
         password: {description: "The password, encrypted with `suil encrypt`.", type: string}
         privileges:
           description: >-
-            What the user can do in databases of others: `read`, `write` or `none` for each database.
+            What the user can do in other users' databases: `read`, `write` or `none` for each database.
           type: object
           additionalProperties: {type: string}
         attributes:
@@ -43,15 +43,15 @@ properties:
     additionalProperties: {type: [string, number, boolean]}
   from:
     description: >-
-      The address from which this host connects to servers of PostgreSQL. It also works on hosts without this module: all
-      servers let the address in.
+      The address from which this host connects to PostgreSQL servers. It also works on hosts without this module: all
+      servers allow the address.
     anyOf: [{$ref: "#/$defs/address"}, {type: array, items: {$ref: "#/$defs/address"}}]
   allow:
     description: More addresses and networks that can connect to this server, with TLS and a password.
     type: array
     items: {$ref: "#/$defs/address"}
   clients:
-    description: All that can connect, from `from` of all hosts and `allow`. There is no need to change it.
+    description: All clients that can connect, collected from `allow` and each host's `from`. There is no need to change it.
     type: array
     items: {$ref: "#/$defs/address"}
   access:

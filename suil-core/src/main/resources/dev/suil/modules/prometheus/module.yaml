@@ -1,4 +1,4 @@
-description: Measurements of all hosts with node-exporter, kept for a month, and alerts for what goes wrong
+description: Metrics from all hosts with node-exporter, kept for a month, and alerts for what goes wrong
 resources:
   - package: prometheus
   - owner: root

@@ -4,16 +4,16 @@ properties:
   listen:
     description: >-
       The address and port of the web page and the API. They have no password, so only the host itself can use them by
-      default, for example through an SSH tunnel. If others should, also open the port in `firewall`.
+      default, for example through an SSH tunnel. To give others access, also open the port in `firewall`.
     type: string
     pattern: "^\\S*:[0-9]+$"
   address:
     description: >-
-      The address from which this host asks the others. With it, their firewalls open the port of node-exporter only
+      The address from which this host scrapes the others. With it, their firewalls open the port of node-exporter only
       to this host.
     type: string
   retention:
-    description: How long to keep the measurements, such as `30d` or `1y`.
+    description: How long to keep the metrics, such as `30d` or `1y`.
     type: string
     pattern: "^([0-9]+(ms|[smhdwy]))+$"
   hosts:
@@ -23,7 +23,7 @@ properties:
     items: {type: string, pattern: "^\\S+ \\S+ \\S+$"}
   jobs:
     description: >-
-      What else to collect, by name. Besides `targets`, a job takes all settings that a `scrape_config` of Prometheus has.
+      What else to collect, by name. Besides `targets`, a job takes all settings that a Prometheus `scrape_config` has.
     type: object
     additionalProperties:
       type: object
@@ -46,7 +46,7 @@ properties:
         absent: {description: Remove the alert., type: boolean, default: no}
   receiver:
     description: >-
-      Who gets the alerts: a `receiver` of Alertmanager, such as `email_configs` with a list of addresses. It also installs
+      Who gets the alerts: an Alertmanager `receiver`, such as `email_configs` with a list of addresses. It also installs
       Alertmanager on this host. Without it, alerts are only on the web page.
     type: object
   options:

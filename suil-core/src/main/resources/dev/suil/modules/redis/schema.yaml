@@ -11,7 +11,7 @@ properties:
   persistence:
     description: >-
       What a restart of the host keeps: `snapshots` keeps the data of the last snapshot, which is at most an hour old if
-      little changes, and a minute if much does. `log` also keeps everything until a second before. `none` keeps nothing.
+      little changes, and a minute if much does. `log` also keeps everything up to the last second. `none` keeps nothing.
     enum: [snapshots, log, none]
   settings:
     description: >-
@@ -23,8 +23,8 @@ properties:
       anyOf: [{$ref: "#/$defs/value"}, {type: array, items: {$ref: "#/$defs/value"}}]
   from:
     description: >-
-      The address from which this host connects to servers of Redis. It also works on hosts without this module: all
-      servers let the address in.
+      The address from which this host connects to Redis servers. It also works on hosts without this module: all
+      servers allow the address.
     anyOf: [{$ref: "#/$defs/address"}, {type: array, items: {$ref: "#/$defs/address"}}]
   allow:
     description: More addresses and networks that can connect to this server.
@@ -32,8 +32,8 @@ properties:
     items: {$ref: "#/$defs/address"}
   clients:
     description: >-
-      All that can connect, from `from` of all hosts and `allow`. There is no need to change it. Redis itself does not
-      check addresses, so others need the module `firewall` to be kept out.
+      All clients that can connect, collected from `allow` and each host's `from`. There is no need to change it. Redis itself does not
+      check addresses, so you need the module `firewall` to keep others out.
     type: array
     items: {$ref: "#/$defs/address"}
 $defs:

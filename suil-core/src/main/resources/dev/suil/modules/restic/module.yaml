@@ -22,7 +22,7 @@ resources:
         mode: "0644"
         when: ssh_key or host_key
 
-      # If the repository cannot be reached or has another password, this fails before the next items change anything.
+      # If the repository cannot be reached or has a different password, this fails before the next items change anything.
       - command: |
           found=$(restic cat config 2>&1) || restic init || { echo "$found"; exit 1; }
         name: restic repository

@@ -4,7 +4,7 @@ required: [repository, password]
 properties:
   repository:
     description: >-
-      Where the backups are, as restic writes it: a folder such as `/srv/backup`, or `sftp:backup@example.com:/srv/{node}`,
+      Where the backups are, in restic's notation: a folder such as `/srv/backup`, or `sftp:backup@example.com:/srv/{node}`,
       `rest:https://example.com/{node}` or `s3:https://s3.example.com/backup/{node}`. `{node}` stands for the name of the
       node. Each host should have its own repository.
     type: string
@@ -39,7 +39,7 @@ properties:
     additionalProperties: {type: string}
   schedule:
     description: >-
-      When to back up, as in a timer of systemd: `04:00` or `Mon..Fri 22:00`. It starts up to half an hour later.
+      When to back up, as in a systemd timer: `04:00` or `Mon..Fri 22:00`. It starts up to half an hour later.
     type: string
   keep:
     description: How many backups to keep, such as `daily` or `within`, as for `restic forget`. Older ones are removed.

@@ -25,7 +25,7 @@ resources:
       Host *
           {{ client | lines("{key} {value}") | indent }}
 
-  # The socket would listen on another port than the server.
+  # The socket would listen on a different port from the server.
   - service: ssh.socket
     running: no
     enabled: no

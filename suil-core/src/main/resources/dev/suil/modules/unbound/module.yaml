@@ -8,7 +8,7 @@ vars:
   others: "{{ allow | without(['127.0.0.1', '::1']) }}"
 resources:
   - package: [unbound, dns-root-data, ca-certificates, bind9-dnsutils]
-  # unbound opens its ports only at its start.
+  # unbound opens its ports only at startup.
   - file: /etc/unbound/unbound.conf.d/listen.conf
     template: listen.conf
     mode: "0644"
@@ -23,13 +23,13 @@ resources:
     enabled: yes
   - run_handlers: yes
 
-  # Another port means that another program answers the questions of the host.
+  # Another port means that another program answers the host's queries.
   - when: settings.port == 53
     resources:
       - file: /etc/resolv.conf
         template: resolv.conf
         mode: "0644"
-        # The host must not lose names, for example in a network that allows only its own resolvers.
+        # The host must not lose name resolution, for example in a network that allows only its own resolvers.
         validate: |
           ! getent -s dns ahosts deb.debian.org >/dev/null ||
           dig @$(sed -n 's/^nameserver //p' %s) deb.debian.org | grep -q 'status: NOERROR' || {

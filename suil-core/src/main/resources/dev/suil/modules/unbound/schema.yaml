@@ -2,7 +2,7 @@ type: object
 additionalProperties: false
 properties:
   allow:
-    description: The addresses and networks that can ask this resolver, besides this host.
+    description: The addresses and networks that can query this resolver, besides this host.
     type: array
     items: {type: string, pattern: "^[0-9a-fA-F.:]+(/[0-9]+)?$"}
   hosts:
@@ -12,7 +12,7 @@ properties:
     type: array
     items: {type: string, pattern: "^[0-9a-fA-F.:]+\\s+[^\\s.]+(\\.[^\\s.]+)*$"}
   records:
-    description: "Other records as in a zone file, with complete names: `example.com. MX 10 mail.example.com.`"
+    description: "Other records as in a zone file, with fully qualified names: `example.com. MX 10 mail.example.com.`"
     type: array
     items: {type: string, pattern: "^[^']+$"}
   zones:
@@ -24,7 +24,7 @@ properties:
   forward:
     description: >-
       Other resolvers, by the zone for which they are asked. `.` is everything. A server with a name, such as
-      `9.9.9.9#dns.quad9.net`, is asked with TLS. Answers about other zones than `.` need no signature.
+      `9.9.9.9#dns.quad9.net`, is queried over TLS. Answers about zones other than `.` need no signature.
     type: object
     additionalProperties: {type: array, minItems: 1, items: {type: string, pattern: "^\\S+$"}}
   search:

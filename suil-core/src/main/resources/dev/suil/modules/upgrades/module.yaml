@@ -1,4 +1,4 @@
-description: Security and stable updates of Debian that install themselves every day
+description: Debian's security and stable updates, installed automatically every day
 resources:
   - package: unattended-upgrades
   # Read after the files of the package, so these values win.

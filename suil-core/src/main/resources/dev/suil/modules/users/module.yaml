@@ -41,7 +41,7 @@ resources:
       - user: "{{ key }}"
         absent: yes
         remove_home: "{{ item.remove_home }}"
-      # The next new user may get the same number, and would own these files.
+      # The next new user may get the same ID, and would own these files.
       - directory: "/home/{{ key }}"
         owner: root
         group: root

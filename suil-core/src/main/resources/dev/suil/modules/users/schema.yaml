@@ -30,13 +30,13 @@ properties:
             The hash of a password for sudo and the console, as `openssl passwd -6` prints it. Default: no password is
             valid.
           type: string
-        uid: {description: The number of the user., type: integer, minimum: 0}
+        uid: {description: The numeric user ID., type: integer, minimum: 0}
         absent:
           description: >-
-            This person has left: suil ends all processes and removes the user. The files in the home stay, and only root
+            This person has left: suil ends all processes and removes the user. The files in the home directory stay, and only root
             can read them.
           type: boolean
-        remove_home: {description: "With `absent`, also remove the home.", type: boolean}
+        remove_home: {description: "With `absent`, also remove the home directory.", type: boolean}
   groups:
     description: Groups to create, by name.
     type: object
@@ -45,7 +45,7 @@ properties:
       type: object
       additionalProperties: false
       properties:
-        gid: {description: The number of the group., type: integer, minimum: 0}
+        gid: {description: The numeric group ID., type: integer, minimum: 0}
         absent: {description: Remove the group., type: boolean}
 $defs:
   name: {type: string, pattern: "^[a-z_][a-z0-9_.-]*$"}

@@ -3,7 +3,7 @@ fail2ban:
   settings:
     banaction: nftables
     banaction_allports: nftables[type=allports]
-    # Each time longer for the same address
+    # Each ban of the same address lasts longer
     bantime.increment: true
     bantime.maxtime: 1w
   jails:

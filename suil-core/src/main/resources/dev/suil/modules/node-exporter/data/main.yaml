@@ -9,6 +9,6 @@ firewall:
       ports: [9100]
       from: !LOOKUP {field: prometheus.address}
 
-# Without a host that has prometheus, only this host itself may ask.
+# Without a host that has prometheus, only this host itself may read the metrics.
 prometheus:
   address: 127.0.0.1
