@@ -307,7 +307,7 @@ abstract class ConnectorContract {
         }
         TransportException refused = refused(TestSettings.to("127.0.0.1", free, "u").retries(2));
         assertThat(refused.kind()).isEqualTo(Kind.UNREACHABLE);
-        assertThat(refused).hasMessageContaining("refuses").hasMessageContaining(String.valueOf(free));
+        assertThat(refused).hasMessageContaining("refused").hasMessageContaining(String.valueOf(free));
         assertThat(refused.hint()).contains("sshd");
     }
 
