@@ -16,6 +16,9 @@ public final class Wrapping {
 
     private static final Pattern WORD = Pattern.compile("\\G( *+)([^ ]++)");
 
+    /** The start of a word that was cut. A longer one stays, because too much of the line would be lost. */
+    private static final Pattern LAST_LETTERS = Pattern.compile("(?<=\\P{L})\\p{L}{1,15}$");
+
     private Wrapping() {}
 
     /** Wraps each line of {@code text} at spaces, and indents the lines that continue it. */
@@ -83,10 +86,14 @@ public final class Wrapping {
                 .toList();
     }
 
-    /** Cuts {@code line} to {@code width} columns. If it is longer, it ends with an ellipsis. */
+    /** Cuts {@code line} to {@code width} columns. If it is longer, it ends with an ellipsis after a whole word. */
     static String cut(String line, int width) {
-        int end = fitting(line, width);
-        return end == line.length() ? line : line.substring(0, fitting(line, width - 1)) + CUT;
+        if (fitting(line, width) == line.length()) {
+            return line;
+        }
+        String start = line.substring(0, fitting(line, width - 1));
+        boolean inWord = Character.isLetter(line.codePointAt(start.length()));
+        return (inWord ? LAST_LETTERS.matcher(start).replaceFirst("") : start) + CUT;
     }
 
     /** The number of characters of {@code text} that fit; at least one. */

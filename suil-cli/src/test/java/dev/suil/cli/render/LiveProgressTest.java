@@ -68,7 +68,7 @@ final class LiveProgressTest {
 
         live.on(new RunEvent.OperationStarted("a.very.long.name.example.com", "nginx", "file /x", "write /x"));
 
-        assertThat(written()).endsWith("\n  a.very.long.…  apply  0 s  nginx: wr…\n");
+        assertThat(written()).endsWith("\n  a.very.long.…  apply  0 s  nginx: …\n");
     }
 
     @Test

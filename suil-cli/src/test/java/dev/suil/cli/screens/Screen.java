@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A terminal in tmux that runs {@code suil}. Tests send keys to it and read its screen. */
@@ -91,9 +92,13 @@ final class Screen implements AutoCloseable {
 
     /** Waits until {@code text} is on the screen. */
     Screen showing(String text) {
+        return showing(Pattern.compile(text, Pattern.LITERAL));
+    }
+
+    Screen showing(Pattern text) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         seen = text();
-        while (!seen.contains(text)) {
+        while (!text.matcher(seen).find()) {
             assertThat(System.nanoTime())
                     .as("time until '%s'; the screen: %s", text, seen)
                     .isLessThan(end);
@@ -123,11 +128,16 @@ final class Screen implements AutoCloseable {
                         .stripTrailing() + "\n";
     }
 
-    /** The lines that were too long, so that the terminal broke them at its edge. */
-    List<String> overflowing() {
-        int columns =
-                Integer.parseInt(tmux("display-message", "-p", "#{pane_width}").strip());
-        return text().lines().filter(line -> line.length() > columns).toList();
+    int columns() {
+        return Integer.parseInt(tmux("display-message", "-p", "#{pane_width}").strip());
+    }
+
+    /** Saves the text in {@code target/screens}, and fails if the terminal had to break a line at its edge. */
+    void check(String name) throws IOException {
+        int columns = columns();
+        Path saved = Files.createDirectories(Path.of("target/screens"));
+        Files.writeString(saved.resolve(name + "-" + columns + ".txt"), seen);
+        assertThat(seen.lines()).allMatch(line -> line.length() <= columns, "fits " + columns + " columns");
     }
 
     /** All text with its colours, as escape sequences. */

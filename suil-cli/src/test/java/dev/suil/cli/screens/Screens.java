@@ -8,11 +8,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -20,14 +23,20 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code -Dsuil.screens=write} writes the files again.
  */
 @Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class Screens {
 
-    private static final Path GOLDEN = Path.of("src/test/resources/screens");
+    static final Path GOLDEN = Path.of("src/test/resources/screens");
 
     private Path folder = Path.of("");
 
     /** Creates the site in {@code folder}. */
     protected abstract Site site(Path folder) throws IOException;
+
+    /** The widths of the terminal for the interactive mode and the live progress. */
+    protected IntStream widths() {
+        return IntStream.of(80);
+    }
 
     @BeforeEach
     void make() throws IOException {
@@ -43,10 +52,11 @@ public abstract class Screens {
         }
     }
 
-    @Test
-    void userPicksARoleAndReviewsAndAppliesItsChanges() throws IOException {
+    @ParameterizedTest
+    @MethodSource("widths")
+    void userPicksARoleAndReviewsAndAppliesItsChanges(int columns) throws IOException {
         try (Site site = site(folder);
-                Screen screen = Screen.start(folder, 80, 30, "screen", site.workspace())) {
+                Screen screen = Screen.start(folder, columns, 30, "screen", site.workspace())) {
             screen.showing("2 of 2\nrole:");
             compare("interactive-list", screen);
             screen.send("e", "b")
@@ -63,6 +73,7 @@ public abstract class Screens {
             screen.send("a", "Enter").showing("Type 'yes'").send("no", "Enter").showing("nothing was applied");
             screen.send("a", "Enter").send("yes", "Enter").showing("(exit 0)");
             assertThat(screen.text()).contains("3 changed");
+            screen.check("interactive-whole");
         }
     }
 
@@ -91,10 +102,11 @@ public abstract class Screens {
         }
     }
 
-    @Test
-    void dumbTerminalAcceptsTypedChoices() throws IOException {
+    @ParameterizedTest
+    @MethodSource("widths")
+    void dumbTerminalAcceptsTypedChoices(int columns) throws IOException {
         try (Site site = site(folder);
-                Screen screen = Screen.start(folder, 80, 30, "dumb", site.workspace())) {
+                Screen screen = Screen.start(folder, columns, 30, "dumb", site.workspace())) {
             screen.showing("to quit:")
                     .send("base", "Enter")
                     .showing("What now?")
@@ -113,17 +125,18 @@ public abstract class Screens {
                 Screen screen = Screen.start(
                         folder, columns, 50, "screen", site.workspace(), "apply", "--role", "web", "--dry-run")) {
             screen.showing("(exit 0)");
-            compare("dry-run-" + columns, screen);
+            compare("dry-run", screen);
             assertThat(screen.coloured()).contains("\u001B[32m+Welcome");
         }
     }
 
-    @Test
-    void oneOfThreeNodesFailsAndTheLastIsNotReached() throws IOException {
+    @ParameterizedTest
+    @MethodSource("widths")
+    void oneOfThreeNodesFailsAndTheLastIsNotReached(int columns) throws IOException {
         try (Site site = site(folder);
                 Screen screen = Screen.start(
                         folder,
-                        80,
+                        columns,
                         50,
                         "screen",
                         site.workspace(),
@@ -145,7 +158,7 @@ public abstract class Screens {
     }
 
     private void compare(String name, Screen screen) throws IOException {
-        assertThat(screen.overflowing()).isEmpty();
+        screen.check(name);
         String shown = screen.seen()
                 .replace(folder.toString(), "/tmp/suil-12345678")
                 // A longer time can move to the next line.
@@ -153,7 +166,7 @@ public abstract class Screens {
                 .replaceAll(" +\\(?(\\d+ min )?\\d+(\\.\\d+)? m?s\\b\\)? *", " TIME ")
                 .replaceAll("\\d{8}T\\d{6}Z", "WHEN")
                 .replaceAll(" +\n", "\n");
-        Path golden = GOLDEN.resolve(name + ".txt");
+        Path golden = GOLDEN.resolve(name + "-" + screen.columns() + ".txt");
         if ("write".equals(System.getProperty("suil.screens"))) {
             Files.writeString(golden, shown);
         }
