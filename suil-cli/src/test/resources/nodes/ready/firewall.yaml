@@ -27,6 +27,17 @@ works: |
   ask 5432 refused
   ask 9100 silence
   ask 81 silence
+  # Each of these removes all tables.
+  for action in start reload restart stop; do
+    systemctl $action nftables
+    nft list table inet suil | grep -q 'dport 22' || { echo "no rules after $action"; exit 1; }
+  done
+  ask 81 silence
+  # A firewall that was stopped stays off.
+  systemctl stop suil-firewall
+  systemctl start nftables
+  ask 81 refused
+  systemctl start suil-firewall
 # A port that was removed from the data is closed, like one that is declared absent.
 change:
   firewall:

@@ -44,7 +44,7 @@ steps:
         absent: yes
     state: |
       nft list table inet suil 2>&1 | head -n 1
-      ls /etc/suil/firewall /etc/systemd/system | grep -e nft -e suil-firewall || echo none
+      find /etc/suil/firewall /etc/systemd/system ! -type d | grep -e nft -e suil-firewall || echo none
     expected: |
       Error: No such file or directory
       none

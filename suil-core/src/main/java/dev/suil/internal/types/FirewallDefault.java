@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The firewall: a table of nftables that accepts what the {@link FirewallRules} say and nothing else, and a unit that
- * loads it at boot. suil changes no other table, and no configuration of nftables itself.
+ * loads it at boot. suil changes no other table, and no rules of the service nftables.
  *
  * @param policy what happens to all other packets, {@code drop} or {@code reject}; null to remove the firewall
  */
@@ -33,6 +33,9 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
 
     private static final String UNIT = "suil-firewall.service";
     private static final String UNIT_FILE = "/etc/systemd/system/" + UNIT;
+    private static final String DROP_IN_FOLDER = "/etc/systemd/system/nftables.service.d";
+    private static final String DROP_IN_FILE = DROP_IN_FOLDER + "/suil-firewall.conf";
+    private static final String READ_UNITS = "systemctl daemon-reload\n";
 
     /** A fact that only this resource reads, and only if it switches the firewall on. */
     static final Fact<?, ?> DECLARED = FilesSource.content(UNIT_FILE, null);
@@ -62,7 +65,9 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
             }
             """;
 
-    /** The service nftables removes all tables when it restarts or reloads. This unit then loads its own again. */
+    private static final String LOAD =
+            "nft -f " + TABLE + " && nft -s list table inet suil | sha256sum >/run/suil-firewall";
+
     private static final String SERVICE = """
             [Unit]
             Description=Firewall rules of suil
@@ -71,20 +76,26 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
             Wants=network-pre.target
             Before=network-pre.target
             After=suil-undo.service nftables.service
-            PartOf=nftables.service
-            ReloadPropagatedFrom=nftables.service
 
             [Service]
             Type=oneshot
             RemainAfterExit=yes
             ExecStart=%2$s
             ExecReload=%2$s
-            ExecStop=/bin/sh -c 'nft delete table inet suil'
+            ExecStop=/bin/sh -c 'rm -f /run/suil-firewall; nft delete table inet suil'
 
             [Install]
             WantedBy=sysinit.target
-            """.formatted(
-            TABLE, "/bin/sh -c 'nft -f " + TABLE + " && nft -s list table inet suil | sha256sum >/run/suil-firewall'");
+            """.formatted(TABLE, "/bin/sh -c '" + LOAD + "'");
+
+    /** Dependencies between the units are not enough: none reloads an active unit when another one starts. */
+    private static final String DROP_IN = """
+            # Managed by suil. This service removes all tables, so load the rules again if suil-firewall is active.
+            [Service]
+            ExecStartPost=%1$s
+            ExecReload=%1$s
+            ExecStopPost=%1$s
+            """.formatted("-/bin/sh -c 'test -e /run/suil-firewall || exit 0; " + LOAD + "'");
 
     @Override
     public ResourceId id() {
@@ -93,14 +104,14 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
 
     @Override
     public Set<Fact<?, ?>> reads() {
-        Set<Fact<?, ?>> reads = Parts.reads(List.of(folder(), table(), unit(), service()));
+        Set<Fact<?, ?>> reads = Parts.reads(List.of(folder(), table(), unit(), dropInFolder(), dropIn(), service()));
         reads.add(LOADED);
         return reads;
     }
 
     @Override
     public Set<String> fills() {
-        return Set.of(TABLE, UNIT_FILE);
+        return Set.of(TABLE, UNIT_FILE, DROP_IN_FILE);
     }
 
     @Override
@@ -114,13 +125,20 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
         if (policy == null) {
             return parts.add("", service())
                     .add("service", unit())
+                    .add("nftables", dropIn())
                     .add("rules", table())
                     .plan();
         }
         parts.add("", makeFolder(facts))
                 .add("rules", table())
                 .add("service", unit())
+                .add("", make(dropInFolder(), facts))
+                .add("nftables", dropIn())
                 .add("", service());
+        if (!dropIn().plan(facts, force).operations().isEmpty()) {
+            Operation read = Operation.of(Messages.text("FirewallDefault.enable"), READ_UNITS);
+            parts.add("", new Plan(List.of(), List.of(read), Map.of()));
+        }
         boolean loaded = facts.get(LOADED);
         if (!loaded || !parts.plan().operations().isEmpty()) {
             parts.add("", load(loaded));
@@ -129,8 +147,8 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
         return AllOrNothing.of(
                 Messages.text("FirewallDefault.enable"),
                 parts.plan(),
-                List.of(TABLE, UNIT_FILE, enabled),
-                "systemctl daemon-reload\n");
+                List.of(TABLE, UNIT_FILE, DROP_IN_FILE, enabled),
+                READ_UNITS);
     }
 
     static DirectoryResource folder() {
@@ -139,7 +157,11 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
 
     /** Creates the folder if it is missing, without a change of its own. */
     static Plan makeFolder(Facts facts) {
-        Plan folder = folder().plan(facts, false);
+        return make(folder(), facts);
+    }
+
+    private static Plan make(DirectoryResource directory, Facts facts) {
+        Plan folder = directory.plan(facts, false);
         return new Plan(List.of(), folder.operations(), folder.predicted());
     }
 
@@ -163,6 +185,16 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
         return policy == null
                 ? FileResource.absent(UNIT_FILE)
                 : FileResource.of(UNIT_FILE, Bytes.of(SERVICE), Attributes.ANY);
+    }
+
+    private static DirectoryResource dropInFolder() {
+        return DirectoryResource.of(DROP_IN_FOLDER, Attributes.ANY);
+    }
+
+    private FileResource dropIn() {
+        return policy == null
+                ? FileResource.absent(DROP_IN_FILE)
+                : FileResource.of(DROP_IN_FILE, Bytes.of(DROP_IN), Attributes.ANY);
     }
 
     /** The unit at boot. It is started, or reloaded, only once all files are there. */
