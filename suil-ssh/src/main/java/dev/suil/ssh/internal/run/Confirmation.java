@@ -37,6 +37,7 @@ final class Confirmation {
     private final Duration limit;
     private boolean failed;
     private boolean undone;
+    private boolean undoneAlone;
 
     /** When the confirmation began. The host lost a broken connection no later than that. */
     private Instant noticed = Instant.now();
@@ -55,6 +56,11 @@ final class Confirmation {
     /** Whether the host has undone the apply. */
     boolean isUndone() {
         return undone;
+    }
+
+    /** Whether the host has undone the apply by itself, while it had no connection. */
+    boolean isUndoneAlone() {
+        return undoneAlone;
     }
 
     /** Makes the host save everything that is changed through {@code channel}. */
@@ -103,6 +109,7 @@ final class Confirmation {
                     login.refusal() == null ? "" : Messages.text("Confirmation.cannotLogIn", login.refusal()) + "\n");
         }
         undone = true;
+        undoneAlone = true;
         context.stop();
         throw new NodeFailure(
                 Messages.text(

@@ -263,6 +263,11 @@ final class NodeRun {
         try {
             confirmation.confirm(applier.channel());
         } catch (NodeFailure next) {
+            if (confirmation.isUndoneAlone() && !state.remaining.isEmpty()) {
+                // The check found differences because the host had already undone the changes.
+                state.remaining = List.of();
+                failure = null;
+            }
             failure = failure == null ? next : failure.and(next);
         }
         if (confirmation.isUndone()) {

@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.suil.internal.plan.Declarations;
 import dev.suil.resource.Operation;
@@ -100,6 +101,33 @@ final class RunEngineConfirmTest extends RunEngineFixture {
 
         assertThat(undo("a")).isEmpty();
         assertThat(root.resolve("keys")).hasContent("new\n");
+    }
+
+    @Test
+    void changesThatTheHostUndidAreNotReportedAsStillDifferent() {
+        inputs.module("m", () -> declare(file("keys", "new\n")));
+        watcher = event -> {
+            if (event instanceof RunEvent.StepStarted step && step.step() == RunEvent.Step.FACTS_AGAIN) {
+                assertThatNoException().isThrownBy(() -> letTheHostGiveUp("a"));
+            }
+        };
+
+        assertThat(apply().nodes()).containsEntry("a", NodeResult.FAILED);
+
+        assertThat(root.resolve("keys")).hasContent("old\n");
+        assertThat(ended("a").message()).startsWith("the host undid this apply by itself");
+    }
+
+    /** Ends the shell of the apply, and runs the host's watcher again with a limit of one second. */
+    private void letTheHostGiveUp(String node) throws IOException, InterruptedException {
+        ProcessBuilder host = new ProcessBuilder("sh", "-ec", """
+                read -r watcher <"$(echo "$SUIL_NODE_STATE"/undo.*/watcher)"
+                shell=$(tr '\\0' '\\n' <"/proc/$watcher/cmdline" | tail -n 2 | head -n 1)
+                kill -KILL "$shell" "$watcher"
+                sh "$SUIL_NODE_STATE"/undo.*/undo.sh watch "$shell" 1
+                """);
+        host.environment().put("SUIL_NODE_STATE", nodes.state(node).toString());
+        assertThat(host.start().waitFor()).isZero();
     }
 
     /** What the host keeps to undo an apply. */
