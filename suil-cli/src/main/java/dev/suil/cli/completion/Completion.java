@@ -158,6 +158,7 @@ public final class Completion {
             case "NODE" -> plain(names.nodes());
             case "INVENTORY|NODE" -> positionals.contains("host") ? plain(names.nodes()) : Stream.of(FILES);
             case "MODULE" -> plain(names.modules());
+            case "PHASE" -> plain(names.phases());
             case "PATTERN" -> Stream.concat(plain(names.nodes()), plain(List.of("label.")));
             case "RUN" -> Stream.concat(plain(List.of("last")), plain(names.runs()));
             case "last" -> Stream.concat(plain(List.of("last")), plain(names.runs()));

@@ -12,6 +12,8 @@ public interface Known {
 
     List<String> modules();
 
+    List<String> phases();
+
     /** The names of recorded runs, newest first. */
     List<String> runs();
 

@@ -1,5 +1,6 @@
 package dev.suil.cli.completion;
 
+import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.OpenWorkspace.ModuleName;
@@ -51,6 +52,16 @@ public final class WorkspaceNames implements Known {
         return known(() -> workspace.get().modules().stream()
                 .map(ModuleName::name)
                 .sorted()
+                .toList());
+    }
+
+    @Override
+    public List<String> phases() {
+        // Every run lists all phases, so one node is enough.
+        return known(() -> nodes().stream()
+                .limit(1)
+                .flatMap(node -> workspace.get().resolveForReading(Run.node(node), KeyPath.ROOT).phases().stream())
+                .map(Directory.Phase::name)
                 .toList());
     }
 

@@ -85,6 +85,13 @@ final class CompletionTest {
     }
 
     @Test
+    void offersAllPhasesInTheirOrder() throws IOException {
+        file("site/data/common.yaml", "phases: [{name: first, when: {role: db}}, {name: rest}]\n");
+
+        assertThat(words("apply --all --phase |")).containsExactly("first", "rest");
+    }
+
+    @Test
     void usedOptionIsOfferedAgainOnlyIfItIsRepeatable() {
         assertThat(words("apply --role web --limit x --|"))
                 .contains("--limit", "--confirm", "--verbose")
