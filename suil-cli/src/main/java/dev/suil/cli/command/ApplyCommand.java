@@ -32,6 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** {@code suil apply}: shows a run, shows what it would change, or applies it. */
@@ -153,11 +154,23 @@ final class ApplyCommand implements Subcommand {
         return when.equals("later");
     }
 
+    /** Finds typos while the OS is unknown: an OS can only add modules that the workspace has. */
+    private static void requireModules(OpenWorkspace workspace, Set<String> modules) {
+        for (String module : new TreeSet<>(modules)) {
+            Set<String> known = workspace.moduleNames();
+            if (!known.contains(module)) {
+                throw CommandException.usage(
+                        Messages.text("TestCommand.noModule", module), Suggest.hint(module, known));
+            }
+        }
+    }
+
     private static int show(Run run, RunSettings settings, Invocation invocation) {
         OpenWorkspace workspace = invocation.open();
         Directory resolved = CheckedRuns.check(workspace, workspace.resolveForReading(run, KeyPath.ROOT));
         SuilException.throwIfAny(resolved.problems());
         SuilException.throwIfAny(settings.problems(resolved));
+        requireModules(workspace, settings.modules());
         if (!invocation.json()) {
             invocation.warn(resolved.warnings());
         }
