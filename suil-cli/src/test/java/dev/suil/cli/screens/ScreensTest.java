@@ -17,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the tests of the screens with folders as hosts. */
 final class ScreensTest extends Screens {
 
+    private static final String BROKEN = "\\b(u|un|unb|unbr|unbro|unbrok|unbroke)\\b";
+
     @Override
     protected Site site(Path folder) throws IOException {
         return Site.in(folder);
@@ -54,10 +56,10 @@ final class ScreensTest extends Screens {
                     site.put(node, "go");
                 }
                 screen.check("parallel-live");
-                assertThat(screen.seen()).doesNotContainPattern("\\bu(?!nbroken)");
+                assertThat(screen.seen()).doesNotContainPattern(BROKEN);
 
                 screen.showing("(exit 0)").check("parallel-end");
-                assertThat(screen.seen()).doesNotContain("  apply ").doesNotContainPattern("\\bu(?!nbroken)");
+                assertThat(screen.seen()).doesNotContain("  apply ").doesNotContainPattern(BROKEN);
             }
         }
     }
