@@ -89,7 +89,7 @@ record Checksum(String algorithm, String value) {
         return wanted(url) + "sum=" + algorithm + "sum file=" + file + "\n" + """
                 is=$($sum < "$file")
                 if [ "${is%% *}" != "$wanted" ]; then
-                  echo "the file has another checksum: its $sum is ${is%% *}" >&2
+                  echo "the file has a different checksum: its $sum is ${is%% *}" >&2
                   exit 1
                 fi
                 """;

@@ -69,7 +69,7 @@ record Fetched(String url, String checksum) implements FileContent {
                 + (checksum.isEmpty() ? "" : Checksum.of(checksum).verify(url, file));
     }
 
-    /** Script lines that fail if {@code file}, a shell word, has another checksum. */
+    /** Script lines that fail if {@code file}, a shell word, has a different checksum. */
     static String verify(String checksum, String file) {
         return Checksum.of(checksum).verify("", file);
     }
