@@ -26,12 +26,12 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * Writes {@code TypedResources}, with which a module in Java declares resources, from the records of the resource types:
- * {@code resources.file("/etc/motd").content("Hello")}. The build runs it before it compiles.
+ * Generates {@code TypedResources} from the resource type records. Java modules use it to declare resources, as in
+ * {@code resources.file("/etc/motd").content("Hello")}. The build runs this generator before compiling.
  */
 public final class WriteItems {
 
-    /** Names that are words of Java. */
+    /** Replacements for names that are Java keywords. */
     private static final Map<String, String> RENAMED = Map.of("package", "packages", "default", "defaultLocale");
 
     private static final String PACKAGE = "dev.suil.module";
@@ -54,7 +54,7 @@ public final class WriteItems {
         String source = new WriteItems(Path.of(arguments[1])).source(Path.of(arguments[0]));
         Path target = Files.createDirectories(Path.of(arguments[2], PACKAGE.split("\\.")));
         Path file = target.resolve("TypedResources.java");
-        // A file that stays as it is need not be compiled again.
+        // An unchanged file need not be recompiled.
         if (!Files.exists(file) || !Files.readString(file).equals(source)) {
             Files.writeString(file, source);
         }
@@ -124,7 +124,7 @@ public final class WriteItems {
         };
     }
 
-    /** The components of a record, with those of records that are components. */
+    /** The components of a record, including those of nested records. */
     private List<Field> fields(ClassTree record) throws IOException {
         List<Field> fields = new ArrayList<>();
         for (Tree member : record.getMembers()) {
@@ -167,7 +167,7 @@ public final class WriteItems {
         return "";
     }
 
-    /** The string that {@code expression} stands for. */
+    /** The string that {@code expression} evaluates to. */
     private String constant(ExpressionTree expression, ClassTree here) throws IOException {
         if (expression instanceof LiteralTree literal) {
             return String.valueOf(literal.getValue());
@@ -192,7 +192,7 @@ public final class WriteItems {
         throw new IllegalStateException("there is no constant " + name);
     }
 
-    /** The class of that name; empty if its source is not among the records. */
+    /** The class with that name; empty if its source is not among the records. */
     private Optional<ClassTree> parse(String name) throws IOException {
         if (!read.containsKey(name)) {
             Path file = records.resolve(name + ".java");
@@ -217,13 +217,13 @@ public final class WriteItems {
                         .replaceAll(part -> part.group(1).toUpperCase(Locale.ROOT)));
     }
 
-    /** The key in a {@code module.yaml}, as {@code RecordField} has it. */
+    /** The key in a {@code module.yaml}, as {@code RecordField} derives it. */
     private static String key(String name) {
         String plain = name.endsWith("_") ? name.substring(0, name.length() - 1) : name;
         return plain.replaceAll("(?<!^)([A-Z])", "_$1").toLowerCase(Locale.ROOT);
     }
 
-    /** A description as a comment. */
+    /** Formats a description as a comment. */
     private static String doc(String text, String indent) {
         String escaped = text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
         String marked = Pattern.compile("`([^`]*)`")

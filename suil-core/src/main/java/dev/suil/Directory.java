@@ -14,7 +14,7 @@ public interface Directory {
     /**
      * A phase of the run.
      *
-     * @param parallel how many of its nodes run at the same time, at least 1
+     * @param parallel how many of its nodes run in parallel, at least 1
      * @param maxFailures how many nodes may fail before no more are started
      * @param nodes the names of its nodes, in order
      */
@@ -30,7 +30,7 @@ public interface Directory {
     /** All phases in order, including those without nodes. */
     List<Phase> phases();
 
-    /** The nodes in the order of the run: by phase, then by name. */
+    /** The nodes in run order: by phase, then by name. */
     List<Node> nodes();
 
     /** The names of all nodes that lookups searched, sorted. */
@@ -40,8 +40,8 @@ public interface Directory {
     List<Problem> warnings();
 
     /**
-     * The problems of nodes that are left out, and of files that no node needs. Empty if the directory comes from
-     * {@link OpenWorkspace#resolve}, which throws them.
+     * Problems in omitted nodes, and in files that no node needs. Empty if this {@code Directory} comes from
+     * {@link OpenWorkspace#resolve}, which throws them instead.
      */
     List<Problem> problems();
 
@@ -51,11 +51,12 @@ public interface Directory {
     Map<Phase, List<Node>> plan();
 
     /**
-     * Resolves a node of this directory again for {@code os}, which was just read from its host. This finds its layers,
-     * modules, lookups and phase again. It reads no other node, and changes neither the other nodes nor this directory.
+     * Resolves a node in this {@code Directory} again for {@code os}, which was just read from its host. This
+     * recomputes its layers, modules, lookups and phase. It reads no other node, and changes neither the other nodes
+     * nor this object.
      *
-     * @throws SuilException if its data is wrong on that OS
-     * @throws IllegalArgumentException if the directory does not have the node
+     * @throws SuilException if its data is invalid on that OS
+     * @throws IllegalArgumentException if this {@code Directory} does not contain the node
      */
     Node probed(String name, OsFacts os);
 }

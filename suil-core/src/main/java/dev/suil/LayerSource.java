@@ -6,19 +6,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Provides layers from outside the workspace, such as a CMDB or the output of Terraform. A source answers for paths as
- * if the layer were a file there, such as {@code data/nodes/web-01.example.com.yaml}. It can also provide the OS of a
- * node, as {@code facts/<node>/suil.yaml}.
+ * Provides layers from outside the workspace, such as a CMDB or Terraform output. A source serves each layer as if it
+ * were a file at a path such as {@code data/nodes/web-01.example.com.yaml}. It can also provide the OS of a node, as
+ * {@code facts/<node>/suil.yaml}.
  *
  * <p>A workspace asks for each folder and each path once, from several threads, and again when it is
- * {@linkplain OpenWorkspace#refresh refreshed}. It sets no time limit. Exceptions other than {@link IOException} reach
- * the caller of the workspace.
+ * {@linkplain OpenWorkspace#refresh refreshed}. It sets no timeout. Exceptions other than {@link IOException} propagate
+ * to the caller of the workspace.
  */
 public interface LayerSource {
 
     /**
-     * The names in a folder: of layers, as if they were files, and of folders that contain layers. Empty if the source
-     * does not have the folder. suil uses this method to find nodes and roles.
+     * Lists a folder: its layers, named as if they were files, and its subfolders that contain layers. Empty if the
+     * source does not have the folder. suil uses this method to find nodes and roles.
      *
      * @param folder relative to the workspace, such as {@code data/nodes}
      */
@@ -32,14 +32,14 @@ public interface LayerSource {
     Optional<Text> read(String path) throws IOException;
 
     /**
-     * Reads all layers below a folder at once, for a source that answers slowly. Before a run that needs every node,
-     * suil calls this method for the folder of the node files and for {@code facts}. If it returns layers, suil does
-     * not call {@link #read} for paths below that folder.
+     * Reads all layers under a folder at once, for a slow source. Before a run that needs every node, suil calls this
+     * method for the folder that holds the node files and for {@code facts}. If it returns layers, suil does not call
+     * {@link #read} for paths under that folder.
      *
      * @param folder relative to the workspace, such as {@code data/nodes}
-     * @return the layers by their path below the folder: {@code web-01.example.com.yaml} in {@code data/nodes},
-     *     {@code web-01.example.com/suil.yaml} in {@code facts}; empty, the default, if suil must call {@link #read}
-     *     for each layer
+     * @return the layers by their path relative to the folder, such as {@code web-01.example.com.yaml} in
+     *     {@code data/nodes} or {@code web-01.example.com/suil.yaml} in {@code facts}; empty, the default, if suil must
+     *     call {@link #read} for each layer
      */
     default Optional<Map<String, Text>> readAll(String folder) throws IOException {
         return Optional.empty();

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 public interface Node extends NodeView {
 
     /**
-     * A module of a node.
+     * A module assigned to a node.
      *
-     * @param requiredBy the module that requires it; null if a list of the node names it
+     * @param requiredBy the module that requires it; null if the node lists it directly
      * @param requires the modules that it requires on this node
-     * @param code the name of its code: that of the module, unless {@code modules.yaml} chooses a version for this node
+     * @param code the name of its code: the module name, unless {@code modules.yaml} chooses a version for this node
      */
     public record NodeModule(String name, @Nullable String requiredBy, Set<String> requires, String code) {
 
@@ -62,7 +62,7 @@ public interface Node extends NodeView {
     /** The name of the phase that the node belongs to. */
     String phase();
 
-    /** The labels of the node and of its role. If both have a label, the value of the node wins. */
+    /** The node's labels and its role's labels. If both set the same label, the node's value wins. */
     @Override
     Map<String, String> labels();
 
@@ -80,13 +80,13 @@ public interface Node extends NodeView {
     @Override
     List<String> moduleNames();
 
-    /** The settings for the connection to the host. */
+    /** The host's connection settings. */
     Mapping deployment();
 
     /** The configuration of each module, in run order. Secrets are encrypted. */
     Mapping config();
 
-    /** All merged data, including that of modules that the node does not have. */
+    /** All merged data, including data for modules that the node does not have. */
     Mapping data();
 
     /** The value at {@code path} in the data or in {@code deployment}. */
@@ -99,33 +99,35 @@ public interface Node extends NodeView {
     /**
      * Returns the value at {@code path} in the data or in {@code deployment} as a {@code type}: a string, number,
      * boolean, enum, record, or a map or list of plain values. The rules are as strict as for the configuration of a
-     * Java module. With {@link Value} as the type, the result has its place in the files. A secret is returned as its
+     * Java module. With {@link Value} as the type, the result includes its source location. A secret is returned as its
      * digest.
      *
-     * @param path dotted, such as {@code nginx.sites.0.port}
-     * @throws SuilException if the value is absent, empty or of another type, with the path and the place
+     * @param path a dotted path, such as {@code nginx.sites.0.port}
+     * @throws SuilException if the value is absent, empty or of another type; includes the path and location
      * @throws IllegalArgumentException if {@code path} is not a dotted path
      */
     <T> T get(String path, Class<T> type);
 
     /**
-     * Like {@link #get(String, Class)}, but returns nothing if the value is absent or empty.
+     * Like {@link #get(String, Class)}, but returns an empty {@code Optional} if the value is absent or empty.
      *
      * @throws SuilException if the value is of another type
      */
     <T> Optional<T> find(String path, Class<T> type);
 
     /**
-     * Returns the list at {@code path}, with each item as an {@code item}; an empty list if it is absent or empty.
+     * Returns the list at {@code path}, with each item converted to the type {@code item}; an empty list if it is
+     * absent or empty.
      *
-     * @throws SuilException if it is not a list, or items are of another type, with every problem
+     * @throws SuilException if it is not a list, or items are of another type; lists every problem
      */
     <T> List<T> list(String path, Class<T> item);
 
     /**
      * Returns the configuration of a module as a record, with the same rules as for a Java module.
      *
-     * @throws SuilException if the node does not have the module, or its configuration does not fit, with every problem
+     * @throws SuilException if the node does not have the module, or its configuration does not match the type; lists
+     *     every problem
      */
     <T> T config(String module, Class<T> type);
 }

@@ -19,7 +19,7 @@ import java.util.SortedSet;
 
 /**
  * An open workspace: programs use it to resolve, check, plan and apply. It reads each file once, when it first needs
- * it, and merges layers that nodes share once for all runs. So it does not see later changes of a file before
+ * it, and merges layers that nodes share once for all runs. So it does not see later changes to a file until you call
  * {@link #refresh}. Thread-safe. Only suil implements this interface; later versions may add methods.
  */
 public interface OpenWorkspace {
@@ -28,10 +28,10 @@ public interface OpenWorkspace {
     record NodeName(String name, String role) {}
 
     /**
-     * The nodes of the workspace.
+     * The nodes in the workspace.
      *
      * @param list sorted by name
-     * @param problems the problems of the nodes that are left out
+     * @param problems the problems found in the omitted nodes
      */
     record NodeNames(List<NodeName> list, List<Problem> problems) {
         public NodeNames {
@@ -41,19 +41,18 @@ public interface OpenWorkspace {
     }
 
     /**
-     * A module of the workspace.
+     * A module in the workspace.
      *
      * @param requires the modules that it requires, on any OS
-     * @param source where it comes from: a folder of the workspace, a Git address, or {@code data only}
+     * @param source where it comes from: a workspace folder, a Git URL, or {@code data only}
      */
     record ModuleName(String name, List<String> requires, String source) {}
 
     /**
-     * Explains where the values of a run come from.
+     * Explains where a run's values come from.
      *
-     * @param list one explanation for each node, in the order of the run; empty for a node that has no value at the
-     *     path
-     * @param problems the problems of the nodes that are left out
+     * @param list one explanation for each node, in run order; empty for a node that has no value at the path
+     * @param problems the problems found in the omitted nodes
      */
     record Explanations(List<Explanation> list, List<Problem> problems) {
         public Explanations {
@@ -69,7 +68,7 @@ public interface OpenWorkspace {
      * @param modules how many modules have code
      * @param unchecked what could not be checked and what to do about it, one sentence each
      * @param problems the errors
-     * @param warnings what is odd but not an error
+     * @param warnings findings that are suspicious but are not errors
      */
     record Checked(int nodes, int modules, List<String> unchecked, List<Problem> problems, List<Problem> warnings) {
         public Checked {
@@ -79,20 +78,20 @@ public interface OpenWorkspace {
         }
     }
 
-    /** The folder of the workspace. */
+    /** The workspace folder. */
     Path root();
 
     /**
-     * Returns this workspace with {@code code} as the code of a module. So a program can have modules on its own class
-     * path. If the module also has a folder, its data, templates and files are used.
+     * Returns this workspace with {@code code} as the code of a module. This lets a program supply modules from its own
+     * class path. If the module also has a folder, its data, templates and files are used.
      */
     OpenWorkspace with(String module, Module<?> code);
 
     /**
      * Returns the current state of the workspace: this object if no file that it has read changed, otherwise a new one,
-     * which keeps all unchanged files. This object stays as it is.
+     * which reuses all unchanged files. This object is not modified.
      *
-     * @throws SuilException if {@code data/common.yaml} is missing or wrong now, or a source of layers fails
+     * @throws SuilException if {@code data/common.yaml} is now missing or invalid, or a layer source fails
      */
     OpenWorkspace refresh();
 
@@ -103,55 +102,55 @@ public interface OpenWorkspace {
     Set<Path> inputs();
 
     /**
-     * Computes the data of all nodes of a run.
+     * Computes the data for all nodes in a run.
      *
-     * @throws SuilException if the data is wrong, with every problem of every node
-     * @throws CancelledException if this thread is interrupted meanwhile
+     * @throws SuilException if the data is invalid; lists the problems in all nodes
+     * @throws CancelledException if this thread is interrupted
      */
     default Directory resolve(Run run) {
         return resolve(run, Map.of());
     }
 
     /**
-     * Computes the data of all nodes of a run.
+     * Computes the data for all nodes in a run.
      *
-     * @param probed the OS of nodes, just read from their hosts; used instead of the cached OS
-     * @throws SuilException if the data is wrong, with every problem of every node
-     * @throws CancelledException if this thread is interrupted meanwhile
+     * @param probed the OS by node name, freshly read from the hosts; used instead of the cached OS
+     * @throws SuilException if the data is invalid; lists the problems in all nodes
+     * @throws CancelledException if this thread is interrupted
      */
     Directory resolve(Run run, Map<String, OsFacts> probed);
 
     /**
-     * Resolves all nodes of a run that have no problems, for a program that only reads data. {@link Directory#problems}
-     * has the problems of the others.
+     * Resolves all nodes in a run that have no problems, for a program that only reads data. {@link Directory#problems}
+     * lists the other nodes' problems.
      *
-     * @param part the path that the program reads; problems with other data of a node are ignored. {@link KeyPath#ROOT}
-     *     for all data
-     * @throws SuilException if an assignment of the run is wrong
+     * @param part the path that the program reads; problems in the rest of a node's data are ignored.
+     *     {@link KeyPath#ROOT} for all data
+     * @throws SuilException if one of the run's overrides is invalid
      */
     Directory resolveForReading(Run run, KeyPath part);
 
     /**
-     * Resolves a run although the OS of some nodes is unknown. A lookup that finds nothing is not a problem, because
-     * the value may be in an OS layer. The result is enough to connect to the nodes and read their OS.
+     * Resolves a run even if the OS of some nodes is unknown. A lookup that finds nothing is not reported, because the
+     * value may be in an OS layer. The result is enough to connect to the nodes and read their OS.
      *
-     * @throws SuilException if the data is wrong in any other way
+     * @throws SuilException if the data is invalid in any other way
      */
     default Directory resolveProvisionally(Run run) {
         return resolveProvisionally(run, Map.of());
     }
 
     /**
-     * Like {@link #resolveProvisionally(Run)}, with the OS of some nodes.
+     * Like {@link #resolveProvisionally(Run)}, but accepts the OS for some nodes.
      *
-     * @param probed the OS of nodes, just read from their hosts; used instead of the cached OS
-     * @throws SuilException if the data is wrong in any other way
+     * @param probed the OS by node name, freshly read from the hosts; used instead of the cached OS
+     * @throws SuilException if the data is invalid in any other way
      */
     Directory resolveProvisionally(Run run, Map<String, OsFacts> probed);
 
     /**
-     * Checks all nodes, modules and exports, as far as this is possible without their hosts. This can compile and run the
-     * code of modules. Errors in the workspace are part of the result, and never cause an exception.
+     * Checks all nodes, modules and exports, as far as this is possible without their hosts. This can compile and run
+     * module code. Errors in the workspace are part of the result, and never cause an exception.
      */
     default Checked check() {
         return WholeWorkspace.check(this);
@@ -162,7 +161,7 @@ public interface OpenWorkspace {
      *
      * @param node the name of a node
      * @param shell runs scripts on its host
-     * @throws SuilException if the node's data is wrong, or has secrets
+     * @throws SuilException if the node's data is invalid, or has secrets
      * @throws IOException if the host cannot be read
      */
     default NodePlan plan(String node, Shell shell) throws IOException {
@@ -183,7 +182,7 @@ public interface OpenWorkspace {
                 shell);
     }
 
-    /** All nodes with readable files, sorted by name, and the problems of the others. */
+    /** Returns all nodes with readable files, sorted by name, and the other nodes' problems. */
     NodeNames nodes();
 
     /** The names of all node files, valid or not, sorted. Does not read the files. */
@@ -193,26 +192,26 @@ public interface OpenWorkspace {
     List<String> roles();
 
     /**
-     * The modules of the workspace in run order: those with a folder, those in modules.yaml, and those that any list
-     * names. Modules that are required on only one OS are included.
+     * The workspace's modules in run order: those with a folder, those in modules.yaml, and those that any list names.
+     * Modules that are required on only one OS are included.
      *
-     * @throws SuilException if the required modules are wrong, for example in a circle
+     * @throws SuilException if the module dependencies are invalid, for example circular
      */
     List<ModuleName> modules();
 
     /** The names of all modules, sorted: those with a folder, those in modules.yaml, and those that any list names. */
     SortedSet<String> moduleNames();
 
-    /** The exports of common.yaml, by name: each a jq expression, or a mapping with the key {@code nix}. */
+    /** The exports in common.yaml, by name. Each is a jq expression, or a mapping with the key {@code nix}. */
     Map<String, Value> exports();
 
     /**
      * Explains, for each node of {@code run}, where the value at {@code path} comes from. A lookup that finds nothing
-     * is not a problem here, because the explanation contains the answer of each node. Problems with other data are
+     * is not reported here, because the explanation contains the answer from each node. Problems with other data are
      * ignored.
      *
      * @param path starts with the name of a module or {@code deployment}; not the root
-     * @throws SuilException if an assignment of the run is wrong
+     * @throws SuilException if one of the run's overrides is invalid
      */
     Explanations explain(Run run, KeyPath path);
 }

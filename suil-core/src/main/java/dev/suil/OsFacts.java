@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param family {@code debian}, {@code redhat}, {@code suse}, {@code alpine}, {@code arch}, ...
  * @param release {@code VERSION_ID} as written, or else the codename, or else {@code rolling}
- * @param distribution {@code ID} of os-release; null if it is missing
+ * @param distribution {@code ID} from os-release; null if it is missing
  * @param codename {@code VERSION_CODENAME}; null if it is missing
  * @param arch the architecture as {@code uname -m} prints it; null if it is unknown
  */
@@ -44,7 +44,7 @@ public record OsFacts(
         return dot < 0 ? release : release.substring(0, dot);
     }
 
-    /** The known values by name, in the order of {@code facts/<node>/suil.yaml}. */
+    /** The known values by name, in the order used in {@code facts/<node>/suil.yaml}. */
     public Map<String, String> asMap() {
         Map<String, String> map = new LinkedHashMap<>();
         map.put("family", family);

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
  * load balancer.
  *
  * @param on selects the nodes on which it runs
- * @param command a line of shell, in which {@code {{ ... }}} inserts data of the changed node
- * @param origin the place where the command is written
+ * @param command a shell command line, in which {@code {{ ... }}} inserts the changed node's data
+ * @param origin the command's source location
  */
 public record PhaseCommand(Predicate<? super NodeView> on, String command, Origin origin) {}

@@ -28,24 +28,24 @@ public record PhaseRule(
 
     /** A number or a percentage of nodes. */
     public record Amount(int number, boolean percent) {
-        /** The number of nodes that this amount means for a phase of {@code nodes} nodes: at least one. */
+        /** Converts this amount to a node count for a phase with {@code nodes} nodes. Returns at least 1. */
         public int of(int nodes) {
             return Math.max(1, percent ? (int) ((long) nodes * number / 100) : number);
         }
     }
 
-    /** A phase of the nodes for which {@code when} is true. Its nodes run one after another. */
+    /** Creates a phase that selects the nodes for which {@code when} is true. Its nodes run one at a time. */
     public static PhaseRule of(String name, Predicate<? super NodeView> when) {
         return new PhaseRule(name, when, new Amount(1, false), 0, null, null, PROGRAM);
     }
 
-    /** A phase of the nodes that no other phase selects. Its nodes run one after another. */
+    /** Creates a phase for the nodes that no other phase selects. Its nodes run one at a time. */
     public static PhaseRule rest(String name) {
         return new PhaseRule(name, null, new Amount(1, false), 0, null, null, PROGRAM);
     }
 
     /**
-     * The same phase, with up to {@code nodes} of its nodes at the same time.
+     * Returns a copy with the parallelism set to {@code nodes}.
      *
      * @param nodes at least 1
      */
@@ -56,14 +56,14 @@ public record PhaseRule(
         return new PhaseRule(name, when, new Amount(nodes, false), maxFailures, before, after, origin);
     }
 
-    /** The same phase, with commands before and after each changed node. */
+    /** Returns a copy that runs these commands before and after each changed node. */
     public PhaseRule around(@Nullable PhaseCommand before, @Nullable PhaseCommand after) {
         return new PhaseRule(name, when, parallel, maxFailures, before, after, origin);
     }
 
     /**
      * Compares only the names, which are unique in a run. Handwritten because phases are map keys, and the generated
-     * {@code equals} of a record slows down the start.
+     * {@code equals} of a record slows down startup.
      */
     @Override
     public boolean equals(@Nullable Object other) {

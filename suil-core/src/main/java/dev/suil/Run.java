@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the nodes that suil works on, and the nodes that their lookups search. Start with {@link #role},
- * {@link #node} or {@link #all}; the other methods return a changed {@code Run}.
+ * {@link #node} or {@link #all}; the other methods return a modified copy.
  *
  * @param kind the meaning of {@code name}
  * @param name the role or the node; empty for all nodes
- * @param limits each a glob over names, or {@code label.X=V}; with {@code !} before it, it excludes nodes
- * @param only the names of the nodes to select from those that match the rest; empty for all
+ * @param limits each is a glob over names, or {@code label.X=V}; a leading {@code !} excludes nodes
+ * @param only the names of the nodes to select from those that match the other criteria; empty for all
  * @param phase the name of the phase whose nodes to select; null for all
- * @param shard the part of the nodes to select; null for all
+ * @param shard the subset of nodes to select; null for all
  * @param scope the nodes that lookups search; null for the value of {@code lookups} in common.yaml
  * @param overrides {@code PATH=VALUE} layers above all others, lowest first
  * @param where must be true for each selected node; null for all
@@ -36,7 +36,7 @@ public record Run(
         @Nullable Predicate<? super Node> where,
         List<PhaseRule> phases) {
 
-    /** The kinds of a run: one role, one node, or all nodes. */
+    /** What a run covers: one role, one node, or all nodes. */
     public enum Kind {
         ROLE,
         NODE,
@@ -45,12 +45,12 @@ public record Run(
 
     /** The nodes that lookups search. This does not change which nodes are selected. */
     public enum Scope {
-        /** The nodes of the run: those of the role, the one node, or all. */
+        /** The run's own nodes: the role's nodes, the single node, or all nodes. */
         RUN,
-        /** Every node of the workspace. */
+        /** Every node in the workspace. */
         WORKSPACE;
 
-        /** The name for {@code --scope} and in common.yaml. */
+        /** The name used with {@code --scope} and in common.yaml. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -80,13 +80,13 @@ public record Run(
         return of(Kind.NODE, node);
     }
 
-    /** Selects every node of the workspace. */
+    /** Selects every node in the workspace. */
     public static Run all() {
         return of(Kind.ALL, "");
     }
 
     /**
-     * Selects only nodes that match this limit or another one. With {@code !} before it, the limit excludes the nodes
+     * Selects only nodes that match this limit or another one. With a leading {@code !}, the limit excludes the nodes
      * that match.
      *
      * @param limit a glob over names, or {@code label.X=V}
@@ -105,12 +105,15 @@ public record Run(
         return new Run(kind, name, limits, List.copyOf(nodes), phase, shard, scope, overrides, where, phases);
     }
 
-    /** Selects only the nodes of one phase, or all with null. It is an error if the run has no node in that phase. */
+    /**
+     * Selects only the nodes of one phase; null selects all phases. It is an error if the run has no node in that
+     * phase.
+     */
     public Run phase(@Nullable String phase) {
         return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases);
     }
 
-    /** Selects only one part of the nodes of each phase, or all with null. All parts together select each node once. */
+    /** Selects only one shard of each phase's nodes; null selects all nodes. Each node is in exactly one shard. */
     public Run shard(@Nullable Shard part) {
         return new Run(kind, name, limits, only, phase, part, scope, overrides, where, phases);
     }
@@ -133,7 +136,7 @@ public record Run(
      * Selects only nodes for which {@code condition} and all earlier conditions are true. It is not an error if no node
      * is left.
      *
-     * <p>suil evaluates the condition after it has resolved all nodes of the run, so it reports the problems of all of
+     * <p>suil evaluates the condition after it has resolved all nodes in the run, so it reports the problems of all of
      * them. If the OS of a node is unknown, the node has only part of its data.
      * {@link OpenWorkspace#resolveProvisionally} selects such a node without evaluating the condition.
      */
@@ -156,7 +159,7 @@ public record Run(
         return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases);
     }
 
-    /** The role of a run of one role; null for other runs. */
+    /** The selected role; null if this run does not select by role. */
     public @Nullable String role() {
         return kind == Kind.ROLE ? name : null;
     }

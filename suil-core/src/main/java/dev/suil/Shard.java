@@ -22,7 +22,10 @@ public record Shard(int index, int count) {
         }
     }
 
-    /** Reads {@code 2/3}; empty if the format is wrong, or the first number is larger than the second. */
+    /**
+     * Parses a string such as {@code 2/3}. Returns empty if the format is invalid or the first number is larger than
+     * the second.
+     */
     public static Optional<Shard> parse(String text) {
         Matcher matcher = TEXT.matcher(text);
         if (!matcher.matches()) {
@@ -33,7 +36,7 @@ public record Shard(int index, int count) {
         return index > count ? Optional.empty() : Optional.of(new Shard(index, count));
     }
 
-    /** The items of this part: every {@code count}-th one, so the sizes of the parts differ by at most one. */
+    /** Returns the items in this shard: every {@code count}-th item, so shard sizes differ by at most one. */
     public <T> List<T> of(List<T> items) {
         List<T> members = new ArrayList<>();
         for (int i = index - 1; i < items.size(); i += count) {

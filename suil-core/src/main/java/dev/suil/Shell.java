@@ -3,8 +3,7 @@ package dev.suil;
 import java.io.IOException;
 
 /**
- * Runs scripts on a host, for plans without SSH: with {@code sh -c}, {@code kubectl exec}, a chroot, or the agent of a
- * cloud.
+ * Runs scripts on a host, for plans without SSH: with {@code sh -c}, {@code kubectl exec}, a chroot, or a cloud agent.
  *
  * <pre>{@code
  * Shell shell = script -> {
@@ -20,7 +19,7 @@ import java.io.IOException;
 public interface Shell {
 
     /**
-     * Runs a script that only reads.
+     * Runs a read-only script.
      *
      * @param script POSIX sh, to run as root. If possible, write it to the standard input of {@code sh}: Linux limits
      *     an argument to 128 KiB

@@ -11,11 +11,11 @@ public final class Suil {
     private Suil() {}
 
     /**
-     * Computes the data of all nodes of a run.
+     * Computes the data for all nodes in a run.
      *
      * @param workspace the folder that contains {@code data/common.yaml}, on any file system
-     * @throws SuilException if the data is wrong, with every problem of every node
-     * @throws CancelledException if this thread is interrupted meanwhile
+     * @throws SuilException if the data is invalid; lists the problems in all nodes
+     * @throws CancelledException if this thread is interrupted
      */
     public static Directory resolve(Path workspace, Run run) {
         return open(workspace).resolve(run);
@@ -25,29 +25,29 @@ public final class Suil {
      * Opens a workspace, to resolve several runs or to use its other methods. Modules from Git repositories come from
      * the cache folder in which {@code suil install} puts them for the current user.
      *
-     * @throws SuilException if {@code data/common.yaml} is missing or wrong
+     * @throws SuilException if {@code data/common.yaml} is missing or invalid
      */
     public static OpenWorkspace open(Path workspace) {
         return open(workspace, CacheFolder.standard(System.getenv()), List.of());
     }
 
     /**
-     * Opens a workspace with another cache folder.
+     * Opens a workspace with a custom cache folder.
      *
      * @param cache the folder that contains the modules from Git repositories
-     * @throws SuilException if {@code data/common.yaml} is missing or wrong
+     * @throws SuilException if {@code data/common.yaml} is missing or invalid
      */
     public static OpenWorkspace open(Path workspace, Path cache) {
         return open(workspace, cache, List.of());
     }
 
     /**
-     * Opens a workspace with layers from other sources. If two sources, or a source and a file, have the same layer,
-     * that is a problem.
+     * Opens a workspace with layers from other sources. It is an error if two sources, or a source and a file, provide
+     * the same layer.
      *
      * @param cache the folder that contains the modules from Git repositories
      * @param sources provide layers in addition to the files
-     * @throws SuilException if {@code data/common.yaml} is missing or wrong
+     * @throws SuilException if {@code data/common.yaml} is missing or invalid
      */
     public static OpenWorkspace open(Path workspace, Path cache, List<LayerSource> sources) {
         return new LayeredWorkspace(workspace, cache, sources);

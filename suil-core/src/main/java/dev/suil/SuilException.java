@@ -4,7 +4,7 @@ import dev.suil.problem.Problem;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Thrown if the data of a workspace is wrong. Contains all problems that were found, not only the first. */
+/** Thrown if the data of a workspace is invalid. Contains all problems that were found, not only the first. */
 public final class SuilException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first program of {@code docs/embedding.md} works with only suil-core and its dependencies. */
+/** The first program in {@code docs/embedding.md} works with only suil-core and its dependencies. */
 @Tag("slow")
 class EmbeddingTest {
 
@@ -71,7 +71,7 @@ class EmbeddingTest {
                 .containsExactlyInAnyOrderElementsOf(jars);
     }
 
-    /** suil-core and those of its jars whose names match. */
+    /** A class path with suil-core and the dependency jars that match {@code names}. */
     private static String classPath(String names) throws IOException {
         return CLASSES
                 + jars().filter(jar -> name(jar).matches(names))

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Cached modules are resolved like the modules of the workspace. */
+/** Cached modules are resolved like the workspace's own modules. */
 @NullMarked
 class GitModulesResolveTest {
 

@@ -108,7 +108,7 @@ class LayersFromElsewhereTest {
                 .startsWith("data/nodes/" + A + ".json: node " + A + ": the node has no role");
     }
 
-    /** Layers by path, as a CMDB might have them. */
+    /** Layers by path, as a CMDB might store them. */
     private record Cmdb(Map<String, String> layers) implements LayerSource {
         @Override
         public Set<String> names(String folder) {
@@ -181,7 +181,7 @@ class LayersFromElsewhereTest {
     }
 
     @Test
-    void aSourceThatFailsIsAProblemWithThePath() {
+    void failingSourceIsReportedWithThePath() {
         LayerSource failing = new LayerSource() {
             @Override
             public Set<String> names(String folder) throws IOException {

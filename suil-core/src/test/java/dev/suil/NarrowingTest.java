@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes with an address each. The host of web-1 has a file with all of them. */
+/** Uses three nodes with one address each. A file on web-1 lists all three addresses. */
 final class NarrowingTest {
 
     private static final Map<String, Set<String>> ALL = Map.of("hosts.all", Set.of("db-1", "web-1", "web-2"));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code before} and {@code after} of a phase: where they run and what they are. */
+/** Tests a phase's {@code before} and {@code after} commands: what runs, and on which nodes. */
 final class PhaseCommandsTest {
 
     @TempDir
@@ -56,7 +56,7 @@ final class PhaseCommandsTest {
     }
 
     @Test
-    void aSelectorWithoutNodesIsAProblem() throws IOException {
+    void selectorWithoutNodesIsReported() throws IOException {
         phase("{on: {role: lbs}, command: x}");
 
         assertThatThrownBy(this::before)
@@ -67,7 +67,7 @@ final class PhaseCommandsTest {
     }
 
     @Test
-    void aMisspeltVariableIsAProblem() throws IOException {
+    void misspeltVariableIsReported() throws IOException {
         phase("{on: {role: lb}, command: 'disable {{ nod.name }}'}");
 
         assertThatThrownBy(this::before)

@@ -67,7 +67,7 @@ final class ShellPlanTest {
     }
 
     @Test
-    void otherOutputOfTheShellDoesNotMatter() throws IOException {
+    void unrelatedShellOutputIsIgnored() throws IOException {
         NodePlan plan = open().plan("a", script -> shell("echo Welcome; " + script + "echo bye"));
 
         assertThat(plan.isEmpty()).isFalse();

@@ -1,4 +1,4 @@
-/** Example user code, outside the packages of suil. */
+/** Example user code, outside suil's packages. */
 @NullMarked
 package org.example;
 

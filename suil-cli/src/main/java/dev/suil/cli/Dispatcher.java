@@ -28,12 +28,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the command in the arguments, and turns errors into messages and an exit code. */
+/** Runs the command named in the arguments, and turns errors into messages and an exit code. */
 final class Dispatcher {
 
     private static final String VERSION = "--version";
 
-    /** The options that are valid before the name of a command. */
+    /** The options that are valid before the command name. */
     private static final Definition LEADING = Definition.of("", "")
             .with(Options.COMMON)
             .with(Option.flag(VERSION, "").orLetter("-V"))

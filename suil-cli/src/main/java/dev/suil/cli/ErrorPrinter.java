@@ -32,7 +32,7 @@ final class ErrorPrinter {
     }
 
     /**
-     * Reports the error of a command.
+     * Reports a command's error.
      *
      * @param command the command whose help to recommend; null for none
      * @param json whether to print the error as JSON too

@@ -15,14 +15,15 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The program {@code suil}. */
+/** The {@code suil} program. */
 public final class Main {
 
     private Main() {}
 
     /** Runs a command and ends the process with its exit code. */
     public static void main(String[] args) {
-        // The start script sets these properties: Java detects a terminal only if all three streams are terminals.
+        // The start script sets these properties, because Java detects a terminal only if all three streams are
+        // terminals.
         boolean terminal = Boolean.getBoolean("suil.terminal");
         boolean errTerminal = Boolean.getBoolean("suil.terminal.err");
         ProcessContext context = new ProcessContext(
@@ -60,7 +61,7 @@ public final class Main {
         Output err = new Output(context.err());
         int exitCode;
         if (args.equals(List.of("--version")) || args.equals(List.of("-V"))) {
-            out.stream().println("suil " + version()); // first, because it needs nothing else
+            out.stream().println("suil " + version()); // handled first, because it depends on nothing else
             exitCode = ExitCode.OK;
         } else {
             exitCode = new Dispatcher(context, out.stream(), err.stream()).run(args);

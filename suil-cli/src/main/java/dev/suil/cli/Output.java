@@ -9,8 +9,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the process's two output streams, in UTF-8 and buffered. An error of the stream never stops a run. A closed
- * pipe ({@code suil config --all | head}) is ignored. Other errors, such as a full disk, are reported at the end.
+ * One of the process's two output streams, in UTF-8 and buffered. A stream error never stops a run. A closed pipe
+ * ({@code suil config --all | head}) is ignored. Other errors, such as a full disk, are reported at the end.
  */
 final class Output {
 

@@ -30,7 +30,7 @@ final class Rehearsal {
         try {
             Path workspace = ExampleWorkspace.copyTo(scratch.resolve("example"));
             knowOs(workspace);
-            Map<String, String> env = new HashMap<>(System.getenv()); // as a real start does
+            Map<String, String> env = new HashMap<>(System.getenv()); // as in a real launch
             env.keySet().removeIf(name -> name.startsWith("SUIL_"));
             env.put("SUIL_CACHE_DIR", scratch.resolve("cache").toString());
             ProcessContext quiet = new ProcessContext(
@@ -64,7 +64,7 @@ final class Rehearsal {
         }
     }
 
-    /** Saves an OS for every node: suil checks the declarations of modules only for nodes with a known OS. */
+    /** Saves an OS for every node, because suil checks module declarations only for nodes with a known OS. */
     private static void knowOs(Path workspace) throws IOException {
         FactsFolder facts = new FactsFolder(workspace);
         for (Node node : Suil.resolve(workspace, Run.all()).nodes()) {

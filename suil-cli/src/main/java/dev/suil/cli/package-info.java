@@ -1,7 +1,7 @@
 /**
- * The command {@code suil}. {@link dev.suil.cli.Main} finds and runs the command. {@code command} has one file for each
- * command. {@code render} converts the results of the libraries to text and JSON. All logic of runs is in the
- * libraries, so a program that embeds suil lacks only the terminal.
+ * The {@code suil} command. {@link dev.suil.cli.Main} finds and runs the command. {@code command} has one file for each
+ * command. {@code render} converts the results of the libraries to text and JSON. All run logic is in the libraries, so
+ * a program that embeds suil lacks only the terminal interface.
  */
 @NullMarked
 package dev.suil.cli;

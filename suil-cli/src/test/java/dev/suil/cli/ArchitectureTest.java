@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/** Checks which packages may use which others. {@code docs/architecture.md} has the reasons. */
+/** Checks which packages may depend on each other. {@code docs/architecture.md} explains why. */
 @AnalyzeClasses(packages = "dev.suil", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
 
-    /** Classes of java.net that only name a place or load classes. They do not connect to anything by themselves. */
+    /** Classes in java.net that only name a location or load classes. They do not connect to anything by themselves. */
     private static final Set<String> NAMES_OF_PLACES = Set.of(
             "URI",
             "URL",
@@ -150,7 +150,7 @@ final class ArchitectureTest {
                 .resideInAPackage(library);
     }
 
-    /** Classes that a module of the build produced, from its folder or its jar. */
+    /** Classes that a Maven module produced, from its folder or its jar. */
     private static DescribedPredicate<JavaClass> belongTo(String module) {
         return describe(
                 "belong to " + module,

@@ -61,7 +61,7 @@ final class EditCommandTest {
     }
 
     @Test
-    void secretThatTheEditorAddsIsEncryptedAndTheOthersStay() throws IOException {
+    void addedSecretIsEncryptedAndOthersArePreserved() throws IOException {
         SuilCommand.Result result = edit("echo '    token: !SECRET \"fresh token\"' >>\"$1\"");
 
         assertThat(result.exit()).as(result.all()).isZero();
@@ -73,7 +73,7 @@ final class EditCommandTest {
     }
 
     @Test
-    void secretThatTheEditorChangesIsEncryptedAgainAndTheOthersStay() throws IOException {
+    void changedSecretIsReencryptedAndOthersArePreserved() throws IOException {
         edit("sed -i 's/old word/new word/' \"$1\"");
 
         String[] lines = before.split("\n");

@@ -25,7 +25,7 @@ final class HostileHostTest {
 
     private static final int HOSTS = 10;
 
-    /** Replaces sudo: it lets suil's shell start, reads the marker of its frames, and uses it in the answer. */
+    /** Replaces sudo: it lets suil's shell start, reads its frame marker, and uses it in the response. */
     private static final String SUDO = """
             while [ "$1" != -c ]; do shift; done
             eval "${2%%;*}"
@@ -46,7 +46,7 @@ final class HostileHostTest {
 
     static Stream<Arguments> oneHostileHostDoesNotStopTheOtherNine() {
         String endless = "tr '\\0' x </dev/zero";
-        // Valid answers with many lines, which need ten times their size as objects.
+        // Valid responses with many lines, which take ten times as much memory once parsed.
         String manyLines =
                 "for i in 1 2 3 4 5; do printf '%s begin\\n' $m; yes a | head -c 3000000; printf '\\n%s end 0\\n' $m; done";
         return Stream.of(

@@ -21,9 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Imports the inventories in {@code src/test/resources/ansible}. The file {@code expected.json} beside each has what
- * {@code ansible-inventory --host} prints for every host, with {@code --playbook-dir} and {@code --vault-password-file}
- * where they apply.
+ * Imports the inventories in {@code src/test/resources/ansible}. The file {@code expected.json} next to each one
+ * contains what {@code ansible-inventory --host} prints for every host, with {@code --playbook-dir} and
+ * {@code --vault-password-file} where they apply.
  */
 final class ImportAnsibleTest {
 
@@ -76,7 +76,7 @@ final class ImportAnsibleTest {
         assertThat(workspace.resolve(file)).exists();
     }
 
-    /** Whether the import listed the variable, a value in it, or the encrypted file that has it. */
+    /** Whether the import listed the variable, a value in it, or the encrypted file that contains it. */
     private static boolean isExplained(String variable, Set<String> explained) {
         return explained.stream().anyMatch(path -> (path + ".").startsWith("vars." + variable + "."))
                 || variable.startsWith("vault_") && explained.contains("");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The review of a change: suil saves, prints and applies plans, and shows problems at their lines. */
+/** Tests the review workflow: saving, printing and applying plans, and showing problems at their source lines. */
 @Tag("slow")
 final class MergeRequestTest {
 
@@ -158,7 +158,7 @@ final class MergeRequestTest {
     }
 
     @Test
-    void problemsAreAnnotationsOfTheirLineInAGitHubBuild() throws IOException {
+    void problemsAreAnnotatedAtTheirLineInAGitHubBuild() throws IOException {
         write("data/roles/web.yaml", "modules: [web]\nweb: [a, !nonsense b]\n");
 
         SuilCommand.Result result = suil().with(Map.of(
@@ -174,7 +174,7 @@ final class MergeRequestTest {
     }
 
     @Test
-    void aFailedOperationIsAnAnnotationOfItsResource() throws IOException {
+    void failedOperationIsAnnotatedAtItsResource() throws IOException {
         write(
                 "modules/web/module.yaml",
                 "resources:\n  - command: echo 100% full; exit 3\n    creates: " + node.root() + "/never\n");

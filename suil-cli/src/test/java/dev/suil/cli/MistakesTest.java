@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Makes typical mistakes. Each message must say what is wrong, where, and what to do, and the next run must work after
- * the test has followed that advice. {@code mistakes.txt} has the mistakes in commands and files.
+ * the test has followed that advice. {@code mistakes.txt} lists the mistakes in commands and files.
  */
 @Tag("slow")
 final class MistakesTest {
@@ -127,7 +127,7 @@ final class MistakesTest {
     }
 
     @Test
-    void variableInThePathOfAKeyIsExplained() throws IOException {
+    void variableInAKeyFilePathIsExplained() throws IOException {
         set("ssh_key", "$HOME/.ssh/key");
 
         assertThat(fails()).contains("variables are not expanded", "write ~");

@@ -49,7 +49,7 @@ class ModuleTestsTest {
         assertThat(suil.run("validate").exit()).isZero();
     }
 
-    /** Every module, also under another name. */
+    /** Tests every built-in module, both under its own name and as a renamed copy. */
     @Test
     void copyOfAReadyModulePassesItsTests() throws IOException {
         StringBuilder all = new StringBuilder("modules:\n  m:\n");

@@ -56,8 +56,8 @@ final class PublicApiTest {
     }
 
     /**
-     * Compares the API with a file, so that every change is visible in a diff. After an intended change, write the file
-     * again with {@code -Dtest=PublicApiTest -Dsuil.api=write}.
+     * Compares the API with a file, so that every change is visible in a diff. After an intended change, regenerate the
+     * file with {@code -Dtest=PublicApiTest -Dsuil.api=write}.
      */
     @ArchTest
     static void apiMatchesTheRecordedFile(JavaClasses classes) throws IOException {

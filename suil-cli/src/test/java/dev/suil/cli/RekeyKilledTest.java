@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code suil rekey} of 500 secrets in 100 files, killed at random moments. */
+/** Runs {@code suil rekey} on 500 secrets in 100 files and kills it at random moments. */
 @Tag("slow")
 final class RekeyKilledTest {
 
@@ -46,7 +46,7 @@ final class RekeyKilledTest {
             if (kill % 4 == 0) {
                 rekey(key, next.recipient(), (long) (whole * random.nextDouble()));
             } else {
-                // The most interesting moment is short: when suil replaces the files one by one.
+                // The critical window, in which suil replaces the files one by one, is short.
                 killed(key, next.recipient(), 1 + random.nextInt(FILES - 1));
             }
             int renewed = renewed(Identities.parse(key.identity()), Identities.parse(next.identity()));

@@ -26,7 +26,7 @@ final class ShardsTest {
     private static final int NODES = 10;
     private static final int SHARDS = 3;
     private static final String BROKEN = "node-05";
-    /** One connection to change a node, and one to confirm that. */
+    /** One connection to change a node, and one to confirm the change. */
     private static final int CONNECTIONS = 2;
 
     @TempDir

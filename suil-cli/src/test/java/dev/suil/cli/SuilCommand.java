@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The command {@code suil}. It runs in this process, with its own home and settings and an empty standard input.
+ * The {@code suil} command. It runs in this process, with its own home and settings and an empty standard input.
  *
  * @param folder the working directory
  * @param env the environment
@@ -108,7 +108,9 @@ public record SuilCommand(Path folder, Map<String, String> env) {
         return run(words.subList(1, words.size()).toArray(String[]::new));
     }
 
-    /** Runs a script in bash, with {@code suil} on the path. A plain call of suil runs in this process, to save time. */
+    /**
+     * Runs a script in bash, with {@code suil} on the path. A plain suil command runs in this process, to save time.
+     */
     public Result shell(String script) throws IOException {
         if (PLAIN_LINE.matcher(script).matches()) {
             return line(script);

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of a mapping in order, with the place where each key is written. Immutable. Stored in arrays, because a
- * large workspace has millions of small mappings. Large mappings also have a hash index.
+ * The entries of a mapping in order, with the source location of each key. Immutable. Stored in arrays, because a large
+ * workspace has millions of small mappings. Large mappings also have a hash index.
  *
  * @param <T> the type of the values
  */
@@ -44,7 +44,7 @@ public final class Entries<T extends Written> {
         return keys[position];
     }
 
-    /** The place where the key at {@code position} is written, in the lowest layer that has it. */
+    /** The source location of the key at {@code position}, in the lowest layer that has it. */
     public Origin keyOrigin(int position) {
         return keyOrigins[position];
     }
@@ -91,7 +91,7 @@ public final class Entries<T extends Written> {
         return List.of(keys);
     }
 
-    /** Compares keys and values in order, but not their places. */
+    /** Compares keys and values in order, but not their source locations. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Entries<?> that && Arrays.equals(keys, that.keys) && Arrays.equals(values, that.values);

@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A dotted path of mapping keys, such as {@code nginx.sites."a.b".port}. Keys that are empty or contain a dot or a
- * quote are quoted. A path that reads a value can contain positions of list items as numbers; the path of a problem
- * leaves them out.
+ * quote are quoted. A path that reads a value can contain list indexes; paths in problem reports omit them.
  */
 public record KeyPath(List<String> segments) implements Serializable {
 
@@ -24,7 +23,7 @@ public record KeyPath(List<String> segments) implements Serializable {
         return new KeyPath(List.of(segments));
     }
 
-    /** The path of {@code key} below this one. */
+    /** Returns this path with {@code key} appended. */
     public KeyPath child(String key) {
         List<String> longer = new ArrayList<>(segments.size() + 1);
         longer.addAll(segments);
@@ -49,7 +48,7 @@ public record KeyPath(List<String> segments) implements Serializable {
                 && other.segments.subList(0, segments.size()).equals(segments);
     }
 
-    /** Reads a dotted path; empty if {@code text} is not valid, for example because of an empty segment. */
+    /** Parses a dotted path; empty if {@code text} is not valid, for example because of an empty segment. */
     public static Optional<KeyPath> parse(String text) {
         List<String> segments = new ArrayList<>();
         int at = 0;

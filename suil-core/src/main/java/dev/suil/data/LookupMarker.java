@@ -28,7 +28,7 @@ public record LookupMarker(
     /** The keys of the mapping after {@code !LOOKUP}. */
     public static final List<String> KEYS = List.of("field", "nodes", "role", "ip", "format", "self", "one");
 
-    /** The generated method would take a seventh of a short run to set up. */
+    /** Handwritten, because initializing the generated method would take a seventh of a short run's time. */
     @Override
     public int hashCode() {
         return 31 * origin.file().hashCode() + origin.line();

@@ -2,7 +2,7 @@ package dev.suil.data;
 
 import org.jspecify.annotations.Nullable;
 
-/** A mapping of strings to values, in order of first appearance. {@code equals} ignores places. */
+/** A mapping of strings to values, in order of first appearance. {@code equals} ignores source locations. */
 public record Mapping(Entries<Value> entries, Origin origin) implements Value {
 
     @Override

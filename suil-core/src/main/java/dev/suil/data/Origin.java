@@ -3,7 +3,7 @@ package dev.suil.data;
 import java.io.Serializable;
 
 /**
- * The place where a value is written: file, line and column.
+ * A value's source location: file, line and column.
  *
  * @param file the file, relative to the workspace, with {@code /} between folders; or the name of another source, such
  *     as {@code --set}
@@ -12,7 +12,7 @@ import java.io.Serializable;
  */
 public record Origin(String file, int line, int column) implements Serializable {
 
-    /** The place that means all of {@code file}. */
+    /** Returns an origin that refers to the whole file. */
     public static Origin file(String file) {
         return new Origin(file, 0, 0);
     }

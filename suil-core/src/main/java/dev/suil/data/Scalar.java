@@ -4,14 +4,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A single value: a string, number, boolean or null, by the rules of YAML 1.2's core schema. It keeps the text as
- * written, because {@code 0644} can be a file mode and {@code 1.10} a version. {@code equals} ignores places.
+ * written, because {@code 0644} can be a file mode and {@code 1.10} a version. {@code equals} ignores source locations.
  *
- * @param type the type by the core schema
+ * @param type the type according to the core schema
  * @param text the text as written; for {@link Type#NULL} any text that means null, often empty
  */
 public record Scalar(Type type, String text, Origin origin) implements Value {
 
-    /** The type of a scalar by the core schema. */
+    /** A scalar's type according to the core schema. */
     public enum Type {
         TEXT,
         INTEGER,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An encrypted value. This class cannot decrypt it. A secret usually has one part, the ciphertext. It has several parts
- * if the format of a lookup inserts secrets into a longer string.
+ * if a lookup's format inserts secrets into a longer string.
  */
 public record Secret(List<Part> parts, Origin origin) implements Value {
 
@@ -18,7 +18,7 @@ public record Secret(List<Part> parts, Origin origin) implements Value {
         parts = List.copyOf(parts);
     }
 
-    /** A secret of one ciphertext. */
+    /** Creates a secret from a single ciphertext. */
     public static Secret of(byte[] ciphertext, Origin origin) {
         return new Secret(List.of(new Ciphertext(ciphertext)), origin);
     }

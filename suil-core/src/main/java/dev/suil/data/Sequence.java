@@ -4,7 +4,7 @@ import dev.suil.internal.data.AllBut;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A list of values. {@code equals} ignores places. */
+/** A list of values. {@code equals} ignores source locations. */
 public record Sequence(List<Value> items, Origin origin) implements Value {
 
     public Sequence {

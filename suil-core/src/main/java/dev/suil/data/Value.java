@@ -14,8 +14,8 @@ public sealed interface Value extends Written permits Mapping, Sequence, Scalar,
 
     /**
      * Converts the value to plain Java types, for a JSON library or a template: a {@link java.util.Map} or
-     * {@link java.util.List}, a string, number or boolean, or null. A secret becomes its digest. Numbers that JSON does
-     * not have, such as {@code 0644}, become strings.
+     * {@link java.util.List}, a string, number or boolean, or null. A secret becomes its digest. Numbers that JSON
+     * cannot represent, such as {@code 0644}, become strings.
      */
     default @Nullable Object toJava() {
         return JavaValues.of(this);

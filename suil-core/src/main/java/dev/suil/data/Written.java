@@ -1,8 +1,11 @@
 package dev.suil.data;
 
-/** Unresolved data of one layer, or merged from several. May contain lookup markers; in a layer also merge tags. */
+/**
+ * Unresolved data, from one layer or merged from several. May contain lookup markers. Data from a single layer may also
+ * contain merge tags.
+ */
 public sealed interface Written permits Value, WrittenMapping, WrittenSequence, Tagged, LookupMarker {
 
-    /** The place where the value starts, or its tag if it has one. */
+    /** The location where the value starts, or where its tag starts if it has one. */
     Origin origin();
 }

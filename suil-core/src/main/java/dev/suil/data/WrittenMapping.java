@@ -2,7 +2,7 @@ package dev.suil.data;
 
 import org.jspecify.annotations.Nullable;
 
-/** A mapping that contains a merge tag or a lookup marker, at any depth. {@code equals} ignores places. */
+/** A mapping that contains a merge tag or a lookup marker, at any depth. {@code equals} ignores source locations. */
 public record WrittenMapping(Entries<Written> entries, Origin origin) implements Written {
 
     @Override

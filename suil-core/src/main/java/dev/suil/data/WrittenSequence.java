@@ -3,7 +3,7 @@ package dev.suil.data;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A list that contains a merge tag or a lookup marker, at any depth. {@code equals} ignores places. */
+/** A list that contains a merge tag or a lookup marker, at any depth. {@code equals} ignores source locations. */
 public record WrittenSequence(List<Written> items, Origin origin) implements Written {
 
     public WrittenSequence {

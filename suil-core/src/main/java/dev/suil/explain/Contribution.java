@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The effect of one layer on a value.
  *
  * @param layer the layer
- * @param place the place of the value in the layer, or of its tag if it has one
+ * @param place the location of the value in the layer, or of its tag if it has one
  * @param tag the tag that caused the effect, which may belong to a mapping that contains the value; null for none
  * @param value the value in the layer, without its tag; not a value for this path if the layer
  *     {@linkplain #deletes deletes} it

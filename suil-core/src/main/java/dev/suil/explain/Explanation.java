@@ -3,7 +3,7 @@ package dev.suil.explain;
 import java.util.List;
 
 /**
- * Explains which layers and lookups a value of a node comes from.
+ * Explains which layers and lookups a node's value comes from.
  *
  * @param node the node's name
  * @param layers every layer that the node may have, lowest first, including those that do not exist

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file its path in the workspace, or the name of another source; contains placeholders that have no value for
  *     the node
- * @param pattern the pattern of the hierarchy that produced the path; null for a module's own data and for layers of
- *     the run
+ * @param pattern the hierarchy pattern that produced the path; null for a module's own data and for layers added by the
+ *     run
  * @param module the module that it belongs to; null for none
- * @param requiredBy the module that requires that module; null if a list of the node names it
+ * @param requiredBy the module that requires that module; null if the node lists it directly
  * @param state whether the layer is used, or why not
  */
 public record LayerLookup(

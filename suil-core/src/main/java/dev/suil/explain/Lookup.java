@@ -4,7 +4,7 @@ import dev.suil.data.LookupMarker;
 import java.util.List;
 
 /**
- * A {@code !LOOKUP} in the explained value, with the answer of each node.
+ * A {@code !LOOKUP} in the explained value, with the answer from each node.
  *
  * @param marker the lookup as written
  * @param answers one for each searched node, sorted by name, including nodes that were skipped

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer of one node to a lookup.
+ * One node's answer to a lookup.
  *
  * @param values the values as inserted into the node that has the lookup; empty if this node was skipped
  * @param skips the values that were left out, with the reasons; at least one if the whole node was skipped
@@ -21,7 +21,7 @@ public record LookupAnswer(String node, List<Value> values, List<Skip> skips) {
     /**
      * A value or a whole node that the lookup left out.
      *
-     * @param place the place of the value; null if the node has no value
+     * @param place the location of the value; null if the node has no value
      */
     public record Skip(Reason reason, @Nullable Origin place) {}
 
@@ -29,7 +29,7 @@ public record LookupAnswer(String node, List<Value> values, List<Skip> skips) {
     public enum Reason {
         /** The node's name does not match {@code nodes}. */
         NAME,
-        /** The node has another role. */
+        /** The node has a different role. */
         ROLE,
         /** {@code self} excludes the node that has the lookup, or, with {@code only}, all other nodes. */
         SELF,

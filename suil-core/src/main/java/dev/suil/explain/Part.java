@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Explains where a value, or a part of it, comes from.
  *
- * @param path the path in the node's data, with the positions of list items as keys
+ * @param path the path in the node's data, with list indexes as keys
  * @param contributions the effect of each layer that has one, lowest first
  * @param lookups the lookups that are this value, or items of this list
  * @param parts the entries of a mapping, with deleted ones last; or the items of a list

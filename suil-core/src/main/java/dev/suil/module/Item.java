@@ -12,7 +12,10 @@ public interface Item {
      */
     Item set(String field, String... values);
 
-    /** Sets the handlers that run after the resource changes: {@code reload nginx}, or a handler of the module. */
+    /**
+     * Sets the handlers that run after the resource changes, such as {@code reload nginx}, or one of the module's
+     * handlers.
+     */
     Item notifies(String... handlers);
 
     /** Sets the user that runs the operations. Default: root. */

@@ -20,7 +20,7 @@ public interface Module<C> {
      * The facts that must be read from the node before {@link #declare}, which gets them from
      * {@code resources.node().facts()}. Called with digests instead of secrets. None by default, because each resource
      * reads the facts that it needs itself. With probes, suil can only declare the resources after it has connected to
-     * the node, and reads from it once more.
+     * the node, which takes one extra read.
      */
     default Set<Fact<?, ?>> probes(C configuration, NodeContext node) {
         return Set.of();

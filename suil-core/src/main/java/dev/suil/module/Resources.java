@@ -13,18 +13,18 @@ public interface Resources extends TypedResources, ModuleFiles {
     /** Whether {@code --force} is set, so that every operation runs. */
     boolean force();
 
-    /** Declares a resource of the module's own class. If it changes, the handlers in {@code notify} run. */
+    /** Declares a resource that the module implements itself. If it changes, the handlers in {@code notify} run. */
     void add(Resource resource, String... notify);
 
     /** Defines a handler that {@code notifies} can name. */
     void handler(String name, Operation operation);
 
     /**
-     * Reports a problem that the module has found in its configuration. Nothing is applied then, but suil still looks
+     * Reports a problem that the module has found in its configuration. Nothing will be applied, but suil still looks
      * for other problems.
      *
-     * @param path the path of the wrong value in the module's configuration, such as {@code pages.0.title}, so that the
-     *     message shows its place; empty for the whole configuration
+     * @param path the path of the invalid value in the module's configuration, such as {@code pages.0.title}, so that
+     *     the message shows its location; empty for the whole configuration
      * @param message the problem; must not contain a secret
      */
     void problem(String path, String message);

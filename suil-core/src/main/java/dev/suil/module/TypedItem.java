@@ -13,7 +13,10 @@ public abstract class TypedItem<T extends TypedItem<T>> {
         this.item = item;
     }
 
-    /** Sets the handlers that run after the resource changes: {@code reload nginx}, or a handler of the module. */
+    /**
+     * Sets the handlers that run after the resource changes, such as {@code reload nginx}, or one of the module's
+     * handlers.
+     */
     public final T notifies(String... handlers) {
         item.notifies(handlers);
         return self();

@@ -5,9 +5,9 @@ import java.util.Optional;
 /**
  * The name of a handler and of its module. The host stores its pending handlers as {@code module/handler}.
  *
- * @param module the module of the handler; for {@code reload X}, {@code restart X} and {@code reboot} the module that
+ * @param module the handler's module; for {@code reload X}, {@code restart X} and {@code reboot} the module that
  *     notifies it
- * @param name as declared: {@code rebuild index}, {@code reload nginx}
+ * @param name the declared name, such as {@code rebuild index} or {@code reload nginx}
  */
 public record HandlerRef(String module, String name) {
 

@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 /**
  * The changes that an apply would make on a node.
  *
- * @param modules the plans of all selected modules, in run order; a module that runs handlers in between has several
+ * @param modules the plans of all selected modules, in run order; a module that runs handlers between resources has
+ *     several
  * @param forgotten pending handlers that are no longer declared
  * @param problems why resources would fail. {@code modules} does not contain these resources, and the plan must not be
  *     applied
@@ -38,7 +39,9 @@ public record NodePlan(
         return this;
     }
 
-    /** The plan as text: differences with diffs, the summary of each operation, and the problems. Without secrets. */
+    /**
+     * The plan as text: differences with diffs, the summary of each operation, and the problems. Secrets are omitted.
+     */
     @Override
     public String toString() {
         return PlanText.of(this);
@@ -49,7 +52,7 @@ public record NodePlan(
         return modules.stream().allMatch(ModulePlan::isEmpty);
     }
 
-    /** The resources that certainly change, whatever the operations before them do. */
+    /** The resources that are certain to change, regardless of earlier operations. */
     public Set<ResourceId> certain() {
         return modules.stream()
                 .flatMap(module -> module.resources().stream())

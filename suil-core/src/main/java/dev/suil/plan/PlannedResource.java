@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param declared the resource with digests instead of secrets
  * @param changes the differences; empty if the operations only run because of {@code --force}
- * @param operations the operations that remove the differences, in order; empty if an operation of another resource
+ * @param operations the operations that resolve the differences, in order; empty if an operation of another resource
  *     does that
  * @param with the earlier resource whose last operation also changes this one; null if this one has its own operations
  * @param notifies the handlers to run after the change
- * @param undecided whether it depends on earlier operations if the resource differs: a package may install a file that
- *     should be absent, or start a service that should run
+ * @param undecided whether the need for a change depends on earlier operations. For example, a package may install a
+ *     file that should be absent, or start a service that should run
  * @param unsettles the facts that are unknown after the operations, until they are read again
  */
 public record PlannedResource(
@@ -41,7 +41,7 @@ public record PlannedResource(
         return declared.resource().id();
     }
 
-    /** The place of the declaration in the module; null if unknown. */
+    /** The location of the declaration in the module; null if unknown. */
     public @Nullable Origin place() {
         return declared.place();
     }

@@ -8,17 +8,17 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A problem in the workspace, with everything that helps to fix it. Create it with {@link #of} and the {@code with}
+ * A problem in the workspace, with everything needed to fix it. Create it with {@link #of} and the {@code with}
  * methods.
  *
  * @param code the type of problem
  * @param message a sentence in lower case without a full stop
- * @param place the place in the files; null for none
+ * @param place the location in the files; null for none
  * @param node the first node with the problem, by name; null if the problem does not belong to particular nodes
  * @param others how many more nodes have the same problem
  * @param path the path of mapping keys, without list positions; null for none
- * @param other another place that is involved: the value in a lower layer, the first of two equal keys, or the
- *     reference to a missing file
+ * @param other a related location: the value in a lower layer, the first of two equal keys, or the reference to a
+ *     missing file
  * @param hint how to fix it
  */
 public record Problem(
@@ -32,7 +32,9 @@ public record Problem(
         @Nullable String hint)
         implements Serializable {
 
-    /** Removes control characters, because a message may quote a host, which must not control the terminal. */
+    /**
+     * Removes control characters, because a message may quote output from a host, which must not control the terminal.
+     */
     public Problem {
         message = Harmless.of(message);
         hint = hint == null ? null : Harmless.of(hint);
@@ -50,12 +52,12 @@ public record Problem(
         return new Problem(code, message, place, node, others, path, other, hint);
     }
 
-    /** The same problem, for one node. */
+    /** Returns a copy attributed to one node. */
     public Problem withNode(@Nullable String node) {
         return withNodes(node, 0);
     }
 
-    /** The same problem, for {@code node}, which is the first by name, and for {@code others} more. */
+    /** Returns a copy attributed to {@code node}, the first by name, and to {@code others} more nodes. */
     public Problem withNodes(@Nullable String node, int others) {
         return new Problem(code, message, place, node, others, path, other, hint);
     }
@@ -72,7 +74,7 @@ public record Problem(
         return new Problem(code, message, place, node, others, path, other, hint);
     }
 
-    /** The nodes with the problem, for messages: {@code web-01 and 51 more nodes}; empty if there is no node. */
+    /** The affected nodes as shown in messages, such as {@code web-01 and 51 more nodes}; empty if there is no node. */
     public String nodes() {
         if (node == null || others == 0) {
             return node == null ? "" : node;
@@ -82,7 +84,10 @@ public record Problem(
                 : Messages.text("Problem.moreNodes", node, others);
     }
 
-    /** The problem as text: place, node, path and message, then the other place and the hint, each on its own line. */
+    /**
+     * The problem as text: location, node, path and message, then the related location and the hint, each on its own
+     * line.
+     */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

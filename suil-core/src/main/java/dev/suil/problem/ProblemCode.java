@@ -2,7 +2,7 @@ package dev.suil.problem;
 
 import java.util.Locale;
 
-/** The types of problems. They are API: a code never changes. */
+/** The problem types. Codes are part of the API and never change. */
 public enum ProblemCode {
     YAML_SYNTAX,
     YAML_DUPLICATE_KEY,
@@ -71,17 +71,17 @@ public enum ProblemCode {
     /** Nix cannot build a system. */
     NIXOS_BUILD,
     SELECTOR_NOTHING,
-    /** A file of another tool cannot be imported. */
+    /** A file from another tool cannot be imported. */
     IMPORT_BAD_SOURCE,
     /** A reviewed plan no longer matches the workspace. */
     PLAN_CHANGED,
-    /** A command has wrong options or arguments. */
+    /** A command has invalid options or arguments. */
     COMMAND_USAGE,
-    /** A command failed for a reason that is not in the data. */
+    /** A command failed for a reason unrelated to the data. */
     COMMAND_FAILED,
     COMMAND_INTERRUPTED;
 
-    /** The code as shown and in JSON: {@code merge.type-mismatch}. */
+    /** The code as it appears in messages and JSON, such as {@code merge.type-mismatch}. */
     public String id() {
         String name = name().toLowerCase(Locale.ROOT);
         int dot = name.indexOf('_');

@@ -1,4 +1,6 @@
-/** Problems in a workspace. Each {@link dev.suil.problem.Problem} has a code, a place and a hint how to fix it. */
+/**
+ * Problems in a workspace. Each {@link dev.suil.problem.Problem} has a code, a location and a hint on how to fix it.
+ */
 @NullMarked
 package dev.suil.problem;
 

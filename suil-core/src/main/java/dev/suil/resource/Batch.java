@@ -3,7 +3,7 @@ package dev.suil.resource;
 import java.util.Optional;
 
 /**
- * Joins the operations of neighbouring resources of a module into one, such as packages in one transaction. It contains
+ * Joins the operations of adjacent resources in a module into one, such as packages in one transaction. It contains
  * everything that its operation does, including its standard input. Implementations must compare by value.
  */
 public interface Batch {

@@ -12,7 +12,7 @@ public final class Bytes {
 
     private final byte[] bytes;
 
-    /** Computed when first needed, and kept: a resource is planned several times, and its content may be large. */
+    /** Computed lazily and cached, because a resource is planned several times, and its content may be large. */
     private @Nullable String sha256;
 
     private Bytes(byte[] bytes) {
@@ -23,12 +23,12 @@ public final class Bytes {
         return new Bytes(bytes.clone());
     }
 
-    /** The text in UTF-8. */
+    /** Encodes {@code text} as UTF-8. */
     public static Bytes of(String text) {
         return new Bytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A copy. */
+    /** Returns a copy of the bytes. */
     public byte[] toArray() {
         return bytes.clone();
     }

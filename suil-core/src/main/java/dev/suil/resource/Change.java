@@ -2,14 +2,14 @@ package dev.suil.resource;
 
 import org.jspecify.annotations.Nullable;
 
-/** A difference between a node and what is declared, as people see it. */
+/** A difference between a node's current and desired state, as shown to users. */
 public sealed interface Change permits Change.Attribute, Change.Content {
 
-    /** The name of the difference: {@code mode}, {@code content}, {@code running}. */
+    /** The name of the property that differs, such as {@code mode}, {@code content} or {@code running}. */
     String what();
 
     /**
-     * A difference of a single value.
+     * A difference in a single value.
      *
      * @param from the current value; null for none
      * @param to the desired value; null for none
@@ -18,7 +18,7 @@ public sealed interface Change permits Change.Attribute, Change.Content {
             String what, @Nullable String from, @Nullable String to) implements Change {}
 
     /**
-     * A difference of the content of a file, shown as a diff.
+     * A difference in a file's content, shown as a diff.
      *
      * @param from the current bytes; null if there is no file or its content was not read
      * @param to the desired bytes

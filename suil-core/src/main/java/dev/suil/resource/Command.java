@@ -6,7 +6,7 @@ import java.util.List;
 
 /** A command: either one string for {@code sh -c}, or a program with its arguments, which runs without a shell. */
 public record Command(List<String> words, boolean shell) {
-    /** The maximum length in bytes, including quotes. Linux limits an argument of a program to 128 KiB. */
+    /** The maximum length in bytes, including quotes. Linux limits each program argument to 128 KiB. */
     private static final int LONGEST = 100_000;
 
     public Command {
@@ -17,8 +17,8 @@ public record Command(List<String> words, boolean shell) {
     }
 
     /**
-     * The command as shell code that runs it in a separate shell. So a syntax error in it cannot affect the script
-     * around it, and the name of a program never runs a shell builtin.
+     * Returns shell code that runs the command in a separate shell. This way, a syntax error cannot affect the
+     * surrounding script, and a program name never resolves to a shell builtin.
      */
     public String isolated() {
         return isolated(words, shell);

@@ -6,12 +6,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource with the settings of its declaration in a module.
+ * A resource and the options from its declaration in a module.
  *
- * @param notifies the handlers to run after it changes, as written: {@code reload nginx}, {@code rebuild index},
- *     {@code other/handler}; those of the resource itself are added
+ * @param notifies the handlers to run after it changes, as written, for example {@code reload nginx},
+ *     {@code rebuild index}, {@code other/handler}; the resource's own handlers are added
  * @param optional whether a failure is only a warning, and the run continues
- * @param place the place of the declaration in the module; null if unknown
+ * @param place the location of the declaration in the module; null if unknown
  */
 public record DeclaredResource(
         Resource resource,
@@ -24,7 +24,7 @@ public record DeclaredResource(
                 .toList();
     }
 
-    /** A resource that is not optional: if it fails, the run of the node ends. */
+    /** Creates a required resource. If it fails, the run stops on that node. */
     public DeclaredResource(Resource resource, List<String> notifies, @Nullable Origin place) {
         this(resource, notifies, false, place);
     }

@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Describes a resource type or one of its fields, with the default. The text is shown in the reference, in editors and
- * in messages. Words between backticks are shown as code.
+ * Describes a resource type or one of its fields, including the default value. The text is shown in the reference, in
+ * editors and in messages. Words between backticks are shown as code.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.RECORD_COMPONENT})
@@ -15,9 +15,9 @@ public @interface Description {
 
     String value() default "";
 
-    /** Whether the field can be used together with {@code absent: true}. All other fields cannot. */
+    /** Whether the field can be used together with {@code absent: true}. By default, it cannot. */
     boolean withAbsent() default false;
 
-    /** Whether the field can only be set for a single resource, not for a list of names, like the number of a user. */
+    /** Whether the field can only be set for a single resource, not for a list of names. A user ID is one example. */
     boolean single() default false;
 }

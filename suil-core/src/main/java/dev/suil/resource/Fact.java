@@ -4,8 +4,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One piece of information about a node, such as the state of a file: the answer of {@code source} for {@code key}.
- * Facts with equal source and key are the same fact, and are read only once.
+ * One piece of information about a node, such as the state of a file. Its value is the answer that {@code source} gives
+ * for {@code key}. Facts with the same source and key are the same fact, and are read only once.
  *
  * @param <K> the type of the key
  * @param <V> the type of the answer

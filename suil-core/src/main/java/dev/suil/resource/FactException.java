@@ -1,6 +1,6 @@
 package dev.suil.resource;
 
-/** Thrown if the answer of a node is not valid. */
+/** Thrown if a node returns invalid output for a fact. */
 public final class FactException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

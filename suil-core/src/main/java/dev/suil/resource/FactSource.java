@@ -5,48 +5,48 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one type of facts from a node. One script reads all facts of a source, for example one list of packages for any
- * number of packages. Implementations are stateless, and equal only if they are the same object.
+ * Reads one type of fact from a node. One script reads all of a source's facts: for example, it lists the installed
+ * packages once, however many are requested. Implementations are stateless, and equal only if they are the same object.
  *
  * @param <K> the type of the keys; must compare by value
  * @param <V> the type of the answers; must be immutable
  */
 public interface FactSource<K, V> {
 
-    /** The unique name of the source: {@code file}, {@code package.apt}. */
+    /** The source's unique name, such as {@code file} or {@code package.apt}. */
     String name();
 
     /**
      * Returns a POSIX sh script that prints the answers for all {@code keys} on standard output. It must work with
-     * BusyBox, read nothing from standard input, and change nothing. It must end with status 0 even if it finds
+     * BusyBox, read nothing from standard input, and change nothing. It must exit with status 0 even if it finds
      * nothing. Each script runs in its own subshell.
      */
     String script(List<K> keys);
 
     /**
-     * Reads the output of the script. Returns an answer for every key, also for things that do not exist.
+     * Parses the script's output. Returns an answer for every key, even for things that do not exist.
      *
      * @param output the bytes that the script printed
-     * @throws FactException if the output is not valid. It must never be taken for "absent"
+     * @throws FactException if the output is invalid. Invalid output must never be treated as "absent"
      */
     Map<K, V> parse(byte[] output, List<K> keys);
 
     /**
-     * Whether {@code value} is a real answer. A prediction may be unknown: only the node can tell what a package
-     * contains, after the installation.
+     * Whether {@code value} is known. A predicted value may be unknown: for example, a package's contents are only
+     * known after it is installed.
      */
     default boolean isKnown(V value) {
         return true;
     }
 
-    /** Whether operations on anything else may change the answers, as for the results of commands. */
+    /** Whether unrelated operations may change the answers, as they can with command results. */
     default boolean dependsOnAnything() {
         return false;
     }
 
     /**
-     * The fact for output and records, made of maps, lists, strings, numbers and booleans. Long content is left out or
-     * replaced by its digest.
+     * Converts the value to maps, lists, strings, numbers and booleans for output and records. Long content is omitted
+     * or replaced by its digest.
      */
     @Nullable
     Object shown(V value);

@@ -9,11 +9,13 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The known facts of a node. While planning, they include the effects of the operations planned so far. Immutable. */
+/**
+ * The known facts about a node. During planning, they include the effects of the operations planned so far. Immutable.
+ */
 public final class Facts {
 
     private final Map<Fact<?, ?>, Object> known;
-    /** The facts that are used if {@link #known} does not have one; null for none. */
+    /** The fallback for facts that are not in {@link #known}; null for none. */
     private final @Nullable Facts below;
 
     private Facts(Map<Fact<?, ?>, Object> known, @Nullable Facts below) {
@@ -21,7 +23,7 @@ public final class Facts {
         this.below = below;
     }
 
-    /** No facts. */
+    /** Returns an empty set of facts. */
     public static Facts none() {
         return new Facts(Map.of(), null);
     }
@@ -58,7 +60,7 @@ public final class Facts {
         return value;
     }
 
-    /** Applies {@code change} to the known facts of {@code asked}. The result is for the predictions of a plan. */
+    /** Applies {@code change} to each fact in {@code asked} that is known. Use the result as a plan's predictions. */
     public <V> Map<Fact<?, ?>, Object> known(List<? extends Fact<?, V>> asked, UnaryOperator<V> change) {
         Map<Fact<?, ?>, Object> changed = new HashMap<>();
         for (Fact<?, V> fact : asked) {
@@ -78,9 +80,9 @@ public final class Facts {
     }
 
     /**
-     * Returns these facts with some of them changed. Planning calls this for every resource, so it copies only maps
-     * that are not larger than the change. After n changes, each was copied at most log n times, and a lookup searches
-     * at most log n maps.
+     * Returns a copy with the given facts changed. Planning calls this for every resource, so it copies only maps that
+     * are not larger than the change. After n changes, each entry has been copied at most log n times, and a lookup
+     * searches at most log n maps.
      */
     public Facts with(Map<? extends Fact<?, ?>, ?> changed) {
         if (changed.isEmpty()) {

@@ -2,7 +2,7 @@ package dev.suil.resource;
 
 import dev.suil.internal.facts.CommandChecks;
 
-/** Facts for any resource type that answer yes or no. */
+/** Yes-or-no facts that any resource type can use. */
 public final class HostChecks {
 
     private HostChecks() {}
@@ -12,7 +12,7 @@ public final class HostChecks {
         return CommandChecks.exists(path);
     }
 
-    /** Whether {@code command} ends with status 0. It runs as root and must not change anything. */
+    /** Whether {@code command} exits with status 0. It runs as root and must not change anything. */
     public static Fact<?, Boolean> succeeds(Command command) {
         return CommandChecks.succeeds(command);
     }

@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The permissions of a file: octal digits, or a change in letters as for {@code chmod}. The digits {@code 0644},
- * {@code "0644"}, {@code 644} and {@code 0o644} are the same.
+ * File permissions in octal or symbolic form, as for {@code chmod}. {@code 0644}, {@code "0644"}, {@code 644} and
+ * {@code 0o644} are equivalent.
  *
- * @param text four octal digits, or a change such as {@code u=rwX,go-w}
+ * @param text four octal digits, or a symbolic mode such as {@code u=rwX,go-w}
  */
 public record Mode(String text) {
 
@@ -17,10 +17,10 @@ public record Mode(String text) {
     private static final Pattern CHANGES = Pattern.compile(CHANGE + "(?:," + CHANGE + ")*");
     private static final Pattern ADDS_EXECUTE = Pattern.compile("[+=][rwXst]*x");
 
-    /** Bits that a change without {@code u}, {@code g}, {@code o} or {@code a} never touches: the umask 022. */
+    /** Bits that a symbolic mode without {@code u}, {@code g}, {@code o} or {@code a} never touches: the umask 022. */
     private static final int UMASK = 0022;
 
-    /** Reads a mode; empty if {@code text} is not one. */
+    /** Parses a mode; returns empty if {@code text} is invalid. */
     public static Optional<Mode> parse(String text) {
         Matcher digits = DIGITS.matcher(text);
         if (digits.matches()) {
@@ -32,7 +32,7 @@ public record Mode(String text) {
     /**
      * The permission bits of a file with this mode. Applying a mode twice gives the same bits as applying it once.
      *
-     * @param before the bits that the file has, or gets by default if it is new
+     * @param before the file's current bits, or the default bits for a new file
      * @param directory whether it is a directory; {@code X} then means {@code x}
      */
     public int of(int before, boolean directory) {

@@ -19,12 +19,15 @@ public interface ModuleFiles {
     /** The target of {@code files/<name>} as written, if that is a link; otherwise empty. */
     Optional<String> linkTarget(String name);
 
-    /** The paths of all files below {@code files/<folder>}, relative to it, sorted; at least one. */
+    /** The sorted, relative paths of all files under {@code files/<folder>}. Never empty. */
     List<String> moduleFiles(String folder);
 
     /** The rendered text of {@code templates/<name>}. */
     String template(String name);
 
-    /** The absolute path of the module's file {@code name}, for a program on this machine; of its folder for "". */
+    /**
+     * The absolute path of the module's file {@code name}, for use by a local program. An empty name gives the module's
+     * folder.
+     */
     Path location(String name);
 }

@@ -5,15 +5,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * A requirement of the operations of a resource, such as an existing user or folder. If it is missing, the operations
- * would fail: a dry run reports that, and an apply changes nothing.
+ * A prerequisite for a resource's operations, such as an existing user or folder. If it is not met, the operations
+ * would fail, so a dry run reports it and an apply changes nothing.
  *
  * @param reads the facts that {@code isMet} needs
  * @param isMet whether the operations can succeed; gets the facts as earlier operations will leave them
- * @param missing the message if not: {@code the user 'web' does not exist}
- * @param mayBring whether a changed fact means that the requirement may be met after all: a new file below
+ * @param missing the message if the requirement is not met, such as {@code the user 'web' does not exist}
+ * @param mayBring whether a changed fact means that the requirement may be met after all. For example, a new file under
  *     {@code /etc/systemd} may add a unit
- * @param found what the host has instead, for the end of the message: {@code , but it expires on 2026-01-05}
+ * @param found describes the host's actual state, which is appended to the message, such as
+ *     {@code , but it expires on 2026-01-05}
  */
 public record Need(
         Set<Fact<?, ?>> reads,
@@ -32,7 +33,7 @@ public record Need(
     }
 
     /**
-     * A requirement for one fact.
+     * A requirement that depends on a single fact.
      *
      * @param holds must be true for the value of the fact
      */
@@ -45,7 +46,7 @@ public record Need(
     }
 
     /**
-     * The same requirement, which earlier operations may also meet.
+     * Returns a copy of this requirement that earlier operations may also satisfy.
      *
      * @param changed whether a changed fact means that the requirement may be met
      */
@@ -59,7 +60,7 @@ public record Need(
     }
 
     /**
-     * Whether the operations can succeed. Facts that were not read, or are not known yet, do not prevent that.
+     * Whether the operations can succeed. Facts that were not read, or are not known yet, do not count as a failure.
      *
      * @param changed the facts that earlier operations change
      */

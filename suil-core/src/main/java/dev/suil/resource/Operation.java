@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One step that changes a node. It is a POSIX sh script that runs in its own subshell with {@code set -e},
- * {@code LC_ALL=C} and {@code umask 022}. It fails if the status is not 0; its output is then shown.
+ * {@code LC_ALL=C} and {@code umask 022}. It fails if the exit status is not 0; its output is then shown.
  *
- * @param summary what it does, for people; must not contain a secret: {@code write /etc/motd}
+ * @param summary a human-readable description, such as {@code write /etc/motd}; must not contain a secret
  * @param script must not contain a secret, because it may be visible in the node's process list
  * @param input the standard input of the script, for content and secrets; null for none
- * @param timeout the maximum duration; null for the limit of the run
+ * @param timeout the maximum duration; null to use the run's timeout
  * @param user the user that runs it; null for root
- * @param batch joins it with the operation of the next resource; null if it must run alone
- * @param trigger the value that the host remembers after a success; null for none
+ * @param batch allows it to be combined with the next resource's operation; null if it must run alone
+ * @param trigger the value that the host records after the operation succeeds; null for none
  */
 public record Operation(
         String summary,
@@ -50,7 +50,7 @@ public record Operation(
         return new Operation(summary, script, input, timeout, user, batch, trigger);
     }
 
-    /** Joins this operation with {@code next}; empty if they must run separately, for example as different users. */
+    /** Combines this operation with {@code next}; empty if they must run separately, for example as different users. */
     public Optional<Batch> and(Operation next) {
         return batch != null
                         && next.batch != null
@@ -60,13 +60,13 @@ public record Operation(
                 : Optional.empty();
     }
 
-    /** The operation of {@code batch}, with the user, timeout and trigger of this one. */
+    /** Returns the operation for {@code batch}, with this operation's user, timeout and trigger. */
     public Operation of(Batch batch) {
         Operation whole = batch.operation();
         return new Operation(whole.summary, whole.script, whole.input, timeout, user, batch, trigger);
     }
 
-    /** Without the script, which is long. */
+    /** Omits the script, which is long. */
     @Override
     public String toString() {
         return summary;

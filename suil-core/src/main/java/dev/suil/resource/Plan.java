@@ -6,11 +6,11 @@ import java.util.Map;
 /**
  * The changes that a resource needs on a node.
  *
- * @param changes the differences, for people; empty if there are none, even if the operations are forced
+ * @param changes the differences in human-readable form; empty if there are none, even if the operations are forced
  * @param operations the operations that remove the differences, in order
  * @param predicted the facts that the operations change, with their new values; later resources are planned with them
- * @param unforeseen whether the operations may also change other things, like a package or a command. An apply then
- *     reads the facts of later resources again
+ * @param unforeseen whether the operations may also change other things, as a package installation or a command can. An
+ *     apply then reads the facts for later resources again
  */
 public record Plan(
         List<Change> changes, List<Operation> operations, Map<Fact<?, ?>, Object> predicted, boolean unforeseen) {

@@ -8,7 +8,7 @@ public final class PlanException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** @param message the obstacle, and how to remove it */
+    /** @param message what prevents the change, and how to fix it */
     public PlanException(String message) {
         super(message);
     }

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A part of a node in its desired state, such as a file or a service. A dry run, an apply and the check afterwards all
- * use this declaration, so they cannot disagree.
+ * The desired state of one part of a node, such as a file or a service. A dry run, an apply and the check afterwards
+ * all use this declaration, so they cannot disagree.
  *
- * <p>Implementations must be records. suil creates each resource twice, with secrets and with digests, and compares
- * both with {@code equals} to find out if the resource contains a secret.
+ * <p>Implementations must be records. suil creates each resource twice, once with secrets and once with their digests,
+ * and compares the two with {@code equals} to find out if the resource contains a secret.
  */
 public interface Resource {
 
@@ -27,31 +27,31 @@ public interface Resource {
     Plan plan(Facts facts, boolean force);
 
     /**
-     * The requirements of the operations of {@link #plan}. Only checked if there are operations. But their facts are
-     * always read, together with {@link #reads}, so they must be cheap to read.
+     * The prerequisites for the operations that {@link #plan} returns. They are checked only if there are operations,
+     * but their facts are always read along with {@link #reads}, so they must be cheap to read.
      */
     default List<Need> needs() {
         return List.of();
     }
 
     /**
-     * The paths whose state or whole content this resource controls. It is a problem if another resource also controls
-     * or {@link #edits} one of them, because each apply would then undo the change of the other.
+     * The paths whose state or whole content this resource controls. An error is reported if another resource also
+     * controls or {@link #edits} one of them, because the two would undo each other's changes on every apply.
      */
     default Set<String> fills() {
         return Set.of();
     }
 
-    /** The paths of files of which this resource controls only a part. Several resources can edit the same file. */
+    /** The paths of files that this resource only partly controls. Several resources can edit the same file. */
     default Set<String> edits() {
         return Set.of();
     }
 
     /**
-     * Returns this resource adapted to the other resources of the node. suil calls this method before {@link #plan}. It
-     * may change the plan, but not {@link #reads}.
+     * Returns this resource adapted to the node's other resources. suil calls this method before {@link #plan}. It may
+     * change the plan, but not {@link #reads}.
      *
-     * @param asked the facts that the resources of all modules of the node read, including modules that the run does
+     * @param asked the facts read by the resources in all of the node's modules, including modules that the run does
      *     not apply
      */
     default Resource among(Set<Fact<?, ?>> asked) {

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies a resource on a node. Two resources with the same id describe the same thing.
  *
- * @param type the name of the resource type: {@code file}
- * @param name the name on the node: {@code /etc/motd}
+ * @param type the name of the resource type, such as {@code file}
+ * @param name the name on the node, such as {@code /etc/motd}
  */
 public record ResourceId(String type, String name) {
 

@@ -4,8 +4,8 @@ import dev.suil.problem.Problem;
 import java.util.List;
 
 /**
- * A resource type: a record whose components are the fields of an item in a {@code module.yaml}. The record is
- * everything that the type needs:
+ * A resource type: a record whose components are the fields of an item in a {@code module.yaml}. A type needs nothing
+ * but this record:
  *
  * <pre>{@code
  * @Description("A mark on a wall.")
@@ -16,11 +16,11 @@ import java.util.List;
  *         implements ResourceType, Resource { ... }
  * }</pre>
  *
- * <p>The name of the type is that of the record, without {@code Type} or {@code Resource} at its end: {@code mark}
- * here, {@code wait_for} for {@code WaitForType}. The first component is the value of that key. If the value is a list
- * of names, each name declares one record, or all names a single record if the component is a {@code List}. The other
- * components are the fields: {@code file_mode} for {@code fileMode}. A component that is itself a record adds its
- * components as fields.
+ * <p>The type is named after the record, without the {@code Type} or {@code Resource} suffix: {@code mark} here,
+ * {@code wait_for} for {@code WaitForType}. The first component is the value of that key. If the value is a list of
+ * names, each name declares one record. If the component is a {@code List}, a single record holds all the names
+ * instead. The other components are the fields: {@code file_mode} for {@code fileMode}. A component that is itself a
+ * record adds its components as fields.
  *
  * <p>A field can be left out if its component is an {@link java.util.Optional} or a {@code boolean}, which is then
  * false. A component can be a {@code String}, {@code Long}, {@code Boolean}, an enum, a {@code List<String>}, a
@@ -39,7 +39,7 @@ public interface ResourceType {
         return List.of((Resource) this);
     }
 
-    /** Thrown if a declaration is not valid. The caller adds its place. */
+    /** Thrown if a declaration is invalid. The caller adds the location. */
     final class BadResource extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

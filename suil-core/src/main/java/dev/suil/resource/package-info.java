@@ -1,6 +1,6 @@
 /**
  * The API for resource types. A {@link dev.suil.resource.Resource} names the {@link dev.suil.resource.Fact}s to read
- * from a node, and computes from these {@link dev.suil.resource.Facts} the differences and the operations that remove
+ * from a node, and uses these {@link dev.suil.resource.Facts} to compute the differences and the operations that remove
  * them. Nothing in this package changes a node.
  */
 @NullMarked

@@ -11,7 +11,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
-/** Small and large mappings, since large ones have an index. */
+/** Tests both small and large mappings, because only large ones have an index. */
 class EntriesTest {
 
     private static final Origin HERE = new Origin("f", 1, 1);

@@ -21,10 +21,10 @@ public final class Fuzzing {
 
     private Fuzzing() {}
 
-    /** The fault in the result for an input; null if there is none. */
+    /** Checks one input. Returns a description of the failure, or null if the check passes. */
     public interface Check<T> extends Function<T, @Nullable String> {}
 
-    /** Tries broken documents. */
+    /** Runs the check on mutated documents. */
     public static void documents(Check<String> check) throws IOException {
         List<String> seeds = Seeds.documents();
         run("documents", 1_000_000, check, (mutator, random) -> {
@@ -33,7 +33,7 @@ public final class Fuzzing {
         });
     }
 
-    /** Tries workspaces with one or two broken files. */
+    /** Runs the check on workspaces with one or two mutated files. */
     public static void workspaces(Check<Map<String, String>> check) throws IOException {
         List<Map<String, String>> seeds = Seeds.workspaces();
         List<String> documents = Seeds.documents();

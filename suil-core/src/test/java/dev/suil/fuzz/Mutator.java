@@ -3,7 +3,7 @@ package dev.suil.fuzz;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Breaks texts at random: a few changes at a time, so that most of the input stays the same. */
+/** Corrupts text at random. It makes only a few changes at a time, so most of the input is preserved. */
 final class Mutator {
 
     private static final List<String> PIECES = List.of(
@@ -112,7 +112,7 @@ final class Mutator {
         this.random = random;
     }
 
-    /** {@code text} with one to six changes, some taken from {@code other}. */
+    /** Returns {@code text} with one to six changes, some taken from {@code other}. */
     String mutate(String text, String other) {
         StringBuilder broken = new StringBuilder(text);
         int changes = 1 + random.nextInt(random.nextBoolean() ? 2 : 6);

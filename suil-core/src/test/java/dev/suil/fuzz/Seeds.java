@@ -13,14 +13,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The inputs to mutate: the golden cases, the example, and the YAML test suite if corpora are set. */
+/** The inputs to mutate: the golden cases, the example, and the YAML test suite if corpora are configured. */
 final class Seeds {
 
     private static final Pattern FILE = Pattern.compile("-- ([^ ]+) --");
 
     private Seeds() {}
 
-    /** Workspaces, as file contents by path. */
+    /** Workspaces, each as a map from path to file content. */
     static List<Map<String, String>> workspaces() throws IOException {
         List<Map<String, String>> workspaces = new ArrayList<>();
         for (Path file : below(Path.of("../suil-cli/src/test/resources/cases"), ".txt")) {
@@ -38,7 +38,7 @@ final class Seeds {
         return workspaces;
     }
 
-    /** The files of a golden case, without those in base64 and the expected output. */
+    /** The files in a golden case, except base64 files and the expected output. */
     private static Map<String, String> texts(List<String> lines) {
         Map<String, String> texts = new LinkedHashMap<>();
         String path = "";

@@ -15,7 +15,7 @@ final class CommandTest {
         assertThat(new Command(List.of("x".repeat(99_000)), true).isolated()).hasSizeGreaterThan(99_000);
     }
 
-    /** A quote needs four bytes once it is quoted, and a letter may need up to four. */
+    /** A quote character takes four bytes when escaped, and other characters can also take up to four. */
     @ParameterizedTest
     @ValueSource(strings = {"x", "'", "\u00fc", "\u65e5"})
     void oversizedCommandIsRefusedBeforeConnecting(String letter) {

@@ -7,7 +7,7 @@ public interface Connection extends AutoCloseable {
     String user();
 
     /**
-     * Starts a command. The node's login shell parses it, and that can be any shell. So use only plain words and
+     * Starts a command. The node's login shell parses it, and that can be any shell, so use only plain words and
      * single-quoted strings without {@code !} in {@code command}.
      *
      * @throws TransportException if the channel cannot be opened

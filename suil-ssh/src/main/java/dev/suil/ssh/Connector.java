@@ -1,11 +1,14 @@
 package dev.suil.ssh;
 
-/** Connects to hosts in another way than SSH: {@code kubectl exec}, a chroot, a serial console. Thread-safe. */
+/**
+ * Connects to hosts by some means other than SSH, such as {@code kubectl exec}, a chroot or a serial console.
+ * Thread-safe.
+ */
 @FunctionalInterface
 public interface Connector {
 
     /**
-     * Connects. The run closes the connection.
+     * Opens a connection. The run is responsible for closing it.
      *
      * @param node the node's name
      * @param host the address in the node's {@code deployment}; if it has none, the node's name

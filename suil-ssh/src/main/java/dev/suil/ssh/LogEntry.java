@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One apply in the log of its host: a line of {@code /var/lib/suil/log}. It contains no secrets.
+ * A host's log entry for one apply: a line in {@code /var/lib/suil/log}. It contains no secrets.
  *
  * @param time when the apply started, in UTC; unique on its host
  * @param by the login name of the person who ran it
@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * @param run the selection as in {@code run.json}, but without the list of nodes and the values of {@code --set}
  * @param role the role of the host
  * @param result {@code changed}, {@code unchanged}, {@code failed}, {@code interrupted}, or {@code unknown}. It is
- *     {@code unknown} while the apply runs, and stays so if the apply is cut off
- * @param changes the number of changed resources; if the result is {@code unknown}, of planned ones
- * @param changed the first of these resources, as {@code module: resource}
+ *     {@code unknown} while the apply runs, and remains so if the apply is cut off
+ * @param changes the number of changed resources, or of planned resources if the result is {@code unknown}
+ * @param changed up to 100 of these resources, as {@code module: resource}
  * @param handlers the handlers that ran, as {@code module/handler}
  */
 public record LogEntry(
@@ -41,7 +41,7 @@ public record LogEntry(
         List<String> changed,
         List<String> handlers) {
 
-    /** The most resources that an entry names. The log is limited to 1 MiB and should cover a long time. */
+    /** The maximum number of resources listed in an entry. The log is limited to 1 MiB and should cover a long time. */
     private static final int NAMED = 100;
 
     public LogEntry {
@@ -50,7 +50,7 @@ public record LogEntry(
         Objects.requireNonNull(machine);
         Objects.requireNonNull(role);
         Objects.requireNonNull(result);
-        run = run == null ? Map.of() : run; // other versions may leave them out
+        run = run == null ? Map.of() : run; // other suil versions may omit these fields
         changed = changed == null ? List.of() : List.copyOf(changed.subList(0, Math.min(NAMED, changed.size())));
         handlers = handlers == null ? List.of() : List.copyOf(handlers);
     }
@@ -64,12 +64,12 @@ public record LogEntry(
         }
     }
 
-    /** The entry as JSON, on one line without a line end. */
+    /** The entry as JSON, on one line without a line ending. */
     public String json() {
         return RecordJson.line(this);
     }
 
-    /** The line for the journal of the host: {@code web changed 2 resources, by ann, commit 3f1c9a7}. */
+    /** The line for the host's journal, such as {@code web changed 2 resources, by ann, commit 3f1c9a7}. */
     public String journal() {
         return Messages.text(
                 "LogEntry.journalLine",
@@ -79,12 +79,12 @@ public record LogEntry(
                 commit == null ? "" : Messages.text("LogEntry.commit", workspace()));
     }
 
-    /** The commit of the workspace and whether there were uncommitted changes; empty without a commit. */
+    /** The workspace's commit and whether it had uncommitted changes; empty if there is no commit. */
     public String workspace() {
         return commit == null ? "" : new WorkspaceCommit(commit, dirty).toString();
     }
 
-    /** A short summary: {@code changed 2 resources}. */
+    /** A short summary, such as {@code changed 2 resources}. */
     public String outcome() {
         return switch (result) {
             case "unchanged" -> Messages.text("LogEntry.unchanged");

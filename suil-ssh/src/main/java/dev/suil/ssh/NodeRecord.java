@@ -8,17 +8,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a run did on one node: the content of {@code record.json}. It contains no secrets: they are replaced by digests
- * and removed from output. Durations are in milliseconds, points in time in ISO 8601.
+ * and removed from output. Durations are in milliseconds, and timestamps are in ISO 8601 format.
  *
- * @param result a constant of {@link dev.suil.ssh.RunEvent.NodeResult}, in lower case
- * @param os the OS, by field name; null if it is unknown
- * @param seen the nodes that lookups saw
+ * @param result a {@link dev.suil.ssh.RunEvent.NodeResult} constant, in lower case
+ * @param os the OS facts, by field name; null if it is unknown
+ * @param seen the nodes that were visible to lookups
  * @param planned how the node differed before the apply
  * @param resources the resources that each module declared, by module
  * @param digests the digest of each module's code, by module
  * @param remaining what still differed after the apply
- * @param lookups the nodes that the values on the host were built from, by the path of the lookup; null if the host was
- *     not reached
+ * @param lookups for each lookup path, the nodes that supplied the host's current values; null if the host was not
+ *     reached
  */
 public record NodeRecord(
         String node,
@@ -41,20 +41,20 @@ public record NodeRecord(
         @Nullable Map<String, Set<String>> lookups) {
 
     public NodeRecord {
-        planned = planned == null ? List.of() : planned; // older records do not have it
+        planned = planned == null ? List.of() : planned; // missing in older records
     }
 
-    /** The results of a node that matches its configuration. */
+    /** The results that mean a node matches its configuration. */
     public static final Set<String> SUCCESS = Set.of("changed", "unchanged");
 
     /** A step and its duration. A failed step is the last one. */
     public record Step(String step, String started, long took) {}
 
     /**
-     * A resource that was planned to be changed.
+     * A resource with planned changes.
      *
      * @param place where in the module it is declared; null if unknown
-     * @param changes how the node differed, with long diffs cut; empty if the operation is only repeated
+     * @param changes how the node differed, with long diffs truncated; empty if the operation is only repeated
      */
     public record Planned(
             String module, String resource, @Nullable String place, List<ShownChange> changes) {}
@@ -64,7 +64,7 @@ public record NodeRecord(
      *
      * @param outcome {@code done}, {@code failed}, {@code timed out}, or {@code unknown} if the connection was lost
      * @param status the exit status; null if there is none
-     * @param output the end of what it printed
+     * @param output the last part of its output
      */
     public record Operation(
             String module,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A recorded run. The shards of one run count as one run.
  *
- * @param name the name of its folder; for shards, of the newest folder
+ * @param name the name of its folder; for a sharded run, the name of the newest folder
  * @param folders its folder, or the folders of its shards, newest first
  * @param record the run and the results of its nodes
  */
@@ -34,7 +34,10 @@ public record PastRun(String name, List<Path> folders, RunRecord record) {
         }
     }
 
-    /** The result of each node. If the run was killed, they are not in {@code run.json}, but in the nodes' records. */
+    /**
+     * The result of each node. If the run was killed, the results come from the node records instead of
+     * {@code run.json}.
+     */
     private static Map<String, String> results(Path folder, RunRecord run) {
         if (run.ended() != null) {
             return run.nodes();
@@ -45,7 +48,7 @@ public record PastRun(String name, List<Path> folders, RunRecord record) {
         return results;
     }
 
-    /** The nodes without a successful result. */
+    /** The nodes that did not succeed. */
     public List<String> failed() {
         return record.nodes().entrySet().stream()
                 .filter(node -> !NodeRecord.SUCCESS.contains(node.getValue()))
@@ -53,7 +56,7 @@ public record PastRun(String name, List<Path> folders, RunRecord record) {
                 .toList();
     }
 
-    /** The record of {@code node} in this run; empty if there is none. */
+    /** The record for {@code node} in this run; empty if there is none. */
     public Optional<NodeRecord> node(String node) {
         List<NodeRecord> attempts =
                 folders.stream().flatMap(folder -> read(folder, node).stream()).toList();
@@ -83,7 +86,7 @@ public record PastRun(String name, List<Path> folders, RunRecord record) {
                     return Files.readString(file);
                 }
             } catch (IOException e) {
-                // Same as a missing file.
+                // Treat it as a missing file.
             }
         }
         return null;

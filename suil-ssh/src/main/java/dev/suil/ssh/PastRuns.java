@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The recorded runs of a workspace, newest first. */
 public final class PastRuns {
 
-    /** A name for the newest run, for {@link #find}. */
+    /** The alias that {@link #find} accepts for the newest run. */
     public static final String LAST = "last";
 
     private final List<PastRun> runs;
@@ -47,7 +47,7 @@ public final class PastRuns {
                 .findFirst();
     }
 
-    /** Joins the shards of each run. */
+    /** Merges the shards of each run. */
     private static List<PastRun> joined(List<PastRun> newestFirst) {
         List<List<PastRun>> runs = new ArrayList<>();
         Map<Map<String, Object>, List<PastRun>> open = new HashMap<>();
@@ -65,8 +65,8 @@ public final class PastRuns {
     }
 
     /**
-     * Whether a shard belongs to the same run as newer ones. Shards share no ID, so one that failed and was repeated
-     * counts for the run that is closer in time.
+     * Whether a shard belongs to the same run as newer ones. Shards share no ID, so one that failed and was retried is
+     * assigned to the run that is closer in time.
      */
     private static boolean belongsTo(List<PastRun> newer, PastRun part, List<PastRun> older) {
         Optional<Shard> shard = shard(part);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an apply would do on one node. It contains no secrets.
  *
- * @param result a constant of {@link RunEvent.NodeResult}, in lower case
+ * @param result a {@link RunEvent.NodeResult} constant, in lower case
  * @param message why the node could not be planned; null if it could
  * @param commands the commands that would run on other nodes, before and after the change
  * @param resources the resources that would be changed, in order
@@ -28,7 +28,7 @@ public record PlannedNode(
         List<Handler> handlers) {
 
     public PlannedNode {
-        commands = commands == null ? List.of() : List.copyOf(commands); // a file may leave them out
+        commands = commands == null ? List.of() : List.copyOf(commands); // a plan file may omit these fields
         resources = resources == null ? List.of() : List.copyOf(resources);
         handlers = handlers == null ? List.of() : List.copyOf(handlers);
     }
@@ -42,7 +42,7 @@ public record PlannedNode(
      * @param place where in the module it is declared; null if unknown
      * @param changes how the node differs
      * @param operations what would be done, in order
-     * @param undecided whether earlier operations decide if it is changed at all
+     * @param undecided whether the need for a change depends on the outcome of earlier operations
      * @param digest the digest of what the operations do; null if it cannot be computed without secrets
      */
     public record Resource(
@@ -54,7 +54,9 @@ public record PlannedNode(
             boolean undecided,
             @Nullable String digest) {
 
-        /** The part that the user sees. The place is left out: lines can move in a module without any effect. */
+        /**
+         * The part that the user sees. The location is omitted, because lines can move in a module without any effect.
+         */
         private Resource shown() {
             return new Resource(module, resource, null, changes, operations, undecided, null);
         }
@@ -71,7 +73,7 @@ public record PlannedNode(
             boolean undecided,
             @Nullable String digest) {}
 
-    /** Creates the plan of a node from the events of this node, in their order. */
+    /** Builds a node's plan from its events, which must be in order. */
     public static PlannedNode of(
             String name, String phase, String result, @Nullable String message, List<? extends RunEvent> events) {
         Map<String, String> digests = new LinkedHashMap<>();
@@ -111,7 +113,7 @@ public record PlannedNode(
         return commands.isEmpty() && resources.isEmpty() && handlers.isEmpty();
     }
 
-    /** What {@code now} would do differently than this plan, for the user; empty if it would do exactly the same. */
+    /** Describes for the user how {@code now} differs from this plan; empty if both would do exactly the same. */
     public List<String> differences(PlannedNode now) {
         Map<String, Object> before = steps();
         Map<String, Object> after = now.steps();
@@ -134,8 +136,8 @@ public record PlannedNode(
     }
 
     /**
-     * Finds steps that look the same but would do something else. Resources that are changed together have one digest.
-     * So if resources with secrets are among the differences, only these are reported.
+     * Finds steps that look the same but would behave differently. Resources that are changed together share one
+     * digest, so if any of the differing resources contain secrets, only those are reported.
      */
     private List<String> hidden(PlannedNode now) {
         List<Resource> other = new ArrayList<>();
@@ -160,7 +162,7 @@ public record PlannedNode(
         return differences;
     }
 
-    /** The visible part of all steps, by a name for the user. */
+    /** The visible part of each step, keyed by display name. */
     private Map<String, Object> steps() {
         Map<String, Object> steps = new LinkedHashMap<>();
         commands.forEach(command -> steps.put(Messages.text("PlannedNode.phaseCommand", command.when()), command));

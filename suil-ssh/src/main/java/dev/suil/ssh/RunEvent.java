@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * An event that a run reports. Events contain no secrets: they are replaced by digests and removed from output.
  *
- * <p>The first event is {@link RunStarted}, the last is {@link RunEnded}. A run has no events if its data is wrong from
- * the start. Later versions add new events, so a {@code switch} needs a {@code default}.
+ * <p>The first event is {@link RunStarted}, the last is {@link RunEnded}. A run has no events if its data is invalid
+ * from the start. Later versions may add new events, so a {@code switch} needs a {@code default}.
  */
 public sealed interface RunEvent {
 
-    /** The run starts. If the OS of some nodes of {@code directory} is still unknown, a {@link RunResolved} follows. */
+    /** The run has started. If any node in {@code directory} still has an unknown OS, a {@link RunResolved} follows. */
     record RunStarted(Directory directory, boolean dryRun) implements RunEvent {}
 
-    /** The unknown OS of nodes was read: {@code directory} now has their phases and modules. */
+    /** The OS was detected on nodes where it was unknown. {@code directory} now includes their phases and modules. */
     record RunResolved(Directory directory) implements RunEvent {}
 
     record PhaseStarted(String phase, List<String> nodes) implements RunEvent {}
@@ -46,8 +46,8 @@ public sealed interface RunEvent {
      *
      * @param place where in the module it is declared
      * @param operations what is done, in order
-     * @param undecided whether earlier operations decide if it is changed at all. For example, a package may install a
-     *     file that must be absent, or start a service that must run
+     * @param undecided whether the need for a change depends on the outcome of earlier operations. For example, a
+     *     package may install a file that must be absent, or start a service that must run
      */
     record ResourcePlanned(
             String node,
@@ -60,8 +60,8 @@ public sealed interface RunEvent {
             implements RunEvent {}
 
     /**
-     * A resource would fail, because the node lacks something that its operations need, or is in a state that they do
-     * not change. Then nothing is changed on the node.
+     * A resource would fail, because the node lacks something that its operations need, or is in a state that they
+     * cannot change. In that case, nothing is changed on the node.
      *
      * @param place where in the module it is declared
      * @param message the resource and the reason
@@ -76,7 +76,7 @@ public sealed interface RunEvent {
     record HandlerPlanned(String node, String module, String handler, boolean undecided) implements RunEvent {}
 
     /**
-     * All planned changes of the node were reported. Sent only in dry runs, and if a reviewed plan is applied.
+     * All planned changes for the node have been reported. Sent only in dry runs and when a reviewed plan is applied.
      *
      * @param digests the digests of what the operations do, by resource and by handler. A different digest means a
      *     different operation, even if everything else looks the same
@@ -84,7 +84,7 @@ public sealed interface RunEvent {
     record NodePlanned(String node, Map<String, String> digests) implements RunEvent {}
 
     /**
-     * A command of the node's phase will run on other nodes; in a dry run, it would run.
+     * A command from the node's phase will run on other nodes; in a dry run, it would run.
      *
      * @param when {@code before} or {@code after} the node is changed
      * @param on the nodes on which it runs
@@ -96,8 +96,8 @@ public sealed interface RunEvent {
     /**
      * An operation ended.
      *
-     * @param status the exit status; -1 if the connection was lost and the outcome is unknown; -2 if it took too long
-     * @param output the end of what it printed, without secrets
+     * @param status the exit status; -1 if the connection was lost and the outcome is unknown; -2 if it timed out
+     * @param output the last part of its output, without secrets
      */
     record OperationEnded(
             String node, String module, String resource, String summary, int status, String output, Duration took)
@@ -110,15 +110,15 @@ public sealed interface RunEvent {
     }
 
     /**
-     * A command of {@link SuilRun#exec} ended.
+     * A command run by {@link SuilRun#exec} ended.
      *
-     * @param status the exit status; -2 if it took too long
-     * @param output the end of what it printed, without secrets
+     * @param status the exit status; -2 if it timed out
+     * @param output the last part of its output, without secrets
      */
     record CommandEnded(String node, int status, String output, Duration took) implements RunEvent {}
 
     /**
-     * The run of a node ended.
+     * The run finished on a node.
      *
      * @param message what failed; null if nothing failed
      * @param hint what the user can do about it
@@ -134,11 +134,11 @@ public sealed interface RunEvent {
     /**
      * The run ended, with a result or with an exception.
      *
-     * @param record the folder of its record; null if it is not recorded, such as a dry run
+     * @param record the folder that holds its record; null if it is not recorded, as with a dry run
      */
     record RunEnded(RunResult result, @Nullable Path record, Duration took) implements RunEvent {}
 
-    /** The steps of a node, in order. */
+    /** The steps that each node goes through, in order. */
     enum Step {
         CONNECT,
         /** Copies a NixOS system, before the first phase. */
@@ -153,7 +153,7 @@ public sealed interface RunEvent {
         RECORD
     }
 
-    /** The result of a node. */
+    /** The result for a node. */
     enum NodeResult {
         /** Nothing had to be changed. Successful runs that are not an apply also have this result. */
         UNCHANGED,
@@ -163,14 +163,14 @@ public sealed interface RunEvent {
         FAILED,
         /** The run stopped before it started this node. */
         NOT_REACHED,
-        /** The run was interrupted while it worked on this node. */
+        /** The run was interrupted while it was working on this node. */
         INTERRUPTED
     }
 
     /**
      * A difference between the node and its configuration, without secrets.
      *
-     * @param what the attribute that differs: {@code mode}, {@code content}
+     * @param what the attribute that differs, such as {@code mode} or {@code content}
      * @param from the value on the node; null if there is none or it is secret
      * @param to the configured value; null if there is none or it is secret
      * @param diff a unified diff without its two header lines; null if there is none

@@ -1,6 +1,9 @@
 package dev.suil.ssh;
 
-/** Receives the events of a run, one at a time, on threads of the run. Its exceptions are only logged. */
+/**
+ * Receives a run's events, one at a time, on the run's threads. Exceptions thrown by a listener are logged and
+ * otherwise ignored.
+ */
 @FunctionalInterface
 public interface RunListener {
 

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param by who ran it
  * @param commit the Git commit of the workspace; null if it has none, or if no host was written to
  * @param dirty whether the workspace differed from the commit; null without a commit
- * @param ended null while the run is running, and also later if it was killed
+ * @param ended null while the run is in progress, or if it was killed
  * @param phases the names of the phases and their nodes, in order
- * @param nodes the result of each node, in the order of the run; {@code not_reached} until the node ends
+ * @param nodes the result of each node, in run order; {@code not_reached} until the node finishes
  */
 public record RunRecord(
         Map<String, Object> run,
@@ -35,7 +35,7 @@ public record RunRecord(
     /** A phase and its nodes. */
     public record Phase(String name, List<String> nodes) {}
 
-    /** The commit of the workspace and whether there were uncommitted changes; empty without a commit. */
+    /** The workspace's commit and whether it had uncommitted changes; empty if there is no commit. */
     public String workspace() {
         return commit == null ? "" : new WorkspaceCommit(commit, Boolean.TRUE.equals(dirty)).toString();
     }
@@ -44,7 +44,7 @@ public record RunRecord(
         return new RunRecord(run, by, commit, dirty, started, ended, interrupted, phases, results);
     }
 
-    /** Adds the changes of an earlier attempt, because this one found nothing left to do on those nodes. */
+    /** Returns a copy in which unchanged nodes count as changed if the earlier attempt changed them. */
     RunRecord withChangesOf(RunRecord earlier) {
         Map<String, String> results = new LinkedHashMap<>(nodes);
         results.replaceAll((node, result) ->
@@ -53,7 +53,7 @@ public record RunRecord(
     }
 
     /**
-     * Joins the shards of a run.
+     * Merges the shards of a run.
      *
      * @param parts at least one
      */

@@ -11,7 +11,7 @@ import java.util.Map;
 /**
  * The result of a run.
  *
- * @param nodes the result of every node, in the order of the run
+ * @param nodes the result of every node, in run order
  * @param interrupted whether the run was stopped
  * @param problems the errors in the workspace's data. Only a run that reads facts continues if there are any
  */

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a run, apart from its selection. Immutable:
+ * The options for a run, other than which nodes it selects. Immutable:
  *
  * <pre>{@code
  * RunSettings settings = RunSettings.defaults().withDryRun(true).withParallel(10);
@@ -38,12 +38,15 @@ public final class RunSettings {
 
     private RunSettings() {}
 
-    /** Applies without age keys, with 10 minutes for an operation and the limits of the phases. Keeps all records. */
+    /**
+     * Returns the defaults: a real apply with no age keys, a 10-minute operation timeout and each phase's own limits.
+     * All records are kept.
+     */
     public static RunSettings defaults() {
         return new RunSettings();
     }
 
-    /** Changes a copy. This is the only place that sets fields, before the copy is visible to others. */
+    /** Returns a modified copy. Fields are set only here, before the copy is published. */
     private RunSettings with(Consumer<RunSettings> change) {
         RunSettings copy = new RunSettings();
         copy.dryRun = dryRun;
@@ -67,7 +70,7 @@ public final class RunSettings {
         return with(copy -> copy.dryRun = on);
     }
 
-    /** Repeats every operation, even if the host already has the wanted state. */
+    /** Repeats every operation, even if the host is already in the desired state. */
     public RunSettings withForce(boolean on) {
         return with(copy -> copy.force = on);
     }
@@ -87,7 +90,7 @@ public final class RunSettings {
         return with(copy -> copy.modules = Set.copyOf(names));
     }
 
-    /** Decrypts secrets with these age identities, {@code AGE-SECRET-KEY-1...}. */
+    /** Decrypts secrets with these age identities ({@code AGE-SECRET-KEY-1...}). */
     public RunSettings withAgeKeys(List<String> keys) {
         return with(copy -> copy.ageKeys = List.copyOf(keys));
     }
@@ -97,27 +100,30 @@ public final class RunSettings {
         return with(copy -> copy.sudoPassword = password);
     }
 
-    /** Runs at most this number of hosts of a phase at once; 0 for the limit of the phase. */
+    /** Sets the maximum number of hosts that run in parallel in a phase; 0 uses the phase's own limit. */
     public RunSettings withParallel(int hosts) {
         return with(copy -> copy.parallel = hosts);
     }
 
-    /** Ends operations after this time if they have no time limit of their own. */
+    /** Sets the timeout for operations that do not have their own. */
     public RunSettings withTimeout(Duration limit) {
         return with(copy -> copy.timeout = limit);
     }
 
-    /** Applies this reviewed plan. A host that would be changed differently fails and is not changed. Null for none. */
+    /**
+     * Applies this reviewed plan; null for none. If a host's changes would differ from the plan, the host fails and is
+     * left unchanged.
+     */
     public RunSettings withPlan(@Nullable SavedPlan reviewed) {
         return with(copy -> copy.plan = reviewed);
     }
 
-    /** Keeps the records of only this number of runs, and the last success of each node; 0 keeps all records. */
+    /** Keeps records for only this many runs, plus each node's last successful run; 0 keeps all records. */
     public RunSettings withKeep(int runs) {
         return with(copy -> copy.keep = runs);
     }
 
-    /** Connects to the hosts with this connector; null for SSH or a local shell, as the data says. */
+    /** Connects to the hosts with this connector; null for SSH or a local shell, as configured in the node's data. */
     public RunSettings withConnector(@Nullable Connector other) {
         return with(copy -> copy.connector = other);
     }
@@ -157,12 +163,12 @@ public final class RunSettings {
         return sudoPassword;
     }
 
-    /** How many hosts run at once; 0 for the limit of the phase. */
+    /** How many hosts run in parallel; 0 uses the phase's own limit. */
     public int parallel() {
         return parallel;
     }
 
-    /** The time limit of operations that have none of their own. */
+    /** The timeout for operations that do not have their own. */
     public Duration timeout() {
         return timeout;
     }
@@ -172,20 +178,20 @@ public final class RunSettings {
         return plan;
     }
 
-    /** How many runs keep their records; 0 for all. */
+    /** The number of runs whose records are kept; 0 for all. */
     public int keep() {
         return keep;
     }
 
-    /** The connector to the hosts; null for SSH or a local shell. */
+    /** The connector used to reach the hosts; null for SSH or a local shell. */
     public @Nullable Connector connector() {
         return connector;
     }
 
     /**
-     * Checks the settings against the nodes of a run. Reports modules that no node has, and nodes of the reviewed plan
-     * that are not in the run. Modules are not checked while the OS of a node is unknown, because the layers of the OS
-     * may add modules.
+     * Checks the settings against the nodes in a run. Reports modules that no node has, and nodes in the reviewed plan
+     * that are not in the run. Modules are not checked while a node's OS is unknown, because the OS layers may add
+     * modules.
      */
     public List<Problem> problems(Directory directory) {
         List<Problem> problems = new ArrayList<>();

@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes that a dry run found. The user can review them and then apply exactly these. A plan contains no secrets.
- * A {@link PlanRecorder} creates it:
+ * The changes that a dry run found. The user can review them and then apply exactly those changes. A plan contains no
+ * secrets. A {@link PlanRecorder} creates it:
  *
  * <pre>{@code
  * PlanRecorder recorder = new PlanRecorder(workspace, settings, listener);
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param modules the only modules that are applied; empty for all
  * @param force whether every operation is repeated
  * @param handlers {@code now} or {@code later}
- * @param nodes in the order of the run
+ * @param nodes the plan for each node, in run order
  */
 public record SavedPlan(
         Map<String, Object> run,
@@ -70,7 +70,7 @@ public record SavedPlan(
         return RunJson.read(run).orElseThrow();
     }
 
-    /** The run that applies the plan: only the nodes that could be planned. */
+    /** The run that applies the plan. It selects only the nodes that could be planned. */
     public Run applied() {
         return selected()
                 .only(nodes.stream()
@@ -79,7 +79,7 @@ public record SavedPlan(
                         .toList());
     }
 
-    /** Returns {@code others}, changed so that they apply this plan. */
+    /** Returns a copy of {@code others} that is set up to apply this plan. */
     public RunSettings settings(RunSettings others) {
         return others.withPlan(this)
                 .withModules(Set.copyOf(modules))
@@ -87,7 +87,7 @@ public record SavedPlan(
                 .withHandlersLater(handlers.equals("later"));
     }
 
-    /** The plan of one node. */
+    /** The plan for one node. */
     public Optional<PlannedNode> node(String name) {
         return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
     }

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run on the nodes of a workspace. Use an object only once.
+ * A run on the nodes of a workspace. Each instance can be used only once.
  *
  * <pre>{@code
  * OpenWorkspace workspace = Suil.open(Path.of("/srv/infra"));
@@ -59,25 +59,25 @@ public final class SuilRun {
     /**
      * Applies the configuration. With {@link RunSettings#withDryRun}, only shows what would change.
      *
-     * @throws dev.suil.SuilException if the workspace's data is wrong. Then nothing was changed, and suil connected at
-     *     most to nodes with an unknown OS
+     * @throws dev.suil.SuilException if the workspace's data is invalid. In that case, nothing has been changed, and
+     *     only nodes with an unknown OS may have been contacted
      */
     public RunResult apply(RunListener listener) {
         return finish(() -> engine(listener, false).run());
     }
 
-    /** Reads the OS and the facts of every node and caches them. Changes nothing on the nodes. */
+    /** Reads and caches every node's OS and facts. Changes nothing on the nodes. */
     public RunResult facts(RunListener listener) {
         return finish(() -> engine(listener, true).run());
     }
 
     /**
-     * Runs a command on every node, and continues after failures. Ten nodes run at once unless the settings have
-     * another number. Nothing is recorded. Errors in the data of modules do not matter.
+     * Runs a command on every node, and continues after failures. Ten nodes run in parallel unless the settings specify
+     * otherwise. Nothing is recorded. Errors in module data are ignored.
      *
-     * @param script POSIX sh; runs with the rights of an apply
-     * @param user the user that runs it; null for the user of an apply
-     * @throws dev.suil.SuilException if the data for the connection is wrong
+     * @param script POSIX sh; runs with the same privileges as an apply
+     * @param user the user that runs it; null for the same user as an apply
+     * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult exec(String script, @Nullable String user, RunListener listener) {
         Operation command = Operation.of(Messages.text("SuilRun.commandTitle"), "set +e\n" + script);
@@ -85,23 +85,23 @@ public final class SuilRun {
     }
 
     /**
-     * Runs a script that only reads on every host, and continues after failures.
+     * Runs a read-only script on every host, and continues after failures.
      *
-     * @param script POSIX sh; runs with the rights of an apply
-     * @param outputs receives the whole standard output of each host, at most 16 MiB; one call at a time. It is not
-     *     searched for secrets
-     * @throws dev.suil.SuilException if the data for the connection is wrong
+     * @param script POSIX sh; runs with the same privileges as an apply
+     * @param outputs receives the whole standard output of each host, at most 16 MiB; one call at a time. Secrets are
+     *     not redacted
+     * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult read(String script, BiConsumer<String, Bytes> outputs, RunListener listener) {
         return finish(() -> eachHost(listener).read(script, outputs));
     }
 
     /**
-     * Reads the log of applies on every host, and continues after failures.
+     * Reads the apply log on every host, and continues after failures.
      *
-     * @param since only entries from this time on
-     * @param logs receives the entries of each host, the oldest first; one call at a time
-     * @throws dev.suil.SuilException if the data for the connection is wrong
+     * @param since the earliest time to include
+     * @param logs receives each host's entries, oldest first; one call at a time
+     * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult history(Instant since, BiConsumer<String, List<LogEntry>> logs, RunListener listener) {
         return finish(() -> eachHost(listener).history(since, logs));
@@ -111,7 +111,7 @@ public final class SuilRun {
      * Reads the pending handlers on every host, and continues after failures.
      *
      * @param pending receives the handlers of each host that has any; one call at a time
-     * @throws dev.suil.SuilException if the data for the connection is wrong
+     * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult handlers(BiConsumer<String, List<HandlerRef>> pending, RunListener listener) {
         return finish(() -> eachHost(listener).handlers(pending));
@@ -122,30 +122,29 @@ public final class SuilRun {
      *
      * @param which {@code module/handler}, or only the handler's name; null for all handlers
      * @param dropped receives the discarded handlers of each host that had any; one call at a time
-     * @throws dev.suil.SuilException if the data for the connection is wrong
+     * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult dropHandlers(
             @Nullable String which, BiConsumer<String, List<HandlerRef>> dropped, RunListener listener) {
         return finish(() -> eachHost(listener).dropHandlers(which, dropped));
     }
 
-    /** Lets running operations finish and starts nothing new. Thread-safe; more calls have no effect. */
+    /** Lets running operations finish and starts nothing new. Thread-safe; further calls have no effect. */
     public void stop() {
         interruption.stop();
     }
 
     /**
      * Stops like {@link #stop}, but also closes the connections: the outcome of running operations is then unknown.
-     * Thread-safe; more calls have no effect.
+     * Thread-safe; further calls have no effect.
      */
     public void stopNow() {
         interruption.stopNow();
     }
 
     /**
-     * Runs {@code work} on a new thread. An interrupt would break the connections and records of the thread that it
-     * hits, so it may hit only the thread that waits here. If the run is stopped before its nodes are known, the result
-     * has no nodes.
+     * Runs {@code work} on a new thread. Interrupting that thread would break its connections and records, so only the
+     * waiting thread may be interrupted. If the run is stopped before its nodes are known, the result has no nodes.
      */
     private RunResult finish(Supplier<RunResult> work) {
         FutureTask<RunResult> task = new FutureTask<>(() -> {

@@ -2,7 +2,10 @@ package dev.suil.ssh;
 
 import org.jspecify.annotations.Nullable;
 
-/** Thrown if a node cannot be reached, refuses the login, or is lost. The message is for the user, without secrets. */
+/**
+ * Thrown if a node cannot be reached, refuses the login, or disconnects. The message is for the user and contains no
+ * secrets.
+ */
 public final class TransportException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -12,19 +15,19 @@ public final class TransportException extends Exception {
 
     /** The cause. */
     public enum Kind {
-        /** The name cannot be resolved, or the host does not answer, or not in time. */
+        /** The name cannot be resolved, the host does not respond, or the connection times out. */
         UNREACHABLE,
         /** The host key is unknown, and unknown hosts are not accepted. */
         HOST_KEY_UNKNOWN,
         /** The host key differs from the known or pinned key, or is revoked. */
         HOST_KEY_CHANGED,
-        /** The host accepts no key and no password. */
+        /** The host rejected every key and password. */
         AUTHENTICATION,
         /** A private key cannot be read, or its passphrase is wrong or missing. */
         KEY,
-        /** An open connection broke. */
+        /** An open connection was lost. */
         LOST,
-        /** sudo refuses: the password is wrong or missing, or the user has no permission. */
+        /** sudo denied access: the password is wrong or missing, or the user has no permission. */
         SUDO
     }
 

@@ -1,4 +1,4 @@
-/** The public API of runs. It connects to nodes and applies to them what {@code suil-core} computed. */
+/** The public API for runs. It connects to nodes and applies the desired state that {@code suil-core} computed. */
 @NullMarked
 package dev.suil.ssh;
 

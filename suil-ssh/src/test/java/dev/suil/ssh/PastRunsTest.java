@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests which records of shards count as one run. Each shard has two nodes. */
+/** Tests which shard records count as one run. Each shard has two nodes. */
 final class PastRunsTest {
 
     @TempDir

@@ -22,7 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the tests of a module inside a JUnit test. Every failure throws an {@link AssertionError}. */
+/** Runs a module's tests inside a JUnit test. Every failure throws an {@link AssertionError}. */
 public final class ModuleTest {
 
     private static final String NODE = "node.example.com";
@@ -47,7 +47,7 @@ public final class ModuleTest {
         return new ModuleTest(workspace, module, null);
     }
 
-    /** Creates tests for the module in {@code folder}, such as {@code modules/nginx} of a real workspace. */
+    /** Creates tests for the module in {@code folder}, such as {@code modules/nginx} in a real workspace. */
     public static ModuleTest of(Path folder) {
         return of(folder, null);
     }
@@ -56,8 +56,8 @@ public final class ModuleTest {
      * Creates tests for a module that this project builds. The module can use the resource types on the class path.
      *
      * @param code the module on the class path; its jar need not exist
-     * @param folder the other files of the module: {@code tests/}, {@code data/}, {@code templates/}. The folder's name
-     *     is the module's name
+     * @param folder the folder with the module's other files: {@code tests/}, {@code data/}, {@code templates/}. The
+     *     folder's name is the module's name
      */
     public static ModuleTest of(Module<?> code, Path folder) {
         return of(folder, code);
@@ -93,8 +93,8 @@ public final class ModuleTest {
     }
 
     /**
-     * Runs a dry run on a node, then applies twice. The first apply must change exactly what the dry run announced. The
-     * second must change nothing.
+     * Performs a dry run on a node, then applies twice. The first apply must change exactly what the dry run predicted.
+     * The second must change nothing.
      *
      * @param config lines for the node's file, including the module's configuration
      * @return the resources that were changed

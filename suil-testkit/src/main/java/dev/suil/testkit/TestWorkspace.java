@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * A workspace for tests, as a set of files. Immutable: each method returns a new workspace with one more file. If the
- * file exists, the new one replaces it. The lines of a file are arguments, without line ends.
+ * file exists, the new one replaces it. Pass each line as a separate argument, without a line ending.
  */
 public final class TestWorkspace {
 
@@ -48,7 +48,7 @@ public final class TestWorkspace {
         return file("data/modules/" + module + ".yaml", lines);
     }
 
-    /** Sets the layer of an OS: {@code data/os/<family>/<release>.yaml}. */
+    /** Sets an OS layer: {@code data/os/<family>/<release>.yaml}. */
     public TestWorkspace os(String family, String release, String... lines) {
         return file("data/os/" + family + "/" + release + ".yaml", lines);
     }
@@ -58,7 +58,7 @@ public final class TestWorkspace {
         return file("modules/" + module + "/" + path, lines);
     }
 
-    /** Sets the known OS of a node: {@code facts/<node>/suil.yaml}. */
+    /** Sets a node's cached OS: {@code facts/<node>/suil.yaml}. */
     public TestWorkspace knownOs(String node, String family, String release) {
         return file("facts/" + node + "/suil.yaml", "family: " + family, "release: '" + release + "'");
     }
@@ -71,14 +71,14 @@ public final class TestWorkspace {
         return file(path, text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Adds a file with any bytes. */
+    /** Adds a file with arbitrary binary content. */
     public TestWorkspace file(String path, byte[] content) {
         Map<String, byte[]> more = new LinkedHashMap<>(files);
         more.put(path, content.clone());
         return new TestWorkspace(more);
     }
 
-    /** Adds all files of a real folder, below {@code path}. */
+    /** Adds all files from a folder on disk under {@code path}. */
     public TestWorkspace folder(String path, Path folder) {
         TestWorkspace with = this;
         try (Stream<Path> all = Files.walk(folder)) {
@@ -92,7 +92,7 @@ public final class TestWorkspace {
         }
     }
 
-    /** Writes all files below {@code folder} and returns it. Creates the folder if necessary. */
+    /** Writes all files under {@code folder} and returns it. Creates the folder if necessary. */
     public Path writeTo(Path folder) {
         try {
             for (Map.Entry<String, byte[]> file : files.entrySet()) {
@@ -112,7 +112,7 @@ public final class TestWorkspace {
     /**
      * Resolves a run of this workspace in a temporary folder, which is deleted afterwards.
      *
-     * @throws dev.suil.SuilException if the data is wrong, with all problems
+     * @throws dev.suil.SuilException if the data is invalid; it lists all problems
      */
     public Directory resolve(Run run) {
         try {

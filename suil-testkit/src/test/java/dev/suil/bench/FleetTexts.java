@@ -1,6 +1,6 @@
 package dev.suil.bench;
 
-/** The texts of the layers of a {@link GeneratedFleet}. */
+/** The layer file contents for a {@link GeneratedFleet}. */
 final class FleetTexts {
 
     private FleetTexts() {}

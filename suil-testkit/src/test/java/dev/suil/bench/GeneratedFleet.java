@@ -39,14 +39,12 @@ final class GeneratedFleet {
 
     private final Path root;
 
-    /**
-     * A fleet that is written below {@code root}.
-     */
+    /** Creates a fleet to be written under {@code root}. */
     GeneratedFleet(Path root) {
         this.root = root;
     }
 
-    /** Writes a fleet: {@code FOLDER NODES}. */
+    /** Writes a fleet. The arguments are {@code FOLDER NODES}. */
     public static void main(String[] args) throws IOException {
         new GeneratedFleet(Path.of(args[0])).write(Integer.parseInt(args[1]));
     }
@@ -68,7 +66,7 @@ final class GeneratedFleet {
         }
     }
 
-    /** Adds a module to every node, with a lookup: the addresses of all the other nodes. */
+    /** Gives every node a module that looks up the addresses of all other nodes. */
     void everyNodeAsksTheOthers() throws IOException {
         Path common = root.resolve("data/common.yaml");
         Files.writeString(common, Files.readString(common) + "modules: [peers]\n");

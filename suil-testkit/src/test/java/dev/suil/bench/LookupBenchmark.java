@@ -59,20 +59,20 @@ public class LookupBenchmark {
         resolved = Suil.resolve(asking, Run.all());
     }
 
-    /** Removes both. */
+    /** Deletes both fleets. */
     @TearDown(Level.Trial)
     public void remove() throws IOException {
         plainFleet.delete();
         askingFleet.delete();
     }
 
-    /** The fleet without lookups. */
+    /** Resolves the fleet without lookups. */
     @Benchmark
     public Directory resolvePlain() {
         return Suil.resolve(plain, Run.all());
     }
 
-    /** The same fleet with the lookup. */
+    /** Resolves the same fleet with the lookup. */
     @Benchmark
     public Directory resolveAsking() {
         return Suil.resolve(asking, Run.all());

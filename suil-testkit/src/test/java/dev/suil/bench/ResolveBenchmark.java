@@ -33,8 +33,8 @@ import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
- * Compares resolving a fleet with only parsing its files, with the same library and the same number of threads. Java has
- * the memory settings of the start script. For a cold start add {@code -bm ss -wi 0 -i 1 -f 5}.
+ * Compares resolving a fleet with only parsing its files, with the same library and the same number of threads. The JVM
+ * uses the same memory settings as the start script. For a cold start add {@code -bm ss -wi 0 -i 1 -f 5}.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -46,7 +46,7 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
         jvmArgs = {"-Xmx2g", "-XX:+UseSerialGC", "-Xmn32m", "-XX:+UseTransparentHugePages"})
 public class ResolveBenchmark {
 
-    /** The workspace. If it is empty, a fleet of {@link #nodes} is written to a temporary folder. */
+    /** The workspace folder. If it is not set, a fleet of size {@link #nodes} is written to a temporary folder. */
     @Param("")
     public String folder = "";
 
@@ -73,34 +73,34 @@ public class ResolveBenchmark {
         pool = new ForkJoinPool(threads); // limits the threads of parallel streams
     }
 
-    /** Removes the fleet that was written. */
+    /** Deletes the generated fleet. */
     @TearDown(Level.Trial)
     public void remove() throws IOException {
         pool.shutdown();
         temporary.delete();
     }
 
-    /** All nodes of the fleet. */
+    /** Resolves all nodes in the fleet. */
     @Benchmark
     public Directory resolve() {
         return pool.submit(() -> Suil.resolve(workspace, Run.all())).join();
     }
 
-    /** All files of the fleet, as the library loads them: to maps, lists and scalars. */
+    /** Loads all files into maps, lists and scalars with the YAML library. */
     @Benchmark
     public long load() {
         LoadSettings settings = settings();
         return each(bytes -> new Load(settings).loadFromString(text(bytes)));
     }
 
-    /** All files of the fleet, only as far as the library's nodes, which have places but no values yet. */
+    /** Parses all files into the YAML library's node trees, which have locations but no constructed values. */
     @Benchmark
     public long compose() {
         LoadSettings settings = settings();
         return each(bytes -> new Compose(settings).composeString(text(bytes)));
     }
 
-    /** All files of the fleet, as suil reads them: the part of resolving that is parsing. */
+    /** Reads all files with suil's reader, to measure the parsing part of resolution. */
     @Benchmark
     public long read() {
         return each(bytes -> YamlReader.readLayer(bytes, "file"));

@@ -15,12 +15,15 @@ import java.util.stream.Stream;
  */
 final class SshFleet {
 
-    /** In half seconds. On an overloaded machine, some nodes never arrive. */
+    /** How long to wait for more nodes, in half seconds. On an overloaded machine, some never arrive. */
     private static final int PATIENCE = 40;
 
     private SshFleet() {}
 
-    /** {@code FOLDER NODES COMMAND...}: writes the workspace to the folder, and serves its nodes while the command runs. */
+    /**
+     * Writes the workspace and serves its nodes while the command runs. The arguments are
+     * {@code FOLDER NODES COMMAND...}.
+     */
     public static void main(String[] args) throws IOException {
         int count = Integer.parseInt(args[1]);
         Path meeting = Files.createTempDirectory("suil-meeting");
@@ -72,7 +75,7 @@ final class SshFleet {
         }
     }
 
-    /** Opens the gate when all have arrived or no more arrive, and again for late arrivals. */
+    /** Opens the gate when all nodes have arrived or arrivals have stalled, and again for late arrivals. */
     private static void open(Path meeting, int count) {
         try {
             long before = 0;
@@ -81,7 +84,7 @@ final class SshFleet {
             while (true) {
                 long here;
                 try (Stream<Path> all = Files.list(meeting)) {
-                    here = all.count() - 1; // without the gate
+                    here = all.count() - 1; // do not count the gate
                 }
                 same = here == before ? same + 1 : 0;
                 before = here;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A workspace in a temporary folder, for the time of a benchmark. */
+/** A workspace in a temporary folder that exists for the duration of a benchmark. */
 final class TemporaryFleet {
 
     private @Nullable Path root;

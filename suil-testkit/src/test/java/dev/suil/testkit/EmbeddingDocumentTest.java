@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/embedding.md} shows the programs of {@code src/it} as they are. */
+/** Checks that {@code docs/embedding.md} shows the programs in {@code src/it} verbatim. */
 final class EmbeddingDocumentTest {
 
     private static final Path PROGRAMS = Path.of("src/it");

@@ -16,7 +16,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The arguments of a command: its options and its other words. */
+/** A command's options and positional arguments. */
 public final class Arguments {
 
     private final ParseResult parsed;
@@ -28,21 +28,24 @@ public final class Arguments {
     }
 
     /**
-     * Reads {@code words}.
+     * Parses {@code words}.
      *
-     * @throws CommandException for wrong usage
+     * @throws CommandException for invalid usage
      */
     public static Arguments read(Definition definition, List<String> words) {
         return read(definition.commandLine(), words);
     }
 
-    /** Reads the options before the first other word. That word and all words after it are the {@link #positionals}. */
+    /**
+     * Parses the options before the first non-option word. That word and all words after it are the
+     * {@link #positionals}.
+     */
     public static Arguments readLeading(Definition definition, List<String> words) {
         return read(definition.commandLine().setStopAtPositional(true), words);
     }
 
     private static Arguments read(CommandLine command, List<String> words) {
-        // A value may start with '@': it does not name a file of arguments. Repeated flags are harmless.
+        // A value may start with '@' without naming an argument file. Repeated flags are harmless.
         command.setExpandAtFiles(false).setOverwrittenOptionsAllowed(true);
         try {
             Arguments arguments = new Arguments(command.parseArgs(words.toArray(String[]::new)));
@@ -61,8 +64,8 @@ public final class Arguments {
     }
 
     /**
-     * For positionals that are a command: refuses short options after its first word. Otherwise, suil would take the
-     * {@code -v} of {@code grep -v} for itself, and run another command than the user meant.
+     * Rejects short options after the program name, when the positional arguments form a command. Otherwise, suil would
+     * consume the {@code -v} in {@code grep -v} and run a different command than the user intended.
      */
     public void refuseLettersAfterProgram(Definition definition) {
         List<String> words = parsed.originalArgs();
@@ -148,17 +151,17 @@ public final class Arguments {
         return values(name).stream().findFirst();
     }
 
-    /** The values of an option that can be repeated, in order. */
+    /** The values of a repeatable option, in order. */
     public List<String> values(String name) {
         return has(name) ? parsed.matchedOption(name).originalStringValues() : List.of();
     }
 
-    /** The words that belong to no option, in order. */
+    /** The positional arguments, in order. */
     public List<String> positionals() {
         return positionals;
     }
 
-    /** The word at {@code position} among the words that belong to no option. */
+    /** The positional argument at {@code position}. */
     public Optional<String> positional(int position) {
         return position < positionals.size() ? Optional.of(positionals.get(position)) : Optional.empty();
     }

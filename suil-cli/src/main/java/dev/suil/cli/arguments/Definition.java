@@ -12,16 +12,16 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * The options and arguments of a command, and its help.
  *
  * @param summary one sentence, for the list of commands
- * @param details more, for the help of the command
- * @param options in the order of the help
- * @param positionals the arguments that belong to no option, in order
+ * @param details a longer description, for the command's help
+ * @param options in the order shown in the help
+ * @param positionals the positional arguments, in order
  * @param examples common uses
  */
 public record Definition(
         String summary, String details, List<Option> options, List<Positional> positionals, List<Example> examples) {
 
     /**
-     * An argument that belongs to no option.
+     * A positional argument.
      *
      * @param required required arguments come first
      * @param many whether it can be repeated; only the last argument can
@@ -41,7 +41,7 @@ public record Definition(
         examples = List.copyOf(examples);
     }
 
-    /** A command without options and arguments. */
+    /** A command without options or arguments. */
     public static Definition of(String summary, String details) {
         return new Definition(summary, details, List.of(), List.of(), List.of());
     }

@@ -3,7 +3,7 @@ package dev.suil.cli.arguments;
 import java.util.List;
 
 /**
- * An option of a command.
+ * A command-line option.
  *
  * @param names as the user writes them, the longest last: {@code -v} and {@code --verbose}
  * @param kind whether it takes a value
@@ -36,7 +36,7 @@ public record Option(List<String> names, Kind kind, String label, String descrip
         return new Option(List.of(name), Kind.VALUE, label, description);
     }
 
-    /** An option with a value that can be repeated. */
+    /** A repeatable option with a value. */
     public static Option values(String name, String label, String description) {
         return new Option(List.of(name), Kind.VALUES, label, description);
     }

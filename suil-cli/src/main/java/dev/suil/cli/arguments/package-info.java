@@ -1,4 +1,4 @@
-/** The options and arguments of commands. Picocli parses them and prints the help. */
+/** Command-line options and arguments. Picocli parses them and prints the help. */
 @NullMarked
 package dev.suil.cli.arguments;
 

@@ -8,7 +8,7 @@ import dev.suil.internal.text.Messages;
 import java.util.List;
 import java.util.Optional;
 
-/** The age keys and recipients of the settings. */
+/** The age keys and recipients from the settings. */
 final class AgeSettings {
 
     private AgeSettings() {}
@@ -21,7 +21,7 @@ final class AgeSettings {
                         Messages.text("AgeSettings.addAgePublicKey", Recipients.FILE)));
     }
 
-    /** The recipients of the workspace and those of the settings. */
+    /** The recipients from both the workspace and the settings. */
     static Optional<Recipients> recipientsIfAny(Invocation invocation) {
         Optional<Recipients> shared = Recipients.ofWorkspace(invocation.workspace());
         Optional<Recipients> own = invocation

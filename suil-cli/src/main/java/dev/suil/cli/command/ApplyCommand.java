@@ -154,7 +154,9 @@ final class ApplyCommand implements Subcommand {
         return when.equals("later");
     }
 
-    /** Finds typos while the OS is unknown: an OS can only add modules that the workspace has. */
+    /**
+     * Catches misspelt module names even while the OS is unknown. An OS can only add modules that are in the workspace.
+     */
     private static void requireModules(OpenWorkspace workspace, Set<String> modules) {
         for (String module : new TreeSet<>(modules)) {
             Set<String> known = workspace.moduleNames();

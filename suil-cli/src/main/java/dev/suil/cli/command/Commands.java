@@ -3,10 +3,12 @@ package dev.suil.cli.command;
 import java.util.List;
 import java.util.Optional;
 
-/** All commands. Only the class of the requested command is loaded, because loading all is noticeably slower. */
+/**
+ * All commands. Only the class of the requested command is loaded, because loading all of them is noticeably slower.
+ */
 public final class Commands {
 
-    /** Their names, in the order of the help. */
+    /** The command names, in the order shown in the help. */
     public static final List<String> NAMES = List.of(
             "apply",
             "config",

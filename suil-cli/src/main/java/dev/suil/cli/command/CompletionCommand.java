@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code suil completion}: prints the completion script for a shell, and answers the queries of that script. */
+/** {@code suil completion}: prints the completion script for a shell, and answers that script's queries. */
 final class CompletionCommand implements Subcommand {
 
     private static final List<String> SHELLS = List.of("bash", "zsh", "fish");

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** {@code suil config}: shows the configuration of every node of a run, without connecting. */
+/** {@code suil config}: shows the configuration of every node in a run, without connecting. */
 final class ConfigCommand implements Subcommand {
 
     private static final String ORIGINS = "--origins";

@@ -67,14 +67,14 @@ final class DemoCommand implements Subcommand {
         Demo demo = new Demo(workspace, arguments -> invocation.suil().run(arguments, inWorkspace), invocation.text());
         try (EmbeddedNode node = EmbeddedNode.builder().root(root).start()) {
             Map<String, String> deployment = new LinkedHashMap<>(node.deployment());
-            deployment.put("ssh_config_file", "/dev/null"); // the user's own file is not for the demo
+            deployment.put("ssh_config_file", "/dev/null"); // the demo must not use the user's own file
             demo.reach(deployment, root);
             invocation.text().print(Messages.text("DemoCommand.workspace", workspace) + "\n");
             return demo.run();
         }
     }
 
-    /** The environment without the user's own settings, which are not for the demo. */
+    /** The environment without the user's own settings, which must not affect the demo. */
     private static Map<String, String> environment(Map<String, String> env, Path scratch) {
         Map<String, String> own = new HashMap<>(env);
         own.keySet().removeIf(name -> name.startsWith("SUIL_") && !name.equals("SUIL_LOG_COLOR"));

@@ -100,7 +100,9 @@ final class EditCommand implements Subcommand {
         }
     }
 
-    /** Reports the first problem with the line in the edited text. The lines of the file itself are different. */
+    /**
+     * Reports the first problem with its line number in the edited text, which differs from that in the file itself.
+     */
     private static CommandException refused(List<Problem> problems) {
         Problem first = problems.get(0);
         @Nullable Origin place = first.place();

@@ -11,7 +11,7 @@ import dev.suil.ssh.RunSettings;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** {@code suil exec}: runs a command on every node of a run. */
+/** {@code suil exec}: runs a command on every node in a run. */
 final class ExecCommand implements Subcommand {
 
     private static final String AS = "--as";

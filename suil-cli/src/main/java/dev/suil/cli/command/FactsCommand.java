@@ -14,7 +14,7 @@ import dev.suil.ssh.RunResult;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code suil facts}: reads the facts of every node of a run and changes nothing on the nodes. */
+/** {@code suil facts}: reads the facts of every node in a run and changes nothing on the nodes. */
 final class FactsCommand implements Subcommand {
 
     @Override

@@ -10,12 +10,12 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Reads files whose names are in the arguments. */
+/** Reads files named on the command line. */
 final class FileArguments {
 
     private FileArguments() {}
 
-    /** The path for an argument. A relative path starts in {@link Invocation#directory}. */
+    /** The path for an argument. A relative path is resolved against {@link Invocation#directory}. */
     static Path path(Invocation invocation, String name) {
         try {
             return invocation.directory().resolve(name).normalize();
@@ -38,7 +38,7 @@ final class FileArguments {
         }
     }
 
-    /** The reason of an error, for messages. */
+    /** The reason for an error, for messages. */
     static String reason(IOException e) {
         if (e instanceof NoSuchFileException) {
             return Messages.text("FileArguments.noSuchFile");
@@ -50,7 +50,7 @@ final class FileArguments {
                 : String.valueOf(e.getMessage());
     }
 
-    /** The error for a file of the workspace that cannot be written. */
+    /** The error for a workspace file that cannot be written. */
     static CommandException unwritten(IOException e) {
         return new CommandException(ExitCode.FAILED, Messages.text("FileArguments.nothingWritten", reason(e)), null);
     }

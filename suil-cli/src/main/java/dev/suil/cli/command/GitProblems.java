@@ -5,7 +5,7 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.List;
 
-/** Reports the problems of modules from Git repositories. The results for the other modules are printed too. */
+/** Reports problems with modules from Git repositories. The results for the other modules are printed too. */
 final class GitProblems {
 
     private GitProblems() {}

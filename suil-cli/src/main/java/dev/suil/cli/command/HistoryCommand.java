@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code suil history}: shows the log of applies that is stored on the hosts. */
+/** {@code suil history}: shows the apply log that is stored on the hosts. */
 final class HistoryCommand implements Subcommand {
 
     private static final String SINCE = "--since";

@@ -39,7 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The common parts of the commands that connect to hosts. */
+/** Code shared by the commands that connect to hosts. */
 final class HostCommands {
 
     private static final String PARALLEL = "--parallel";
@@ -68,7 +68,7 @@ final class HostCommands {
     }
 
     /**
-     * Applies a run, or reads facts, and reports the progress. Ctrl-C ends the run in an orderly way.
+     * Applies a run, or reads facts, and reports the progress. Ctrl-C ends the run gracefully.
      *
      * @param readingOnly whether to read facts instead of applying
      * @param diffs how much of each diff to show
@@ -94,7 +94,7 @@ final class HostCommands {
     }
 
     /**
-     * Does {@code work}. Ctrl-C ends it in an orderly way.
+     * Runs {@code work}. Ctrl-C ends it gracefully.
      *
      * @param text reports the progress as text; with {@code --json}, JSON is printed instead
      */
@@ -107,14 +107,19 @@ final class HostCommands {
         return runWithListener(invocation, run, settings, listener(invocation, text), work);
     }
 
-    /** Reports a run: as JSON with {@code --json}, else with {@code text}; in a CI system, the text has sections. */
+    /**
+     * Reports a run as JSON with {@code --json}, otherwise through {@code text}. In CI, the text is split into
+     * sections.
+     */
     static RunListener listener(Invocation invocation, RunListener text) {
         return invocation.json()
                 ? new ProgressJson(invocation.out())
                 : invocation.live() ? text : sections(invocation, text);
     }
 
-    /** Does {@code work} like {@link #run}, but reports only to {@code text}: for commands that print their result. */
+    /**
+     * Runs {@code work} like {@link #run}, but reports only to {@code text}. For commands that print their own result.
+     */
     static RunResult runWithListener(
             Invocation invocation,
             Run run,
@@ -146,7 +151,7 @@ final class HostCommands {
      * document with {@code --json}.
      *
      * @param text the result as text; empty if there is none
-     * @param none the text instead, if all hosts were read
+     * @param none the text to print if the result is empty and all hosts were read
      * @param json writes the fields of the result
      */
     static int print(
@@ -224,7 +229,7 @@ final class HostCommands {
         return result.interrupted() ? ExitCode.INTERRUPTED : result.ok() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    /** The value of an option that takes a number from 1; 0 if the option is not set. */
+    /** The value of an option that takes a positive integer; 0 if the option is not set. */
     static int number(Invocation invocation, String option) {
         Optional<String> text = invocation.option(option);
         if (text.isEmpty()) {

@@ -45,7 +45,7 @@ final class ImportAnsible {
             Option.value(PLAYBOOKS, "DIR", Messages.text("ImportAnsible.folderPlaybooksWhichCan")),
             Option.values(PASSWORD, "FILE", Messages.text("ImportAnsible.decryptWhatAnsibleVault")));
 
-    /** How many values of a label are shown, and without {@code -v} how many places of one kind. */
+    /** The maximum number of values shown per label and, without {@code -v}, of locations shown per kind. */
     private static final int SHOWN = 10;
 
     private final Invocation invocation;
@@ -131,7 +131,7 @@ final class ImportAnsible {
             files.put(CommonFile.FILE, InitCommand.common(result.connection(), result.patterns()));
         } else {
             requirePatterns(result.patterns());
-            // A module of this name is as good as the empty one that would be new.
+            // Keep an existing module with this name instead of creating an empty one.
             files.keySet().removeIf(file -> file.startsWith("modules/") && Files.exists(workspace.resolve(file)));
         }
         List<String> existing = NewFiles.existing(workspace, files.keySet());
@@ -153,7 +153,7 @@ final class ImportAnsible {
                 .toList();
     }
 
-    /** The hierarchy of a workspace stays as it is. It must have the new layers in the right order. */
+    /** Checks that the workspace's hierarchy lists the new layers in the right order. The import does not change it. */
     private void requirePatterns(List<String> patterns) {
         Problems problems = new Problems();
         ModuleHomes modules = ModuleHomes.read(workspace, invocation.settings().cache());

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code suil import host}: drafts a module from what was changed by hand on a host. */
+/** {@code suil import host}: drafts a module from manual changes on a host. */
 final class ImportHost {
 
     private static final String MODULE = "--module";

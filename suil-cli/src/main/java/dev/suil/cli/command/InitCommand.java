@@ -57,7 +57,7 @@ final class InitCommand implements Subcommand {
         return ExitCode.OK;
     }
 
-    /** Throws an error if {@code folder} has a part of a workspace. */
+    /** Throws an error if {@code folder} already contains part of a workspace. */
     static void refuseWorkspace(Path folder) {
         for (String name : List.of("data", "modules", "modules.yaml")) {
             if (Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
@@ -69,7 +69,7 @@ final class InitCommand implements Subcommand {
         }
     }
 
-    /** Creates all of an empty workspace except {@code data/common.yaml}. */
+    /** Creates an empty workspace, except for {@code data/common.yaml}. */
     static void complete(Path workspace) throws IOException {
         for (String folder : FOLDERS) {
             Files.createDirectories(workspace.resolve(folder));
@@ -78,7 +78,7 @@ final class InitCommand implements Subcommand {
     }
 
     /**
-     * The text of {@code data/common.yaml} for hosts that are known.
+     * The text of {@code data/common.yaml} for known hosts.
      *
      * @param deployment how to connect to all of them, as YAML; empty to keep the examples
      * @param patterns the layers that they need, lowest first

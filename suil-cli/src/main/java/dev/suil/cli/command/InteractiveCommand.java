@@ -25,7 +25,7 @@ import java.util.TreeMap;
 
 /**
  * {@code suil} without a command: asks for a role, shows its run, and asks before it applies the run. It can also show
- * what the run would change. It runs normal commands of suil for this, and prints each command.
+ * what the run would change. It runs ordinary suil commands for this, and prints each command.
  */
 public final class InteractiveCommand implements Subcommand {
 
@@ -43,7 +43,7 @@ public final class InteractiveCommand implements Subcommand {
                     Messages.text("InteractiveCommand.suilHelpListsCommands"));
         }
         LineReader lines = new LineReader(context.in(), invocation.text());
-        // After Ctrl-C, the cursor is still in the line of a question.
+        // After Ctrl-C, the cursor is still on the prompt line.
         try (ShutdownHook line =
                 new ShutdownHook(() -> invocation.text().append('\n').flush())) {
             while (true) {
@@ -75,7 +75,7 @@ public final class InteractiveCommand implements Subcommand {
             } else if (answer.equals("r")) {
                 return Optional.empty();
             } else if (answer.equals("d") && good) {
-                int ignored = suil(invocation, apply, "--dry-run"); // it has reported its own problems
+                int ignored = suil(invocation, apply, "--dry-run"); // the command has reported its own problems
             } else if (answer.equals("a") && good) {
                 String sure = lines.ask(Messages.text("InteractiveCommand.typeYesApplyRole", apply.get(2)))
                         .orElse("");

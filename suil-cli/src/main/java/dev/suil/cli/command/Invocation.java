@@ -37,13 +37,14 @@ import org.jspecify.annotations.Nullable;
  * @param context the process's environment and input
  * @param out standard output
  * @param err standard error
- * @param directory the folder that suil was started in, or the folder of {@code -C}; relative paths start there
- * @param suil runs other commands of suil
+ * @param directory the folder that suil was started in, or the folder given with {@code -C}; relative paths are
+ *     resolved against it
+ * @param suil runs other suil commands
  */
 public record Invocation(
         Arguments arguments, ProcessContext context, PrintStream out, PrintStream err, Path directory, Nested suil) {
 
-    /** Runs a complete command line of suil inside this process. */
+    /** Runs a complete suil command line inside this process. */
     public interface Nested {
         int run(List<String> arguments, ProcessContext context);
     }
@@ -73,12 +74,12 @@ public record Invocation(
         return arguments.value(name);
     }
 
-    /** The values of an option that can be repeated. */
+    /** The values of a repeatable option. */
     public List<String> options(String name) {
         return arguments.values(name);
     }
 
-    /** The argument at {@code position} among those that belong to no option. */
+    /** The positional argument at {@code position}. */
     public Optional<String> argument(int position) {
         return arguments.positional(position);
     }
@@ -113,7 +114,7 @@ public record Invocation(
         return context.width();
     }
 
-    /** Standard output for text that people read, which is wrapped at words. Data goes to {@link #out}. */
+    /** Standard output for human-readable text, which is word-wrapped. Data goes to {@link #out}. */
     public PrintStream text() {
         return new WrappingStream(out, context::width);
     }
@@ -141,7 +142,10 @@ public record Invocation(
                 && settings().paints();
     }
 
-    /** Resolves {@code run}. Prints warnings on standard error, except with {@code --json}: the JSON contains them. */
+    /**
+     * Resolves {@code run}. Prints warnings on standard error, except with {@code --json}, where the JSON contains
+     * them.
+     */
     public Directory resolve(Run run) {
         Directory directory = open().resolve(run);
         if (!json()) {
@@ -151,7 +155,7 @@ public record Invocation(
     }
 
     /**
-     * Ends a command that has printed its results. Reports {@code problems}, except with {@code --json}: the JSON
+     * Ends a command that has printed its results. Reports {@code problems}, except with {@code --json}, where the JSON
      * contains them.
      *
      * @return the exit code
@@ -172,7 +176,7 @@ public record Invocation(
         err.flush();
     }
 
-    /** Prints {@code text}, wrapped at words, in a pager if it is longer than the terminal. */
+    /** Prints {@code text}, word-wrapped, in a pager if it is longer than the terminal. */
     public void page(String text) {
         pageData(Wrapping.indented(text, width()));
     }

@@ -89,7 +89,7 @@ final class ModulesCommand implements Subcommand {
     }
 
     /**
-     * Draws an arrow from each module to each module that it requires, for Mermaid, which GitHub and GitLab can show.
+     * Draws a Mermaid graph, which GitHub and GitLab can render. Arrows point from each module to those it requires.
      */
     private static String mermaid(List<ModuleName> modules) {
         Map<String, String> ids = new HashMap<>();

@@ -97,7 +97,7 @@ final class NewModuleCommand implements Subcommand {
         return files;
     }
 
-    /** Copies the module {@code from}, whose data then belongs to the module {@code name}. */
+    /** Copies the module {@code from} and renames its configuration to {@code name}. */
     private static Map<String, Bytes> copy(String from, String name, Path cache) throws IOException {
         Path source = ReadyModules.folder(cache).resolve(from);
         if (!Names.isModule(from) || !Files.isDirectory(source)) {

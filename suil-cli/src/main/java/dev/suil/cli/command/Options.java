@@ -4,7 +4,7 @@ import dev.suil.cli.arguments.Option;
 import dev.suil.internal.text.Messages;
 import java.util.List;
 
-/** The options that several commands have. */
+/** Options shared by several commands. */
 public final class Options {
 
     public static final String DIRECTORY = "-C";
@@ -13,7 +13,7 @@ public final class Options {
     public static final String HELP = "--help";
     public static final String JSON = "--json";
 
-    /** The options of every command. */
+    /** Options that every command accepts. */
     public static final List<Option> COMMON = List.of(
             Option.value(DIRECTORY, "DIR", Messages.text("Options.startFolder")),
             Option.flag(VERBOSE, Messages.text("Options.printMore")).orLetter("-v"),

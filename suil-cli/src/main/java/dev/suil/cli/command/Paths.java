@@ -16,7 +16,7 @@ final class Paths {
 
     private Paths() {}
 
-    /** Reads a path. */
+    /** Parses a path. */
     static KeyPath parse(String text) {
         return KeyPath.parse(text)
                 .orElseThrow(() -> CommandException.usage(

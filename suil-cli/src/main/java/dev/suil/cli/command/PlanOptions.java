@@ -31,7 +31,7 @@ final class PlanOptions {
     private PlanOptions() {}
 
     /**
-     * Reads the plan in the file of {@code --plan}.
+     * Reads the plan from the file given with {@code --plan}.
      *
      * @param others options that cannot be used with a plan, because the plan has its own values for them
      */

@@ -15,7 +15,7 @@ import dev.suil.internal.yaml.SecretSpan;
 import java.io.IOException;
 import java.util.List;
 
-/** {@code suil rekey}: encrypts every secret of the workspace again. */
+/** {@code suil rekey}: re-encrypts every secret in the workspace. */
 final class RekeyCommand implements Subcommand {
 
     private static final String DRY_RUN = "--dry-run";

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code suil render}: prints the result of a template for a node. */
+/** {@code suil render}: prints a rendered template for a node. */
 final class RenderCommand implements Subcommand {
 
     private static final String NODE = "--node";

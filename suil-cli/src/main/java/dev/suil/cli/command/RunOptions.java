@@ -35,7 +35,7 @@ final class RunOptions {
     private RunOptions() {}
 
     /**
-     * The run that the options describe. Without {@code --role}, {@code --node} and {@code --all}, it has all nodes.
+     * The run that the options describe. Without {@code --role}, {@code --node} or {@code --all}, it selects all nodes.
      */
     static Run orAll(Invocation invocation) {
         boolean selects = Stream.of("--role", "--node", "--all").anyMatch(invocation::has);

@@ -28,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code suil secrets}: lists the secrets of the workspace, or checks them. */
+/** {@code suil secrets}: lists the secrets in the workspace, or checks them. */
 final class SecretsCommand implements Subcommand {
 
     private static final String LIST = "list";
@@ -59,7 +59,7 @@ final class SecretsCommand implements Subcommand {
         return action.equals(LIST) ? list(invocation, found) : check(invocation, found);
     }
 
-    /** Warns about temporary files that suil left because it was killed while it wrote. */
+    /** Warns about temporary files left behind when suil was killed during a write. */
     static void reportLeftovers(Invocation invocation, SecretFiles found) {
         found.leftovers()
                 .forEach(name ->
@@ -67,7 +67,7 @@ final class SecretsCommand implements Subcommand {
         invocation.err().flush();
     }
 
-    /** A warning for each file in plain text that {@code suil edit} left. */
+    /** A warning for each plain-text file that {@code suil edit} left behind. */
     static List<Problem> editsLeft(Invocation invocation) {
         return PrivateFile.leftovers(invocation.context().env()).stream()
                 .map(file -> Problem.of(
@@ -116,7 +116,7 @@ final class SecretsCommand implements Subcommand {
         json.writeEndObject();
     }
 
-    /** Writes the place of a secret as fields of an open JSON object. */
+    /** Writes the location of a secret as fields of an open JSON object. */
     static void writePlace(SecretSpan.Encrypted span, JsonGenerator json) throws IOException {
         json.writeStringField("file", span.place().file());
         json.writeNumberField("line", span.place().line());

@@ -2,7 +2,7 @@ package dev.suil.cli.command;
 
 import dev.suil.cli.arguments.Definition;
 
-/** A command of suil. */
+/** A suil command. */
 public interface Subcommand {
 
     /** The options and arguments of the command, without {@link Options#COMMON}. */
@@ -12,8 +12,8 @@ public interface Subcommand {
      * Runs the command.
      *
      * @return the exit code
-     * @throws dev.suil.SuilException if the workspace's data is wrong
-     * @throws dev.suil.cli.process.CommandException for wrong usage and all other errors
+     * @throws dev.suil.SuilException if the workspace's data is invalid
+     * @throws dev.suil.cli.process.CommandException for invalid usage and all other errors
      */
     int run(Invocation invocation);
 }

@@ -20,7 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** {@code suil test}: runs the tests of the modules. */
+/** {@code suil test}: runs the module tests. */
 final class TestCommand implements Subcommand {
 
     private static final String MODULE = "--module";

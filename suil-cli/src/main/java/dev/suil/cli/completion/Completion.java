@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Completes the last word of a command line. Use each object only once. */
 public final class Completion {
 
-    /** Asks the shell to complete the names of files itself. */
+    /** Asks the shell to complete file names itself. */
     public static final Candidate FILES = new Candidate(":files", "");
 
-    /** Asks the shell to complete the names of folders itself. */
+    /** Asks the shell to complete folder names itself. */
     public static final Candidate FOLDERS = new Candidate(":folders", "");
 
     private static final String END_OF_OPTIONS = "--";
@@ -34,8 +34,8 @@ public final class Completion {
 
     /**
      * @param definitions the definition of a command, without the common options
-     * @param common the options of every command
-     * @param known the names in the folder of {@code -C}, or in the working directory
+     * @param common the options that every command accepts
+     * @param known the names in the folder given with {@code -C}, or in the working directory
      */
     public Completion(
             List<String> commands,

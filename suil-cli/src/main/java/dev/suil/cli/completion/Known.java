@@ -3,7 +3,10 @@ package dev.suil.cli.completion;
 import java.util.List;
 import java.util.Optional;
 
-/** The names in a workspace and its records. Errors are ignored, because a shell asks for them while the user types. */
+/**
+ * The names in a workspace and its records. Errors are ignored, because a shell asks for the names while the user
+ * types.
+ */
 public interface Known {
 
     List<String> roles();
@@ -22,7 +25,7 @@ public interface Known {
     List<String> schemas();
 
     /**
-     * The keys below a path in the data of the selected nodes.
+     * The keys under a path in the data of the selected nodes.
      *
      * @param role the role to select, if {@code node} is empty; every node if both are empty
      * @param parent a dotted path; empty for the top level
@@ -33,7 +36,7 @@ public interface Known {
      * A key of a mapping, or a position in a list.
      *
      * @param text as written in a dotted path
-     * @param goesOn whether there are keys below it
+     * @param goesOn whether it has nested keys
      */
     record Key(String text, boolean goesOn) {}
 }

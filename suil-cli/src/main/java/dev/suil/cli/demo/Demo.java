@@ -23,7 +23,7 @@ public final class Demo {
     private final Commands commands;
     private final PrintStream out;
 
-    /** Runs a command of suil in the workspace, and returns its exit code. */
+    /** Runs a suil command in the workspace, and returns its exit code. */
     public interface Commands {
         int run(List<String> arguments);
     }
@@ -39,10 +39,10 @@ public final class Demo {
     }
 
     /**
-     * Connects the node of the example to a real host.
+     * Connects the example's node to a real host.
      *
      * @param deployment the connection settings for the host
-     * @param root the folder on the host that contains all files of the demo
+     * @param root the folder on the host that contains all the demo's files
      */
     public void reach(Map<String, String> deployment, Path root) throws IOException {
         String text = "\n" + YamlWriter.write(Map.of("deployment", deployment));

@@ -11,12 +11,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 
-/** The example workspace of the documentation. It is packaged with the program. */
+/** The example workspace from the documentation. It is packaged with the program. */
 public final class ExampleWorkspace {
 
     private ExampleWorkspace() {}
 
-    /** Copies it to {@code folder}, which must not exist yet. */
+    /** Copies the workspace to {@code folder}, which must not exist yet. */
     public static Path copyTo(Path folder) throws IOException {
         URL url = Objects.requireNonNull(
                 ExampleWorkspace.class.getResource("/dev/suil/cli/example"), "the example is packaged");

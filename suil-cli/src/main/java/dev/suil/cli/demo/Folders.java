@@ -32,7 +32,7 @@ public final class Folders {
     }
 
     /**
-     * Copies the regular files and folders below {@code from} to {@code to}. The two can be in different file systems.
+     * Copies the regular files and folders under {@code from} to {@code to}. The two can be in different file systems.
      */
     public static void copy(Path from, Path to) throws IOException {
         Files.walkFileTree(from, new SimpleFileVisitor<>() {

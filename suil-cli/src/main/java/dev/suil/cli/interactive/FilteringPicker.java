@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A list that the user filters by typing. Needs a terminal that sends each key at once and can move its cursor. */
+/** A list that the user filters by typing. Needs a terminal that sends each key immediately and can move its cursor. */
 public final class FilteringPicker implements Picker {
 
     private static final int SHOWN = 10;

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A pressed key.
+ * A key press.
  *
- * @param letter for {@link Kind#LETTER}; else 0
+ * @param letter the character for {@link Kind#LETTER}; otherwise 0
  */
 record Key(Kind kind, char letter) {
 
@@ -29,7 +29,7 @@ record Key(Kind kind, char letter) {
     private static final int DELETE = 127;
     private static final int POLLS = 10;
 
-    /** Reads the next key from a terminal that sends each key at once. */
+    /** Reads the next key from a terminal that sends each key immediately. */
     static Key read(InputStream in) throws IOException {
         int read = in.read();
         return switch (read) {
@@ -44,7 +44,7 @@ record Key(Kind kind, char letter) {
         };
     }
 
-    /** Reads the rest after an escape byte. An arrow key sends more bytes at once, the Escape key sends none. */
+    /** Reads the rest of an escape sequence. An arrow key sends more bytes immediately; the Escape key sends none. */
     private static Key sequence(InputStream in) throws IOException {
         for (int i = 0; in.available() == 0; i++) {
             if (i == POLLS) {

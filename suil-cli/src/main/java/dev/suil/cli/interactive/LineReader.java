@@ -18,7 +18,7 @@ public final class LineReader {
         this.out = out;
     }
 
-    /** Returns the answer to {@code question}, without spaces around it; empty at the end of the input. */
+    /** Returns the answer to {@code question}, without surrounding spaces; empty at the end of the input. */
     public Optional<String> ask(String question) {
         out.print(question);
         out.flush();

@@ -50,7 +50,7 @@ public final class PlainPicker implements Picker {
         }
     }
 
-    /** The choices that match the answer: by the exact name, else by the number, else by a part of the name. */
+    /** The choices that match the answer. Tries the exact name, then the number, then part of the name. */
     private static List<Choice> meant(String answer, List<Choice> left, List<Choice> all) {
         List<Choice> named =
                 all.stream().filter(choice -> choice.name().equals(answer)).toList();

@@ -1,4 +1,4 @@
-/** Asks the user questions at a terminal: to choose from a list, or to type a line. */
+/** Prompts the user at a terminal to choose from a list or type a line. */
 @NullMarked
 package dev.suil.cli.interactive;
 

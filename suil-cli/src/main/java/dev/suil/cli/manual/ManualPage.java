@@ -7,12 +7,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A page of the manual, in the format of {@code man}. */
+/** A man page. */
 final class ManualPage {
 
     private final StringBuilder text = new StringBuilder();
 
-    /** @param name {@code suil} or {@code suil-apply} */
+    /** @param name for example, {@code suil} or {@code suil-apply} */
     ManualPage(String name, String version, String summary) {
         text.append(".TH \"%s\" 1 \"\" \"suil %s\" \"suil\"\n"
                 .formatted(escaped(name.toUpperCase(Locale.ROOT)), escaped(version)));
@@ -21,7 +21,7 @@ final class ManualPage {
         text.append(escaped(name)).append(" \\- ").append(escaped(summary)).append('\n');
     }
 
-    /** Creates the page of a command. */
+    /** Creates the page for a command. */
     static ManualPage of(String command, Definition definition, List<Option> common, String version) {
         String summary = definition.summary().substring(0, definition.summary().length() - 1);
         ManualPage page = new ManualPage("suil-" + command, version, summary);
@@ -85,7 +85,7 @@ final class ManualPage {
         text.append(escaped(arguments)).append('\n');
     }
 
-    /** Escapes what the formatter would interpret, and dashes, so that users can copy them. */
+    /** Escapes the formatter's special characters. Also escapes dashes, so that users can copy them. */
     private static String escaped(String words) {
         String plain = words.replace("\\", "\\e").replace("-", "\\-").replace('\n', ' ');
         return plain.startsWith(".") || plain.startsWith("'") ? "\\&" + plain : plain;

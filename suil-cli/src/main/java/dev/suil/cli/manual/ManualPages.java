@@ -37,7 +37,7 @@ public final class ManualPages {
     /**
      * Writes the pages.
      *
-     * @param args the folder, which is created if necessary, and the version of suil
+     * @param args the folder, which is created if necessary, and the suil version
      */
     public static void main(String[] args) throws IOException {
         Path folder = Files.createDirectories(Path.of(args[0]));

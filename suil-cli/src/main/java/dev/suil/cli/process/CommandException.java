@@ -20,7 +20,7 @@ public final class CommandException extends RuntimeException {
         this.hint = hint;
     }
 
-    /** An error for wrong usage. */
+    /** A usage error. */
     public static CommandException usage(String message, @Nullable String hint) {
         return new CommandException(ExitCode.USAGE, message, hint);
     }

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 
 /**
  * Reads {@code .env} files, which have lines of the form {@code [export ]NAME=VALUE}. In single quotes, all characters
- * are literal. In double quotes, a backslash makes the next character literal. A value without quotes ends before a
+ * are literal. In double quotes, a backslash makes the next character literal. An unquoted value ends before a
  * {@code #} that follows a space. Empty lines and lines that start with {@code #} are ignored. If a name is set twice,
- * the last value counts.
+ * the last value wins.
  */
 final class DotEnv {
 
@@ -27,7 +27,7 @@ final class DotEnv {
 
     private DotEnv() {}
 
-    /** The variables of suil in {@code file}; none if the file does not exist. */
+    /** The suil variables in {@code file}; none if the file does not exist. */
     static Map<String, String> read(Path file) {
         try {
             // Other programs use the file too, and may accept lines that suil cannot read.

@@ -22,18 +22,18 @@ public final class Editor {
     private static final Pattern PROGRAM = Pattern.compile(
             "\\s*(?:(?:(?:/usr/bin/)?env|exec|command|nice|[A-Za-z_]\\w*=\\S*)\\s+)*('[^']*'|\"[^\"]*\"|\\S+)");
 
-    /** Runs after the user's own configuration, so that it cannot turn copies on again. */
+    /** Runs after the user's own configuration, so that the configuration cannot re-enable backup copies. */
     private static final String VIM = " -n -i NONE -c 'set noswapfile nobackup nowritebackup patchmode='"
             + " -c 'silent! set noundofile' -c 'silent! set viminfo='";
 
-    /** Turns copies off. Files that Emacs still saves go next to the edited file, and are deleted with it. */
+    /** Disables backup copies. Files that Emacs still saves go next to the edited file, and are deleted with it. */
     private static final String EMACS = " --eval '(progn"
             + " (setq make-backup-files nil backup-inhibited t auto-save-default nil create-lockfiles nil"
             + " desktop-save nil desktop-auto-save-timeout nil undo-tree-auto-save-history nil"
             + " savehist-file (concat (car (last command-line-args)) \".history\"))"
             + " (if (fboundp (quote undo-fu-session-global-mode)) (undo-fu-session-global-mode -1)))'";
 
-    /** Ignores the configuration, because only that can turn copies and history on. */
+    /** Ignores nano's configuration, which is the only thing that can enable backups and history. */
     private static final String NANO = " --ignorercfiles";
 
     private final String command;

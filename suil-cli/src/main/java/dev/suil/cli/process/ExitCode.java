@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The exit codes of suil. They are part of its API. */
+/** The exit codes that suil returns. They are part of its API. */
 public final class ExitCode {
 
     /** Success. */
@@ -15,10 +15,10 @@ public final class ExitCode {
     /** A run failed, or suil has a bug. */
     public static final int FAILED = 1;
 
-    /** Wrong usage: an option, a selector that matches nothing, a missing setting. */
+    /** Invalid usage, such as a bad option, a selector that matches nothing or a missing setting. */
     public static final int USAGE = 2;
 
-    /** The workspace's data is wrong. */
+    /** The workspace's data is invalid. */
     public static final int DATA = 3;
 
     /** With {@code --detailed-exit-code}: a dry run found that something would change. */
@@ -39,7 +39,7 @@ public final class ExitCode {
         } else if (codes.equals(Set.of(ProblemCode.NIXOS_BUILD))) {
             return FAILED;
         }
-        // The data is correct. Without records on this machine, the host detects this problem, and the node fails.
+        // Not a data error. Without local records, the same problem is detected on the host and fails the node.
         return codes.equals(Set.of(ProblemCode.LOOKUP_NARROWED)) ? FAILED : DATA;
     }
 }

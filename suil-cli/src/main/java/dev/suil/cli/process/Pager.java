@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The program that shows long text page by page: {@code $SUIL_PAGER}, else {@code $PAGER}, else {@code less}. */
+/** The user's pager: {@code $SUIL_PAGER}, else {@code $PAGER}, else {@code less}. */
 public final class Pager {
 
     private final String command;
@@ -43,7 +43,7 @@ public final class Pager {
     }
 
     /**
-     * Shows {@code text} until the user leaves the pager. Meanwhile, Ctrl-C does not stop suil: only the pager handles
+     * Shows {@code text} until the user quits the pager. Meanwhile, Ctrl-C does not stop suil: only the pager handles
      * it.
      *
      * @return false if the pager does not exist
@@ -54,7 +54,7 @@ public final class Pager {
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().clear();
         builder.environment().putAll(env);
-        builder.environment().putIfAbsent("LESS", "FRX"); // quit if all fits, show colours, keep the text
+        builder.environment().putIfAbsent("LESS", "FRX"); // quit if the text fits, show colours, keep it on screen
         ChildEnvironment.clean(builder.environment());
         return SignalHandling.calling(() -> {}, () -> run(builder, text));
     }
@@ -65,7 +65,7 @@ public final class Pager {
             try (OutputStream in = process.getOutputStream()) {
                 in.write(text.getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
-                // the user may leave the pager before the end
+                // the user may quit the pager before the end
             }
             int exit = process.waitFor();
             return exit != 127 && exit != 126;

@@ -19,9 +19,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file of mode 0600 in its own folder of mode 0700, in memory if the system allows it. When this is closed or the
- * process ends, the folder is deleted with its content, such as copies that an editor made. The folder's name contains
- * the process id, so that {@link #leftovers} finds the files of killed processes.
+ * A file with mode 0600 in its own folder with mode 0700, in memory if the system allows it. When this object is closed
+ * or the process ends, the folder is deleted with its content, such as copies that an editor made. The folder's name
+ * contains the process id, so that {@link #leftovers} finds the files left by killed processes.
  */
 public final class PrivateFile implements AutoCloseable {
 
@@ -42,7 +42,7 @@ public final class PrivateFile implements AutoCloseable {
      * Creates the file.
      *
      * @param env the environment, which can set the folder for temporary files
-     * @param name the file's name, which shows the editor the type of the content
+     * @param name the file's name, from which the editor detects the file type
      */
     public static PrivateFile create(Map<String, String> env, String name, byte[] content) throws IOException {
         Path folder = folder(env);
@@ -63,7 +63,7 @@ public final class PrivateFile implements AutoCloseable {
         }
     }
 
-    /** Creates a folder in the first place for temporary files that allows it. Places in memory come first. */
+    /** Creates a folder in the first writable temporary location. In-memory locations are tried first. */
     private static Path folder(Map<String, String> env) throws IOException {
         String prefix = PREFIX + ProcessHandle.current().pid() + "-";
         IOException last = new IOException(Messages.text("PrivateFile.noFolderTemporaryFiles"));
@@ -133,7 +133,7 @@ public final class PrivateFile implements AutoCloseable {
         Files.write(path, content);
     }
 
-    /** Keeps the file when this is closed. */
+    /** Keeps the file when this object is closed. */
     public void keep() {
         kept = true;
     }

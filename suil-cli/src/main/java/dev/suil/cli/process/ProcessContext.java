@@ -56,7 +56,7 @@ public record ProcessContext(
         return limited ? Terminal.size(env).columns() : Integer.MAX_VALUE;
     }
 
-    /** The same context with another working directory. */
+    /** Returns a copy with a different working directory. */
     public ProcessContext in(Path otherDirectory) {
         return new ProcessContext(in, out, err, env, otherDirectory, terminal, errTerminal, inTerminal);
     }

@@ -3,7 +3,8 @@ package dev.suil.cli.process;
 import java.util.Optional;
 
 /**
- * The terminal in raw mode: it sends each key at once and does not show it. Ends with {@link #close} or the process.
+ * The terminal in raw mode, in which it sends each key immediately and does not echo it. Raw mode ends on
+ * {@link #close} or when the process exits.
  */
 public final class RawTerminal implements AutoCloseable {
 

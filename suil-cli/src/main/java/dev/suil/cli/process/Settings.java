@@ -11,12 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The settings of suil: the environment, and some variables from {@code .env} in the workspace. The environment wins.
- */
+/** suil's settings, from the environment and some variables in the workspace's {@code .env}. The environment wins. */
 public final class Settings {
 
-    /** The variables that {@code .env} can set. Others may have written it, so it cannot set programs or folders. */
+    /**
+     * The variables that {@code .env} can set. Other people may have written the file, so it cannot set programs or
+     * folders.
+     */
     private static final Set<String> OF_WORKSPACE =
             Set.of("SUIL_AGE_KEY", "SUIL_AGE_KEY_FILE", "SUIL_AGE_RECIPIENT", "SUIL_SUDO_PASSWORD", "SUIL_LOG_COLOR");
 
@@ -35,8 +36,9 @@ public final class Settings {
     /**
      * Reads the settings. {@code .env} is optional.
      *
-     * @param directory where relative paths in {@code env} start; those in {@code .env} start in the workspace
-     * @throws CommandException if {@code .env} cannot be read has an invalid line, or sets a variable of suil that it cannot set
+     * @param directory the base for relative paths in {@code env}; those in {@code .env} are relative to the workspace
+     * @throws CommandException if {@code .env} cannot be read, has an invalid line, or sets a suil variable that is not
+     *     allowed there
      */
     public static Settings read(Map<String, String> env, Path workspace, Path directory) {
         Map<String, String> values = new HashMap<>();
@@ -72,7 +74,7 @@ public final class Settings {
         return List.copyOf(keys);
     }
 
-    /** The folder for files that suil can create again: compiled modules, and clones of modules. */
+    /** The folder for files that suil can recreate: compiled modules, and clones of modules. */
     public Path cache() {
         Optional<String> own = get("SUIL_CACHE_DIR");
         if (own.isPresent()) {

@@ -1,6 +1,6 @@
 package dev.suil.cli.process;
 
-/** Runs an action when the process ends, for example after Ctrl-C. Does not run it if this is closed before. */
+/** Runs an action when the process ends, for example after Ctrl-C, unless the hook is closed first. */
 public final class ShutdownHook implements AutoCloseable {
 
     private final Thread thread;

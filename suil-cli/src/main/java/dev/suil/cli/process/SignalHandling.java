@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Calls an action for Ctrl-C, SIGTERM and SIGHUP while something runs. If the process was started to ignore a signal,
- * for example by nohup, the signal stays ignored. The Java API cannot do this: it can only end the process after
- * shutdown hooks, and does not report a second Ctrl-C. So this class uses {@code sun.misc.Signal}, which every current
- * JDK has. It uses reflection, so that suil compiles against the Java API alone. Without that class, Ctrl-C ends the
- * process as usual.
+ * Calls an action for Ctrl-C, SIGTERM and SIGHUP while something runs. If the process was started with a signal
+ * ignored, for example by nohup, the signal stays ignored. The Java API cannot do this: it can only end the process
+ * after shutdown hooks, and does not report a second Ctrl-C. So this class uses {@code sun.misc.Signal}, which every
+ * current JDK has. It uses reflection, so that suil compiles against the Java API alone. Without that class, Ctrl-C
+ * ends the process as usual.
  */
 public final class SignalHandling {
 
@@ -19,7 +19,7 @@ public final class SignalHandling {
 
     private SignalHandling() {}
 
-    /** Does {@code work}. Meanwhile, each of the signals calls {@code onInterrupt} on another thread. */
+    /** Runs {@code work}. Meanwhile, each of the signals calls {@code onInterrupt} on another thread. */
     public static <T> T calling(Runnable onInterrupt, Supplier<T> work) {
         List<Runnable> restore =
                 SIGNALS.stream().map(signal -> handle(signal, onInterrupt)).toList();
@@ -30,7 +30,10 @@ public final class SignalHandling {
         }
     }
 
-    /** Calls {@code onInterrupt} at each signal {@code name}. The returned action restores the previous handler. */
+    /**
+     * Calls {@code onInterrupt} whenever the signal {@code name} arrives. The returned action restores the previous
+     * handler.
+     */
     static Runnable handle(String name, Runnable onInterrupt) {
         try {
             Class<?> signalClass = Class.forName("sun.misc.Signal");

@@ -18,7 +18,7 @@ public final class Terminal {
     /** The number of rows and columns. */
     public record Size(int rows, int columns) {}
 
-    /** The current size of the terminal. It is updated until this is closed. */
+    /** The current size of the terminal. It is updated until this object is closed. */
     public static final class CurrentSize implements Supplier<Size>, AutoCloseable {
 
         private final Runnable restore;

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Formats an explained value as YAML, with comments that show where each part comes from. Secrets are digests. */
+/**
+ * Formats an explained value as YAML, with comments that show where each part comes from. Secrets are shown as digests.
+ */
 final class AnnotatedYaml {
 
     /** Comments are aligned after lines up to this length. In longer lines, the comment directly follows the text. */

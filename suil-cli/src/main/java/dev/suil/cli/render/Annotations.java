@@ -36,7 +36,7 @@ public final class Annotations {
         this.repository = this.workspace.startsWith(root) ? root : this.workspace;
     }
 
-    /** Annotations for the problems that have a place; empty outside GitHub. */
+    /** Annotations for the problems that have a location; empty outside GitHub. */
     public String errors(List<Problem> problems) {
         return all("error", problems);
     }
@@ -54,7 +54,9 @@ public final class Annotations {
         return text.toString();
     }
 
-    /** Passes all events to {@code inner}, and prints an annotation for each failure, at the place of its resource. */
+    /**
+     * Passes all events to {@code inner}, and prints an annotation for each failure, at the location of its resource.
+     */
     public RunListener around(RunListener inner, PrintStream err) {
         if (!github) {
             return inner;
@@ -92,7 +94,7 @@ public final class Annotations {
         return repository.relativize(workspace.resolve(place.file())).toString();
     }
 
-    /** Writes the problems that have a place as a Code Quality report. */
+    /** Writes the problems that have a location as a Code Quality report. */
     public void writeCodeQuality(List<Problem> problems, List<Problem> warnings, OutputStream out) throws IOException {
         JsonOutput.document(out, json -> {
             json.writeStartArray();

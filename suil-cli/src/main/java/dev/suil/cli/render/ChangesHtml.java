@@ -3,7 +3,7 @@ package dev.suil.cli.render;
 import dev.suil.ssh.NodeRecord;
 import java.util.List;
 
-/** The changes of a node in the HTML page of a run: a box for each resource, with its diff. */
+/** A node's changes on a run's HTML page. Each resource has a box with its diff. */
 final class ChangesHtml {
 
     private ChangesHtml() {}
@@ -25,7 +25,7 @@ final class ChangesHtml {
         return html.toString();
     }
 
-    /** A diff; long diffs are folded. */
+    /** A diff; long diffs are collapsed. */
     private static String box(String diff) {
         List<String> lines = diff.lines().toList();
         StringBuilder html = new StringBuilder(lines.size() > Diffs.SHORT_LINES ? "<details>" : "<details open>")

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Puts the output of another listener into sections, which users can fold in the log of a GitHub or GitLab build. Each
- * phase and each node has a section. Nodes that run in parallel have none, because their lines are mixed. GitHub does
- * not support nested sections: there, a phase has a section only if its nodes have none.
+ * Puts the output of another listener into sections, which users can collapse in the log of a GitHub or GitLab build.
+ * Each phase and each node has a section. Nodes that run in parallel have none, because their lines are interleaved.
+ * GitHub does not support nested sections: there, a phase has a section only if its nodes have none.
  */
 public final class CiSections implements RunListener {
 

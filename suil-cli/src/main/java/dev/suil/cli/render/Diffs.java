@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 public enum Diffs {
     /** All lines. */
     FULL,
-    /** The first lines, each cut to the width of the terminal. */
+    /** The first lines, each truncated to the terminal width. */
     SHORT,
     /** Only the number of added and removed lines. */
     NONE;
 
-    /** The valid words for the option: {@code full|short|none}. */
+    /** The valid values for the option: {@code full|short|none}. */
     public static final String WORDS = "full|short|none";
 
     static final int SHORT_LINES = 24;
@@ -39,7 +39,7 @@ public enum Diffs {
             return "";
         }
         List<String> lines = diff.lines().toList();
-        // If only one line is too many, show it: the note about hidden lines would need a line too.
+        // If the diff is only one line over the limit, show it all. A note about hidden lines would take a line too.
         int shown = this == FULL || lines.size() <= SHORT_LINES + 1 ? lines.size() : SHORT_LINES;
         StringBuilder text = new StringBuilder();
         String margin = " ".repeat(indent);

@@ -2,10 +2,10 @@ package dev.suil.cli.render;
 
 import java.util.regex.Pattern;
 
-/** The number of terminal columns that characters take. */
+/** The number of terminal columns that characters occupy. */
 final class DisplayWidth {
 
-    /** Pairs of the first and the last code point of characters with a width of 2: East Asian characters and emoji. */
+    /** The code point ranges (first, last) of double-width characters: East Asian characters and emoji. */
     private static final int[] WIDE = {
         0x1100, 0x115F, 0x231A, 0x231B, 0x23E9, 0x23EC, 0x2614, 0x2615, 0x2648, 0x2653, 0x26A1, 0x26A1, 0x2705, 0x2705,
         0x274C, 0x274C, 0x2753, 0x2755, 0x2757, 0x2757, 0x2795, 0x2797, 0x2B50, 0x2B50, 0x2B55, 0x2B55, 0x2E80, 0x303E,
@@ -22,7 +22,7 @@ final class DisplayWidth {
         return text.indexOf('\u001B') < 0 ? text : COLOUR.matcher(text).replaceAll("");
     }
 
-    /** The columns of {@code line}, which must have no line ends and no tabs. */
+    /** The width of {@code line} in columns. It must not contain line breaks or tabs. */
     static int of(String line) {
         String text = withoutColours(line);
         int columns = 0;
@@ -33,7 +33,7 @@ final class DisplayWidth {
         return columns;
     }
 
-    /** 0 for a mark that combines with the character before it, 2 for a wide character, else 1. */
+    /** 0 for a combining mark, 2 for a wide character, otherwise 1. */
     static int of(int point) {
         int type = Character.getType(point);
         if (type == Character.NON_SPACING_MARK || type == Character.ENCLOSING_MARK) {

@@ -8,7 +8,7 @@ final class Durations {
 
     private Durations() {}
 
-    /** {@code 12 ms}, {@code 1.2 s} or {@code 3 min 5 s}. */
+    /** For example, {@code 12 ms}, {@code 1.2 s} or {@code 3 min 5 s}. */
     static String text(Duration duration) {
         long millis = duration.toMillis();
         if (millis < 1000) {

@@ -21,7 +21,7 @@ public final class ExecText implements RunListener {
     private final int verbosity;
     private final List<String> failed = new ArrayList<>();
 
-    /** @param verbosity 1 for more, 0 for normal, -1 for less */
+    /** @param verbosity 1 for verbose, 0 for normal, -1 for quiet */
     public ExecText(PrintStream out, PrintStream err, Colours colours, Colours errColours, int verbosity) {
         this.out = out;
         this.err = err;

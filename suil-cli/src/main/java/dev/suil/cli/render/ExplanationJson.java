@@ -17,7 +17,9 @@ import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Explanations as JSON. The part of a layer is a string, because it can contain tags and lookups. Values are JSON. */
+/**
+ * Explanations as JSON. A layer's contribution is a string, because it can contain tags and lookups. Values are JSON.
+ */
 public final class ExplanationJson {
 
     private ExplanationJson() {}

@@ -32,7 +32,7 @@ public final class ExplanationText {
     private final LookupText lookups;
 
     /**
-     * @param allLayers whether to show layers that do not affect the value too
+     * @param allLayers whether to also show layers that do not affect the value
      * @param verbose whether to show long results in full
      */
     public ExplanationText(Colours colours, boolean allLayers, boolean verbose, int width) {
@@ -90,7 +90,7 @@ public final class ExplanationText {
                 .forEach(line -> text.append("  ").append(line).append('\n'));
     }
 
-    /** Adds a column that shows why each layer belongs to the node. */
+    /** Adds a column that shows why each layer applies to the node. */
     private static List<List<String>> withFinders(List<List<String>> rows, List<LayerLookup> layers) {
         List<List<String>> wider = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {

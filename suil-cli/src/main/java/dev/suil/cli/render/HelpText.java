@@ -5,7 +5,7 @@ import dev.suil.cli.arguments.Option;
 import dev.suil.internal.text.Messages;
 import java.util.Map;
 
-/** Formats the help of suil and of its commands. */
+/** Formats the help for suil and its commands. */
 public final class HelpText {
     private static final int WITHOUT_TERMINAL = 80;
 
@@ -28,7 +28,7 @@ public final class HelpText {
                 + Wrapping.indented(Messages.text("HelpText.exitCodes"), width) + "\n";
     }
 
-    /** The help of the command called {@code name}. */
+    /** The help for the command called {@code name}. */
     public String of(String name, Definition command) {
         StringBuilder usage = new StringBuilder(Messages.text("HelpText.usage", name));
         Table table = table();

@@ -6,7 +6,7 @@ import dev.suil.ssh.LogEntry;
 import java.util.Comparator;
 import java.util.List;
 
-/** Formats the log of applies that is stored on the hosts. */
+/** Formats the apply log that is stored on the hosts. */
 public final class HistoryText {
 
     /** The maximum number of changed resources to list for an apply, unless the user wants all. */

@@ -7,8 +7,8 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * The last lines of a terminal, which show what runs now and are repainted often. All other output goes above them. One
- * lock protects everything.
+ * The last lines of a terminal, which show what is currently running and are repainted often. All other output goes
+ * above them. One lock protects everything.
  */
 final class LiveLines implements AutoCloseable {
 
@@ -24,7 +24,7 @@ final class LiveLines implements AutoCloseable {
     /**
      * Creates the lines. {@link #start} begins to repaint them.
      *
-     * @param lines called under the lock of this object; no line may be wider than the terminal
+     * @param lines called while holding this object's lock; no line may be wider than the terminal
      * @param columns the current width of the terminal
      */
     LiveLines(PrintStream terminal, Supplier<List<String>> lines, IntSupplier columns) {
@@ -74,7 +74,7 @@ final class LiveLines implements AutoCloseable {
             return;
         }
         painted = List.copyOf(lines.get());
-        // As bytes, so that the stream does not wrap them: erase() must know the number of rows.
+        // Write bytes, so that the stream does not wrap the lines. erase() must know the number of rows.
         painted.forEach(line -> terminal.writeBytes((line + "\n").getBytes(StandardCharsets.UTF_8)));
         terminal.flush();
     }
@@ -87,7 +87,7 @@ final class LiveLines implements AutoCloseable {
         }
     }
 
-    /** The rows that a line takes now: if the terminal became narrower, it has wrapped the line. */
+    /** The number of rows that a line now occupies. If the terminal was narrowed, it may have wrapped the line. */
     private int rows(String line) {
         int width = DisplayWidth.of(line);
         return Math.max(1, (width + columns.getAsInt() - 1) / columns.getAsInt());

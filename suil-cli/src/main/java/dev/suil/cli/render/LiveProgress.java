@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Shows what runs now on a terminal: a line for each active node, below the output of another listener. */
+/** Shows live progress on a terminal: a line for each active node, below the output of another listener. */
 public final class LiveProgress implements RunListener, AutoCloseable {
 
     private final RunListener inner;
@@ -31,7 +31,7 @@ public final class LiveProgress implements RunListener, AutoCloseable {
 
     /**
      * @param size the current size of the terminal
-     * @param nanoTime a clock in nanoseconds, with any start
+     * @param nanoTime a clock in nanoseconds, with an arbitrary origin
      */
     public LiveProgress(
             RunListener inner,
@@ -46,7 +46,7 @@ public final class LiveProgress implements RunListener, AutoCloseable {
         this.lines = new LiveLines(terminal, this::lines, () -> size.get().columns());
     }
 
-    /** Starts to update the times between events. */
+    /** Starts updating the times between events. */
     public void start() {
         lines.start();
     }
@@ -102,7 +102,7 @@ public final class LiveProgress implements RunListener, AutoCloseable {
                 .column(text -> text);
         working.entrySet().stream().limit(shown).forEach(entry -> {
             Work work = entry.getValue();
-            // Cut a long name, so that there is space for the operation.
+            // Truncate a long name, so that there is space for the operation.
             String node = Wrapping.cut(entry.getKey(), Math.max(1, now.columns() / 3));
             table.row(node, work.step(), seconds(Duration.ofNanos(time - work.since())), work.operation());
         });
@@ -116,7 +116,7 @@ public final class LiveProgress implements RunListener, AutoCloseable {
         return all;
     }
 
-    /** In whole seconds: users cannot read a line that changes faster. */
+    /** Formats whole seconds, because a line that changes faster is unreadable. */
     private static String seconds(Duration time) {
         return time.toSeconds() < 60 ? time.toSeconds() + " s" : Durations.text(time);
     }

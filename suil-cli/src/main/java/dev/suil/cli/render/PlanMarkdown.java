@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Formats a plan as Markdown, for a merge request. Nodes with the same changes share a table. Long diffs are folded.
+ * Formats a plan as Markdown, for a merge request. Nodes with the same changes share a table. Long diffs are collapsed.
  */
 public final class PlanMarkdown {
 
-    /** Diffs with more lines are folded. */
+    /** Diffs with more lines than this are collapsed. */
     private static final int OPEN_LINES = 12;
 
     private final Diffs diffs;
@@ -137,7 +137,7 @@ public final class PlanMarkdown {
         return code(value).replace("|", "\\|");
     }
 
-    /** Formats {@code value} as code, so that no character of it has a special meaning. */
+    /** Formats {@code value} as code, so that none of its characters has a special meaning. */
     private static String code(String value) {
         String line = value.lines().collect(Collectors.joining(" "));
         String fence = "`".repeat(longestRun(line) + 1);

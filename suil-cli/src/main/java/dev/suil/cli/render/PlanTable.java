@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class PlanTable {
 
     private static final int INDENT = 2;
-    /** Shown for a resource if only the operations before it decide whether it is changed. */
+    /** Shown for a resource that may or may not change, depending on earlier operations. */
     static final String UNDECIDED = Messages.text("PlanTable.undecided");
 
     private final Layout layout;
@@ -23,9 +23,7 @@ final class PlanTable {
     private final boolean dryRun;
     private final boolean verbose;
 
-    /**
-     * @param verbose whether to show the operations and the place of each resource even if the table must wrap
-     */
+    /** @param verbose whether to show the operations and the location of each resource even if the table must wrap */
     PlanTable(Layout layout, Colours colours, boolean dryRun, boolean verbose) {
         this.layout = layout;
         this.colours = colours;
@@ -34,10 +32,10 @@ final class PlanTable {
     }
 
     /**
-     * The table of {@code node}.
+     * The table for {@code node}.
      *
      * @param planned its {@link RunEvent.ResourcePlanned}, {@link RunEvent.HandlerPlanned} and
-     *     {@link RunEvent.CommandPlanned}
+     *     {@link RunEvent.CommandPlanned} events
      */
     String of(String node, List<RunEvent> planned) {
         String heading = colours.heading(node) + ": "
@@ -138,7 +136,7 @@ final class PlanTable {
         return text.toString();
     }
 
-    /** The place, such as {@code modules/nginx/module.yaml:3}; empty if it is not known. */
+    /** The location, such as {@code modules/nginx/module.yaml:3}; empty if it is not known. */
     private static String place(@Nullable Origin place) {
         return place == null ? "" : place.file() + (place.line() == 0 ? "" : ":" + place.line());
     }

@@ -11,8 +11,8 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats problems as text: {@code file:line:column: path: message}, the source line with a caret, a related place with
- * its line, and what to do.
+ * Formats problems as text: {@code file:line:column: path: message}, the source line with a caret, a related location
+ * with its line, and what to do.
  */
 public final class ProblemText {
 
@@ -20,7 +20,7 @@ public final class ProblemText {
     private final Colours colours;
 
     /**
-     * @param workspace the folder that the files of the problems are relative to; null if there is none
+     * @param workspace the folder that the problems' file paths are relative to; null if there is none
      * @param colours for the stream that the text is printed on
      * @param columns the width of that stream
      */
@@ -29,7 +29,7 @@ public final class ProblemText {
         this.colours = colours;
     }
 
-    /** Formats {@code problems}, and their number if there are several. */
+    /** Formats {@code problems}, with a count if there are several. */
     public String of(List<Problem> problems) {
         StringBuilder text = new StringBuilder();
         for (Problem problem : problems) {
@@ -81,16 +81,14 @@ public final class ProblemText {
                     .append('\n');
         }
         if (problem.hint() != null) {
-            // The hint can be the output of a program, such as the log of a build.
+            // The hint can be the output of a program, such as a build log.
             for (String line : problem.hint().split("\n {0,2}")) {
                 text.append("  ").append(Harmless.inLine(line)).append('\n');
             }
         }
     }
 
-    /**
-     * Whether the line of a problem may contain a password in plain text. It must not appear in the log of a build too.
-     */
+    /** Whether a problem's source line may contain a plain-text password, which must not be copied into a build log. */
     private static boolean holdsPassword(Problem problem) {
         return problem.code() == ProblemCode.SECRET_PLAIN
                 || (problem.path() != null && problem.path().toString().contains("password"));

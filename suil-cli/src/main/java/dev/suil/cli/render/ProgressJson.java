@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reports a run as JSON: one object per line for each event, with the type of the event in {@code event}. */
+/** Reports a run as JSON: one object per line for each event, with the event type in {@code event}. */
 public final class ProgressJson implements RunListener {
 
     private final PrintStream out;

@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a run as text. Each line starts with the name of its node, because nodes can run in parallel. The changes of
- * each node are a table. Changes go to standard output, progress and failures go to standard error.
+ * Reports a run as text. Each line starts with the name of its node, because nodes can run in parallel. Each node's
+ * changes are shown as a table. Changes go to standard output; progress and failures go to standard error.
  */
 public final class ProgressText implements RunListener {
 
@@ -39,7 +39,7 @@ public final class ProgressText implements RunListener {
     private boolean starts = true;
 
     /**
-     * @param verbosity 1 for more, 0 for normal, -1 for less
+     * @param verbosity 1 for verbose, 0 for normal, -1 for quiet
      * @param readingOnly whether the run only reads facts and compares nothing
      */
     public ProgressText(Target out, Target err, Layout layout, int verbosity, boolean readingOnly) {
@@ -51,7 +51,7 @@ public final class ProgressText implements RunListener {
         this.summary = new SummaryText(layout.width(), out.colours(), readingOnly);
     }
 
-    /** Does not report the start of nodes, because {@link LiveProgress} shows what runs. */
+    /** Does not report when nodes start, because {@link LiveProgress} shows what is running. */
     public ProgressText withoutStarts() {
         starts = false;
         return this;

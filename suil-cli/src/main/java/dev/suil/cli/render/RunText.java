@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** Formats a run as text: its phases, nodes and modules, or the configuration of each node. */
 public final class RunText {
 
-    /** What to do if there are no nodes. */
+    /** The hint shown if there are no nodes. */
     public static final String NO_NODES = Messages.text("RunText.noNodesHint");
 
     private static final String AS_ABOVE = Messages.text("RunText.asAbove");
@@ -146,7 +146,7 @@ public final class RunText {
     private static String modules(Node node) {
         List<String> names = new ArrayList<>();
         List<Node.NodeModule> modules = node.modules();
-        int group = 0; // neighbours that the same module requires share one note
+        int group = 0; // adjacent modules that are required by the same module share one note
         for (int i = 0; i < modules.size(); i++) {
             String name = modules.get(i).name();
             String by = modules.get(i).requiredBy();
@@ -192,7 +192,7 @@ public final class RunText {
         return text.toString();
     }
 
-    /** {@code 1 node}, {@code 2 nodes}. */
+    /** A count with its noun, such as {@code 1 node} or {@code 2 nodes}. */
     public static String count(int number, String what) {
         return number + " " + what + (number == 1 ? "" : "s");
     }

@@ -30,7 +30,7 @@ public final class RunsHtml {
     }
 
     /**
-     * The page of a run.
+     * The page for a run.
      *
      * @param nodes the nodes to show
      */

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the source line of a place, with a caret below the column. Confidential data is hidden: the content of an
+ * Shows the source line at a location, with a caret below the column. Confidential data is hidden: the content of an
  * encrypted secret is omitted, and a line with a password or a key is not shown at all.
  */
 final class SourceLines {
@@ -26,7 +26,7 @@ final class SourceLines {
     private static final String INDENT = "    ";
     private static final String CUT = "...";
 
-    /** Matches a name that probably has a secret in plain text after it, and the beginnings of private keys. */
+    /** Matches a name that is probably followed by a plain-text secret, or the start of a private key. */
     private static final Pattern CONFIDENTIAL = Pattern.compile("(?i)(?:password|passwd|passphrase|secret|token"
             + "|api_?key|private_?key|credential)\\w*[\"']?\\s*[:=]\\s*(?!!ENC\\[)\\S|-----BEGIN |AGE-SECRET-KEY-");
 
@@ -40,7 +40,7 @@ final class SourceLines {
         this.workspace = workspace;
     }
 
-    /** The line with the caret below it. Empty if the file has no such place, or if the line is confidential. */
+    /** The line with the caret below it. Empty if the file has no such location, or if the line is confidential. */
     String excerpt(Origin place, Colours colours) {
         @Nullable String line = line(place);
         int column = place.column() - 1;
@@ -50,7 +50,7 @@ final class SourceLines {
                 || line.codePointCount(0, line.length()) < column) {
             return "";
         }
-        // for some places only the line is known: the caret must not be before the first word
+        // some locations have no column, so keep the caret at or after the first word
         int at = Math.max(
                 line.offsetByCodePoints(0, column),
                 line.length() - line.stripLeading().length());
@@ -77,7 +77,7 @@ final class SourceLines {
                 + colours.failed("^") + "\n";
     }
 
-    /** Where to start if the line is too long: the caret should be in the middle. */
+    /** The offset from which to show a long line, so that the caret is in the middle. */
     private static int start(String line, int at, int width) {
         int charsAfter = line.codePointCount(at, line.length());
         int before = line.codePointCount(0, at);

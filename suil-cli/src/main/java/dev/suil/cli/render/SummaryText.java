@@ -11,10 +11,10 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the end of a run: the result and duration of the nodes, their numbers, and where the run is recorded. */
+/** Formats the run summary: each node's result and duration, the node counts, and where the run is recorded. */
 final class SummaryText {
 
-    /** If more nodes have the same result, some are only counted. Failed nodes are always named. */
+    /** If more nodes than this have the same result, some are only counted. Failed nodes are always named. */
     private static final int NAMED = 10;
 
     private final int width;

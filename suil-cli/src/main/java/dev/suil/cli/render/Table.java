@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Formats rows of text in columns that fit a width. If the text is too wide, columns that can wrap break it into
- * several lines. If even their words do not fit side by side, the cells go below each other. Nothing is cut off.
+ * several lines. If even their words do not fit side by side, the cells are stacked vertically. Nothing is cut off.
  */
 final class Table {
 
@@ -22,7 +22,7 @@ final class Table {
     private record Column(boolean wraps, UnaryOperator<String> style) {}
 
     /**
-     * @param width the columns of the terminal; {@code Integer.MAX_VALUE} for no limit
+     * @param width the terminal width; {@code Integer.MAX_VALUE} for no limit
      * @param indent the number of spaces at the start of each line
      */
     Table(int width, int indent) {
@@ -47,7 +47,7 @@ final class Table {
         rows.add(List.of(cells));
     }
 
-    /** Adds unchanged lines below the last row. */
+    /** Adds lines verbatim below the last row. */
     void below(String lines) {
         rows.add(lines);
     }
@@ -85,7 +85,7 @@ final class Table {
         }
         for (int y = 0; y < height; y++) {
             StringBuilder line = new StringBuilder(" ".repeat(indent));
-            int empty = 0; // spaces before the next cell: added late, so that no line ends in spaces
+            int empty = 0; // padding before the next cell; deferred to avoid trailing spaces
             for (int i = 0; i < wrapped.size(); i++) {
                 String cell = y < wrapped.get(i).size() ? wrapped.get(i).get(y) : "";
                 if (!cell.isEmpty()) {

@@ -10,7 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
 
-/** Reads and formats times in the user's time zone. Records and JSON always have UTC. */
+/** Reads and formats times in the user's time zone. Records and JSON always use UTC. */
 public record Times(ZoneId zone) {
     /** Uses the zone that {@code TZ} names, or else the zone of this machine. */
     public static Times of(Map<String, String> env) {

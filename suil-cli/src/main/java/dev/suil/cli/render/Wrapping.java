@@ -5,23 +5,25 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Fits text to a number of columns, by wrapping or cutting it. Colours take no columns. */
+/** Fits text to a number of columns, by wrapping or truncating it. Colour codes have no width. */
 public final class Wrapping {
     private static final String CUT = "…";
     private static final int TAB = 8;
 
-    /** Spaces and the word after them. A duration is one word, and so is a command in quotes, for copying. */
+    /**
+     * Matches spaces and the next word. A duration counts as one word. So does a quoted command, so it can be copied.
+     */
     private static final Pattern WORD_OR_COMMAND =
             Pattern.compile("\\G( *+)((?:'suil [^']*+'|\\([0-9][0-9. a-z]*s\\))[^ ]*+|[^ ]++)");
 
     private static final Pattern WORD = Pattern.compile("\\G( *+)([^ ]++)");
 
-    /** The start of a word that was cut. A longer one stays, because too much of the line would be lost. */
+    /** Matches the start of a truncated word. A longer fragment is kept, or too much of the line would be lost. */
     private static final Pattern LAST_LETTERS = Pattern.compile("(?<=\\P{L})\\p{L}{1,15}$");
 
     private Wrapping() {}
 
-    /** Wraps each line of {@code text} at spaces, and indents the lines that continue it. */
+    /** Wraps each line of {@code text} at spaces, and indents the continuation lines. */
     public static String indented(String text, int width) {
         if (width == Integer.MAX_VALUE) {
             return text;
@@ -33,7 +35,10 @@ public final class Wrapping {
         return String.join("\n", lines);
     }
 
-    /** A row continues below its last column if there is room, and quoted output keeps its bar. */
+    /**
+     * The prefix for continuation lines. A row continues under its last column if there is room, and quoted output
+     * keeps its vertical bar.
+     */
     private static String margin(String line, int width) {
         int indent = line.length() - line.stripLeading().length();
         if (line.startsWith("| ", indent)) {
@@ -70,7 +75,7 @@ public final class Wrapping {
             current.append(word);
             used += DisplayWidth.of(word);
         }
-        // A question ends with a space.
+        // Keep the trailing space of a prompt.
         lines.add(current + (line.endsWith(" ") && used < width ? " " : ""));
         return lines;
     }
@@ -86,7 +91,9 @@ public final class Wrapping {
                 .toList();
     }
 
-    /** Cuts {@code line} to {@code width} columns. If it is longer, it ends with an ellipsis after a whole word. */
+    /**
+     * Truncates {@code line} to {@code width} columns. If it is longer, it ends with an ellipsis after a whole word.
+     */
     static String cut(String line, int width) {
         if (fitting(line, width) == line.length()) {
             return line;

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A stream for text that people read. It wraps the strings that it prints at words. Bytes pass unchanged. */
+/** A stream for human-readable text. It word-wraps strings and passes bytes through unchanged. */
 public final class WrappingStream extends PrintStream {
     private final IntSupplier columns;
     private volatile int width;

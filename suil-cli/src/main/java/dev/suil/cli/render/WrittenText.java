@@ -13,7 +13,7 @@ import dev.suil.data.WrittenSequence;
 import dev.suil.internal.yaml.YamlScalars;
 import java.util.List;
 
-/** Formats data as it was written, with its tags and lookups, on one line. Long text is cut. */
+/** Formats data as it was written, with its tags and lookups, on one line. Long text is truncated. */
 final class WrittenText {
 
     private static final int LONGEST = 100;

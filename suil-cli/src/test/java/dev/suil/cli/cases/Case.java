@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /**
  * The content of a case file. {@code cases/README.md} describes the format.
  *
- * @param about a description in one line
+ * @param about a one-line description
  * @param env settings for the command
  * @param arguments the arguments of the command, without {@code suil}
  * @param exit the expected exit code

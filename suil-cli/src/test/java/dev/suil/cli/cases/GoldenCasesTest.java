@@ -12,7 +12,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs every case below {@code cases/} with the whole program, in this process. */
+/** Runs every case under {@code cases/} with the whole program, in this process. */
 final class GoldenCasesTest {
 
     @TestFactory

@@ -12,10 +12,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads JSON without changing it: objects keep the order of their keys, and numbers keep their spelling. */
+/** Reads JSON without changing it: objects keep the order of their keys, and numbers stay as written. */
 final class OrderedJson {
 
-    /** The objects below these keys are compared as a whole, including the order of their keys. */
+    /** The objects under these keys are compared as a whole, including the order of their keys. */
     private static final Set<String> WHOLE = Set.of("config", "exports");
 
     private OrderedJson() {}

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the completion scripts in their shells. A fake suil returns prepared answers and records the questions. */
+/** Tests the completion scripts in their shells. A fake suil returns canned responses and records the queries. */
 @Tag("slow")
 final class CompletionScriptsTest {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the answers of {@code suil completion words}. A bar marks the cursor. */
+/** Tests the output of {@code suil completion words}. A vertical bar marks the cursor. */
 final class CompletionTest {
 
     @TempDir

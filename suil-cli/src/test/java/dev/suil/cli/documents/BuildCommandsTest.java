@@ -26,7 +26,7 @@ final class BuildCommandsTest {
     private static final Pattern COMMAND =
             Pattern.compile("(?s)(\\w+=\\S+ )?(mvn |gpg |\\.ci/run|\\S+/nodes |suil-cli/bin/).*");
 
-    /** The two commands of the README, which {@code .ci/run} runs, and that script itself. */
+    /** The two commands in the README, which {@code .ci/run} runs, and that script itself. */
     private static final Pattern RUN_BY_CI =
             Pattern.compile("((mvn verify|suil-cli/bin/suil( demo)?)( +#.*)?\n?)+|\\.ci/run.*\n?");
 
@@ -67,7 +67,7 @@ final class BuildCommandsTest {
     }
 
     @Test
-    void sectionsOfCiExist() throws IOException {
+    void ciSectionsExist() throws IOException {
         String script = Pages.text(Path.of("../.ci/run"));
 
         assertThat(commands().filter(command -> command.startsWith(".ci/run long ")))

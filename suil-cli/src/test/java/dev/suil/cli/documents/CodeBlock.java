@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A block of code on a page, fenced or indented.
+ * A code block on a page, fenced or indented.
  *
  * @param language the first word after the fence, or {@link #INDENTED}
  * @param argument the second word, or an empty string

@@ -23,7 +23,7 @@ final class CommandsInDocumentsTest {
     private static final Pattern INDENTED = Pattern.compile("(?m)^    (suil [^\\[\n][^\n]*?)(?:  [^\n]*)?$");
     private static final Pattern CALL = Pattern.compile("(.*[( ])?suil [a-z-].*");
 
-    /** Values for the placeholders and sample names in sentences, and the selection of nodes that a sentence leaves out. */
+    /** Values for the placeholders and sample names in sentences, and the node selection that a sentence leaves out. */
     private static final String[][] VALUES = {
         {"NODE", "web-01.example.com"},
         {"PATH", "nginx.port"},
@@ -32,7 +32,7 @@ final class CommandsInDocumentsTest {
         {"schema NAME", "schema module"},
         {"NAME|nginx(?= --copy)", "shop"},
         {"hello", "nginx"},
-        {"INVENTORY", "hosts.ini"},
+        {"INVENTORY", "hosts"},
         {"server.key", "password.txt"},
         {"data/\\S+yaml", "data/roles/web.yaml"},
         {"app.password", "nginx.password"},
@@ -104,9 +104,12 @@ final class CommandsInDocumentsTest {
         }
         try (ExampleWorld world = ExampleWorld.in(scratch)) {
             Files.createDirectories(scratch.resolve("home/.config/fish/completions"));
-            Files.writeString(world.suil().folder().resolve("hosts"), "[fra]\na\n[ams]\nb\n[web]\na\n[db]\nb\n");
-            SuilCommand.Result result =
-                    world.suil().with("PASSWORD", "tr0ub4dor").shell(script);
+            SuilCommand suil = world.suil().with("PASSWORD", "tr0ub4dor");
+if (line.startsWith("suil import ansible")) {
+suil = new SuilCommand(Files.createDirectory(scratch.resolve("new")), suil.env());
+Files.writeString(suil.folder().resolve("hosts"), "[fra]\na\n[ams]\nb\n[web]\na\n[db]\nb\n");
+}
+SuilCommand.Result result = suil.shell(script);
             assertThat(result.exit()).as("%s%n%s", script, result.all()).isZero();
         }
     }

@@ -40,7 +40,7 @@ final class DocumentsTest {
     }
 
     @Test
-    void everyKeyOfADeploymentIsInTheReference() throws IOException {
+    void everyDeploymentKeyIsInTheReference() throws IOException {
         String reference = Pages.text(Pages.DOCS.resolve("reference/data.md"));
         for (DeploymentKey key : DeploymentKey.values()) {
             assertThat(reference)

@@ -13,12 +13,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Fails for a block of code in the documents that no test runs. {@link DocumentsTest} follows files and
- * {@code console} blocks on any page. Every other block needs a row in {@link #TESTS}.
+ * Fails for any code block in the documents that no test runs. {@link DocumentsTest} follows files and {@code console}
+ * blocks on any page. Every other block needs a row in {@link #TESTS}.
  */
 final class EveryBlockTest {
 
-    /** The page, the test that reads it, the number of blocks or * if the test takes all, and a pattern for their start. */
+    /**
+     * Each row has a page, the test that reads it, the number of blocks (* for all), and a pattern for how they start.
+     */
     private static final String TESTS = """
             architecture.md             NewTypeTest              1  java
             cookbook.md                 RealNodesCookbookTest    *  \\w+ \\S
@@ -115,7 +117,7 @@ final class EveryBlockTest {
                 .containsExactly("ls\n");
     }
 
-    /** All blocks except the commands that need no host, and the files before the last such command. */
+    /** All blocks except those that DocumentsTest follows: commands that need no host, and the files before them. */
     private static List<CodeBlock> notFollowed(String page) {
         List<CodeBlock> left = new ArrayList<>();
         for (CodeBlock block : CodeBlock.in(page)) {

@@ -16,7 +16,8 @@ import java.util.Map;
 
 /**
  * A workspace with everything that the examples mention: a role {@code web} with two hosts, which are folders, a module
- * {@code nginx}, a secret, an export, keys, an inventory of Ansible, and two failed runs. The reason for their failure no longer exists.
+ * {@code nginx}, a secret, an export, keys, an Ansible inventory, and two failed runs. The reason for their failure no
+ * longer exists.
  *
  * @param suil the command in that workspace
  * @param scratch the parent folder of the workspace

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * A page with examples that a test can follow.
  *
  * <ul>
- *   <li>A code block with a path writes that file. A block {@code diff} with a path changes it.
- *   <li>A block {@code console} has lines of shell. Those of {@code console hosts} need the hosts of the page.
+ *   <li>A code block with a path writes that file. A {@code diff} block with a path changes it.
+ *   <li>A {@code console} block has shell commands. Those in {@code console hosts} need the page's hosts.
  *   <li>Output after a command must match: three dots match any text, or any lines if they are alone on a line. The
  *       last line can be an exit code, such as {@code (exit code 3)}; the default is 0.
  * </ul>
@@ -33,7 +33,7 @@ public record FollowedPage(String text) {
         return new FollowedPage(Files.readString(file));
     }
 
-    /** The page with some words replaced. */
+    /** Returns a copy of the page with some words replaced. */
     public FollowedPage with(Map<String, String> others) {
         String changed = text;
         for (Map.Entry<String, String> other : others.entrySet()) {
@@ -68,7 +68,7 @@ public record FollowedPage(String text) {
     /**
      * Follows the page in the folder of {@code suil}.
      *
-     * @param hosts whether the hosts of the page exist
+     * @param hosts whether the page's hosts exist
      * @return what the commands printed
      */
     public String follow(SuilCommand suil, boolean hosts) throws IOException {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs every example in the help of the commands, in a workspace whose last runs failed. */
+/** Runs every example in each command's help, in a workspace whose last runs failed. */
 @Tag("slow")
 final class HelpExamplesTest {
 

@@ -75,7 +75,7 @@ final class JavaInDocumentsTest {
                 .flatMap(page -> FENCE.matcher(Pages.text(Pages.DOCS.resolve(page)))
                         .results()
                         .map((MatchResult fence) -> fence.group(1)))
-                // other tests compile whole classes: as modules, and as the programs of suil-testkit/src/it
+                // other tests compile whole classes: as modules, and as the programs in suil-testkit/src/it
                 .filter(piece -> !piece.startsWith("import ") && !piece.startsWith("package "));
     }
 

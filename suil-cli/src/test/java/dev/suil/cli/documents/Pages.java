@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The README and the pages of {@code docs/}. */
+/** The README and the pages in {@code docs/}. */
 final class Pages {
 
     static final Path DOCS = Path.of("../docs");
@@ -26,7 +26,7 @@ final class Pages {
         }
     }
 
-    /** The code of the only block of a page that contains {@code part}. */
+    /** The code of the only block on a page that contains {@code part}. */
     static String block(String page, String part) {
         List<String> found = CodeBlock.in(text(DOCS.resolve(page))).stream()
                 .map(CodeBlock::code)
@@ -36,7 +36,7 @@ final class Pages {
         return found.get(0);
     }
 
-    /** The source files of the tests of all modules. */
+    /** The test sources of all modules. */
     static List<Path> testSources() throws IOException {
         List<Path> sources = new ArrayList<>();
         for (String module : List.of("suil-core", "suil-ssh", "suil-testkit", "suil-cli")) {

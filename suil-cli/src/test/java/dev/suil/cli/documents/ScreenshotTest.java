@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Draws the picture of the README from the output of suil. {@code -Dsuil.screens=write} saves it again. */
+/** Draws the README screenshot from suil's output. {@code -Dsuil.screens=write} regenerates it. */
 @Tag("slow")
 final class ScreenshotTest {
 
@@ -55,7 +55,7 @@ final class ScreenshotTest {
                     + typed(workspace, "apply", "--role", "web", "--dry-run");
         }
 
-        // The folder of the host and the times differ from run to run.
+        // The host's folder and the times differ from run to run.
         String picture = svg(screen.replace(root.toString(), "/etc")
                 .replaceAll(" *(\u001B\\[2m)? *\\(?(\\d+ min )?\\d[\\d.]* m?s\\b\\)?", "$1"));
 

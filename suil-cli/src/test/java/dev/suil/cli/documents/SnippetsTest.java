@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tries the snippets of the reference that are only a part of a workspace, or that show files which suil writes. */
+/** Tests the reference snippets that show only part of a workspace, or files that suil writes. */
 @Tag("slow")
 final class SnippetsTest {
 
@@ -73,7 +73,7 @@ final class SnippetsTest {
 
         printed(suil, "suil edit data/modules/shop.yaml");
 
-        // the header of age, which is the same for every secret
+        // the age header, which is the same for every secret
         String start = Pages.block("reference/secrets.md", "!ENC").replaceFirst("(?s).*(password: .{45}).*", "$1");
         assertThat(suil.folder().resolve("data/modules/shop.yaml")).content().startsWith(start);
         assertThat(printed(suil, "suil decrypt data/modules/shop.yaml:key"))

@@ -1,4 +1,4 @@
-/** Checks that the help, the README and the pages of {@code docs/} are correct, by running their examples. */
+/** Checks that the help, the README and the pages in {@code docs/} are correct, by running their examples. */
 @NullMarked
 package dev.suil.cli.documents;
 

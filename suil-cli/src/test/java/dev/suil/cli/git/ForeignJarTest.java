@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A module from a repository with a jar. The jar contains a new resource type and a module in Java. */
+/** A module from a repository with a jar. The jar contains a new resource type and a Java module. */
 @Tag("slow")
 class ForeignJarTest {
 
@@ -135,7 +135,7 @@ class ForeignJarTest {
         assertThat(valid.all()).doesNotContain("data only");
     }
 
-    /** The file of the embedded node. The module in the jar marks one path, that of the workspace another. */
+    /** The embedded node's data file. The module in the jar marks one path; the workspace's module marks another. */
     private String[] node() {
         List<String> lines = new ArrayList<>(List.of(
                 "role: web",

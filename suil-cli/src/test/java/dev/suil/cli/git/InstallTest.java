@@ -287,7 +287,7 @@ class InstallTest {
         repository.git("tag", "-f", "v1");
     }
 
-    /** Replaces ssh: runs git's command for the other host on this machine. */
+    /** A fake ssh that runs git's remote command on this machine. */
     private Path serverHere() throws IOException {
         return Files.writeString(folder.resolve("ssh.sh"), """
                 for word; do

@@ -34,8 +34,8 @@ public final class Findings {
     /**
      * Searches a string.
      *
-     * @param kind the kind of place, in the plural
-     * @param place the name of the place
+     * @param kind the kind of location, in the plural
+     * @param place the name of the location
      * @return whether there was no secret in it
      */
     public boolean text(String kind, String place, String text) {
@@ -48,7 +48,7 @@ public final class Findings {
         return note(kind, place, needles.in(file), Files.size(file));
     }
 
-    /** Searches a file line by line. {@code namer} returns the name of a line with a secret. */
+    /** Searches a file line by line. {@code namer} names each line that contains a secret. */
     public void lines(String kind, Path file, Predicate<String> meant, java.util.function.UnaryOperator<String> namer)
             throws IOException {
         try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
@@ -60,9 +60,9 @@ public final class Findings {
     }
 
     /**
-     * Searches all files below a folder.
+     * Searches all files under a folder.
      *
-     * @param root the folder that the names of the files are relative to
+     * @param root the folder that the file names are relative to
      * @param left selects the files to skip, by name
      */
     public void folder(String kind, Path folder, Path root, Predicate<String> left) throws IOException {
@@ -98,12 +98,12 @@ public final class Findings {
         return found.isEmpty();
     }
 
-    /** The leaks: which secret was found in which place. */
+    /** The leaks: which secret was found where. */
     public Set<String> leaks() {
         return leaks;
     }
 
-    /** The number of searched places of a kind. */
+    /** The number of locations of this kind that were searched. */
     public long places(String kind) {
         Amount amount = searched.get(kind);
         return amount == null ? 0 : amount.places;

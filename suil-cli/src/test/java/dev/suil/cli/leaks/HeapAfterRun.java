@@ -9,7 +9,7 @@ import java.util.List;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
-/** Runs a command in its own process, and then writes a dump of all objects that are still in use. */
+/** Runs a command in its own process, and then writes a heap dump of all live objects. */
 public final class HeapAfterRun {
 
     private HeapAfterRun() {}

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds secrets in bytes. It searches for the random part of each secret, which has only letters and digits. That part
- * does not change in a URL, in the quotes of a shell, of JSON and of YAML, or if the secret is split into lines. It is
- * also searched in base64 at any offset, in hexadecimal digits, and in the two forms in which Java stores strings. The
- * results have only the names of the secrets.
+ * does not change in a URL, in shell, JSON or YAML quoting, or if the secret is split into lines. It is also searched
+ * for in base64 at any offset, in hexadecimal digits, and in the two forms in which Java stores strings. The results
+ * contain only the names of the secrets.
  */
 public final class Needles {
 
@@ -32,7 +32,7 @@ public final class Needles {
 
     private record Needle(String secret, byte[] bytes) {}
 
-    @SuppressWarnings({"unchecked", "rawtypes"}) // Java cannot create an array of a generic type in another way
+    @SuppressWarnings({"unchecked", "rawtypes"}) // Java has no other way to create a generic array
     private Needles() {
         byStart = new List[1 << 16];
     }
@@ -74,7 +74,7 @@ public final class Needles {
         return secrets;
     }
 
-    /** The number of all spellings of all secrets. */
+    /** The total number of encoded forms of all secrets. */
     public int count() {
         return count;
     }

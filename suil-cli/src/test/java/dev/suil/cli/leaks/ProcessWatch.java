@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Searches the arguments and environments of all processes repeatedly, until it is stopped. The hosts of the tests run
- * on this machine, so their processes are searched too.
+ * Searches the arguments and environments of all processes repeatedly, until it is stopped. The test hosts run on this
+ * machine, so their processes are searched too.
  */
 public final class ProcessWatch {
 
@@ -60,7 +60,7 @@ public final class ProcessWatch {
         }
     }
 
-    /** The PID namespace of a process. The processes of a host have a different one than this process. */
+    /** The PID namespace of a process. Host processes are in a different namespace from this process. */
     private static String namespace(String process) {
         try {
             return Files.readSymbolicLink(Path.of("/proc", process, "ns/pid")).toString();
@@ -75,7 +75,7 @@ public final class ProcessWatch {
         findings.add("arguments and environments of processes on the node", elsewhere, bytesElsewhere, Set.of());
     }
 
-    /** The number of searched places that belong to processes of hosts. */
+    /** The number of searched locations that belong to host processes. */
     public long onNodes() {
         return elsewhere;
     }

@@ -15,7 +15,7 @@ public final class ProgramTrace {
     private final Path file;
     private final Process strace;
 
-    /** Starts to record the process {@code pid}. */
+    /** Starts recording the process {@code pid}. */
     public ProgramTrace(long pid, Path file) throws IOException {
         this.file = file;
         Files.createFile(file);
@@ -37,7 +37,7 @@ public final class ProgramTrace {
                 .start();
     }
 
-    /** Stops recording and searches the record. */
+    /** Stops recording and searches the trace. */
     public void stop(Findings findings, String kind) throws IOException, InterruptedException {
         strace.destroy();
         if (!strace.waitFor(30, TimeUnit.SECONDS)) {

@@ -18,7 +18,7 @@ import org.slf4j.helpers.NOPMDCAdapter;
 import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
-/** Makes all libraries log everything, to the file in the property {@code suil.trace}. */
+/** Makes all libraries log everything, to the file named by the {@code suil.trace} property. */
 public final class TraceLog implements SLF4JServiceProvider {
 
     private final IMarkerFactory markers = new BasicMarkerFactory();

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The fleet of {@code docs/cookbook.md} on real hosts, in a new workspace. */
+/** The fleet from {@code docs/cookbook.md} on real hosts, in a new workspace. */
 record CookbookFleet(RealNodes nodes, FollowedPage page, SuilCommand suil) {
 
     static final String LB = "lb-01.example.com";
@@ -37,7 +37,7 @@ record CookbookFleet(RealNodes nodes, FollowedPage page, SuilCommand suil) {
         return fleet;
     }
 
-    /** The fleet with more words of the page replaced. */
+    /** Returns a copy of the fleet with more words replaced on its page. */
     CookbookFleet with(Map<String, String> words) {
         return new CookbookFleet(nodes, page.with(words), suil);
     }
@@ -47,7 +47,7 @@ record CookbookFleet(RealNodes nodes, FollowedPage page, SuilCommand suil) {
         return page.section(heading).follow(suil, true);
     }
 
-    /** Waits until the running load balancer has exactly these servers, each as its name and its state. */
+    /** Waits until the running load balancer has exactly these servers, each given as a name and a state. */
     void awaitServers(String... servers) {
         String list = "echo 'show stat' | socat - /run/haproxy/admin.sock | awk -F, '$2 ~ /example/ {print $2, $18}'";
         RealNodes.await(String.join(", ", servers), () -> nodes.shell(LB, list).equals(String.join("\n", servers)));

@@ -32,7 +32,7 @@ final class ExampleSite {
         return copy(SITE, scratch, anyHost);
     }
 
-    /** The same with another workspace. */
+    /** Like {@link #in}, but copies {@code workspace}. */
     static ExampleSite copy(Path workspace, Path scratch, Host anyHost) {
         try {
             Path folder = scratch.resolve("site");
@@ -59,7 +59,7 @@ final class ExampleSite {
         return node(host, "web", "deploy", more);
     }
 
-    /** Adds {@code host} as a node, with more lines for its file. */
+    /** Adds {@code host} as a node, with extra lines for its file. */
     ExampleSite node(Host host, String role, String user, String... more) {
         String text = """
                 role: %s

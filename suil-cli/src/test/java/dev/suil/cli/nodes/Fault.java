@@ -24,7 +24,7 @@ enum Fault {
         this.text = text;
     }
 
-    /** Causes the fault on {@code host}, or in the process that applies it. */
+    /** Injects the fault on {@code host}, or in the process that applies it. */
     void strike(RealNodes nodes, String host, Process suil) {
         switch (this) {
             case DROP -> nodes.script("cut", host, "drop");

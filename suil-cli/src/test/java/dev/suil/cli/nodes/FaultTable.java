@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Causes one fault at one step of a run on one host, and checks everything that must be true afterwards. */
+/** Injects one fault at one step of a run on one host, and checks everything that must be true afterwards. */
 final class FaultTable {
 
     private static final String SECRET = "Tiger-and-Lily-4711";
@@ -45,7 +45,10 @@ final class FaultTable {
         this.host = host;
     }
 
-    /** The steps at which a fault can happen. The last two operations print, and the last has its own process group. */
+    /**
+     * The steps at which a fault can happen. The last two operations print output, and the last has its own process
+     * group.
+     */
     enum Step {
         CONNECT,
         PROBE,
@@ -88,7 +91,7 @@ final class FaultTable {
      */
     record Cell(int exit, String message, int rest) {}
 
-    /** Causes the fault and checks the result. Every failed check is an assertion error. */
+    /** Injects the fault and checks the result. Every failed check is an assertion error. */
     Cell run(Step step, Fault fault, Path scratch) throws IOException, InterruptedException {
         Map<String, String> keys = keys(scratch);
         ExampleSite site = site(Files.createDirectories(scratch), keys);

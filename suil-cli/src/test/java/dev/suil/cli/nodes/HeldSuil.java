@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Runs suil, but pauses it when its output contains a chosen event. Then it prints {@link #HELD} and waits for a line
- * on standard input. The first argument is a part of the event's line. The second is the number of such lines to skip.
+ * on standard input. The first argument is a substring of the event's line. The second is the number of such lines to
+ * skip.
  */
 final class HeldSuil {
 
@@ -30,10 +31,10 @@ final class HeldSuil {
     private HeldSuil() {}
 
     /**
-     * Starts it.
+     * Starts suil.
      *
      * @param errors the file for standard error
-     * @param event a part of the line at which suil pauses
+     * @param event a substring of the line at which suil pauses
      * @param passing the number of such lines to skip
      */
     static Process start(SuilCommand suil, Path errors, String event, int passing, String... arguments)

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real hosts that look like NixOS. Before each test, they run version 1 of the system of {@link NixSite}. */
+/** Real hosts that look like NixOS. Before each test, they run version 1 of the system from {@link NixSite}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class NixHosts {
 
@@ -52,7 +52,7 @@ abstract class NixHosts {
         }
     }
 
-    /** The login needs a password for sudo, and Nix on the host does not trust it. */
+    /** The login user needs a password for sudo, and Nix on the host does not trust it. */
     void node(String name, String system) throws IOException {
         RealNodes.Host host = nodes.host(name);
         site.node(
@@ -68,7 +68,7 @@ abstract class NixHosts {
                 host, "echo $(cat /run/current-system/shop /nix/var/nix/profiles/system/shop /boot/default/shop)");
     }
 
-    /** The arguments of switch-to-configuration during this test; {@code test} is a start of the host. */
+    /** The arguments passed to switch-to-configuration during this test; {@code test} means that the host booted. */
     String activations(String host) {
         return nodes.shell(host, "echo $(cat /var/log/activations)");
     }

@@ -40,7 +40,7 @@ final class NixSite {
                 "needs nix, and the right to write to its store");
     }
 
-    /** Runs a line of shell on this machine. It must succeed. */
+    /** Runs a shell command on this machine. It must succeed. */
     static String local(String line) {
         try {
             Process shell = new ProcessBuilder("sh", "-c", line)
@@ -66,13 +66,13 @@ final class NixSite {
         write("modules/system/module.yaml", "resources:\n  - " + item);
     }
 
-    /** Writes a node whose OS is known. {@code deployment} and {@code system} are entries of mappings. */
+    /** Writes a node whose OS is known. {@code deployment} and {@code system} are YAML mapping entries. */
     void node(String name, String deployment, String system) throws IOException {
         write("data/nodes/" + name + ".yaml", "role: web\ndeployment: {" + deployment + "}\nsystem: {" + system + "}");
         write("facts/" + name + "/suil.yaml", "family: nixos\nrelease: '25.11'");
     }
 
-    /** Runs suil, checks its exit code, and returns all that it printed. */
+    /** Runs suil, checks its exit code, and returns all its output. */
     String run(int exit, String arguments) {
         SuilCommand.Result result = suil.line("suil " + arguments);
         assertThat(result.exit()).as("%s\n%s", arguments, result.all()).isEqualTo(exit);

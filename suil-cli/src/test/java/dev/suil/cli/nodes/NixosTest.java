@@ -138,7 +138,7 @@ class NixosTest {
     }
 
     @Test
-    void testsOfTheSystemsRunAloneAndBeforeAnApply() throws IOException {
+    void systemTestsRunAloneAndBeforeAnApply() throws IOException {
         assertThat(site.run(0, "test")).contains("2 tests passed");
         node(TWO, "fault: test");
         assertThat(site.run(1, "test"))
@@ -148,7 +148,7 @@ class NixosTest {
     }
 
     @Test
-    void nodeWithWrongDataFailsTheTestsInsteadOfBeingLeftOut() throws IOException {
+    void nodeWithInvalidDataFailsTheTestsInsteadOfBeingSkipped() throws IOException {
         node(TWO, "goal: tomorrow");
         assertThat(site.run(3, "validate")).contains("must be auto, switch or boot");
         Files.delete(site.suil.folder().resolve("facts/" + TWO + "/suil.yaml"));

@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The hosts that the script {@code nodes} started, and actions on them. */
+/** The hosts that the {@code nodes} script started, and actions on them. */
 final class RealNodes {
 
     private static final Path SCRIPT = Path.of("../suil-testkit/nodes/nodes");
@@ -37,7 +37,7 @@ final class RealNodes {
     /**
      * A host.
      *
-     * @param name its name in the script {@code nodes} and in the workspace
+     * @param name its name in the {@code nodes} script and in the workspace
      * @param password the password of its user {@code admin}, who needs it for sudo
      * @param identityFile a private key that all its users accept
      * @param knownHosts a file with its host keys
@@ -82,7 +82,7 @@ final class RealNodes {
                 .toList();
     }
 
-    /** Runs a command of the script {@code nodes}, which must succeed, and returns its output. */
+    /** Runs the {@code nodes} script, which must succeed, and returns its output. */
     String script(String... words) {
         return script(null, words);
     }
@@ -110,7 +110,7 @@ final class RealNodes {
         }
     }
 
-    /** Runs a line of shell as root on a host and returns its output. Does not use the network. */
+    /** Runs a shell command as root on a host and returns its output. Does not use the network. */
     String shell(String host, String line) {
         return script("exec", host, "--", "sh", "-c", line).strip();
     }
@@ -120,7 +120,7 @@ final class RealNodes {
         String unused = script(file, "exec", host, "--", "sh", "-c", "umask 077 && cat >'" + target + "'");
     }
 
-    /** Unpacks the archive that has its own Java to {@code /opt/suil}, and puts {@code suil} on the search path. */
+    /** Unpacks the archive that bundles Java to {@code /opt/suil}, and puts {@code suil} on the search path. */
     void installSuil(String host) throws IOException {
         copy(host, built("suil-", "-linux-" + System.getProperty("os.arch") + ".tar.gz"), "/root/suil.tar.gz");
         shell(host, """

@@ -65,7 +65,7 @@ final class RealNodesApplyTest {
     }
 
     @Test
-    void userMayLogInWithTheKeyOfTheData() {
+    void userCanLogInWithTheConfiguredKey() {
         assertThat(nodes.shell(ONE, "id -nG deployer")).contains("web");
         assertThat(nodes.shell(ONE, "stat -c '%a %U' /home/deployer/.ssh/authorized_keys"))
                 .isEqualTo("600 deployer");

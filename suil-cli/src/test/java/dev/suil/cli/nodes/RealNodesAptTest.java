@@ -214,7 +214,7 @@ final class RealNodesAptTest {
                 .isEqualTo("inactive\ndisabled");
     }
 
-    /** Builds a package below /tmp that runs {@code script} when it is configured. */
+    /** Builds a package under /tmp that runs {@code script} when it is configured. */
     private static String packageWith(String name, String script) {
         return """
                 mkdir -p /tmp/%1$s/DEBIAN && cd /tmp/%1$s/DEBIAN
@@ -236,7 +236,7 @@ final class RealNodesAptTest {
         return run(module, ExampleSite.applyArguments(arguments));
     }
 
-    /** Runs suil in a new workspace: everything that remains from an earlier run is on the host. */
+    /** Runs suil in a new workspace, so that only the host has state from earlier runs. */
     private SuilCommand.Result run(String module, String... arguments) {
         Path folder = scratch.resolve("run" + ++runs);
         return ExampleSite.in(folder, nodes.host(HOST))

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** Follows each recipe of {@code docs/cookbook.md} in a new workspace, and checks the result on the hosts. */
+/** Follows each recipe in {@code docs/cookbook.md} in a new workspace, and checks the result on the hosts. */
 final class RealNodesCookbookTest {
 
     private static final String SPARE = "web-03.example.com";
@@ -180,7 +180,7 @@ final class RealNodesCookbookTest {
     }
 
     @Test
-    void historyHasTheApplyOfAColleague() throws IOException {
+    void historyShowsAnApplyByAColleague() throws IOException {
         SuilCommand colleague = cloned("colleague");
         String commit = sh(colleague, "sed -i s/Hello/Hi/ data/roles/web.yaml; git commit -qam Hi; git rev-parse HEAD");
         sh(colleague, "suil apply --role web --confirm");
@@ -301,7 +301,7 @@ final class RealNodesCookbookTest {
     }
 
     @Test
-    void journalOfTheHostHasTheDocumentedLine() throws IOException {
+    void hostJournalHasTheDocumentedLine() throws IOException {
         nodes.shell(ONE, "systemctl stop nginx");
         commitWelcome();
         sh("suil apply --role web --confirm");

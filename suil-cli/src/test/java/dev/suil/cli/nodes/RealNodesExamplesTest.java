@@ -19,8 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the examples of {@code docs/reference/resources.md} in the order of the page, because an example can need those before it.
- * The examples are unchanged, except that addresses of other machines are replaced by services on the host itself.
+ * Runs the examples in {@code docs/reference/resources.md} in page order, because an example can depend on earlier
+ * ones. The examples are unchanged, except that addresses of other machines are replaced by services on the host
+ * itself.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class RealNodesExamplesTest {
@@ -59,7 +60,7 @@ final class RealNodesExamplesTest {
         instead.put("authorized_key: deploy", "authorized_key: ci");
         instead.put("https://www.example.com/login", "http://127.0.0.1/health");
         instead.put("\\{\\{ passwords\\.(\\w+) }}", "password of $1");
-        // a host that is a container has no disks, and only the kernel settings of its network
+        // the host is a container, so it has no disks and can change only network kernel settings
         instead.put("UUID=[0-9a-f-]+\n  type: ext4", "tmpfs\n  type: tmpfs");
         instead.put("vm.swappiness", "net.ipv4.ip_default_ttl");
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests every step of a node with every fault, in parallel on the hosts called {@code fault-*}. {@code -Dsuil.faults}
- * is {@code all} or a pattern of cells. Without it, only a few cells run, and the others are listed.
+ * is {@code all} or a pattern that selects cells. Without it, only a few cells run, and the others are listed.
  */
 final class RealNodesFaultTableTest {
 

@@ -193,7 +193,7 @@ final class RealNodesFaultsTest {
 
     @Test
     void unitEnabledByAGeneratorIsReportedInsteadOfDifferingForever() {
-        // Create a unit that a generator enables at every start of the service manager, like the unit of a console.
+        // Create a unit that a generator enables whenever the service manager starts, like a console unit.
         nodes.shell(
                 HOST,
                 "printf '[Service]\\nExecStart=/bin/true\\n[Install]\\nWantedBy=multi-user.target\\n'"

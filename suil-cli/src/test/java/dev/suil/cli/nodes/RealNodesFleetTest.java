@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests several hosts at once: commands on all of them, phases, and new runs for failed hosts. */
+/** Tests several hosts at once: commands on all of them, phases, and retries of failed hosts. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class RealNodesFleetTest {
 
@@ -176,7 +176,7 @@ final class RealNodesFleetTest {
         return events;
     }
 
-    /** The result of each node of the run. */
+    /** The result of each node in the run. */
     private static Map<String, String> results(SuilCommand.Result result) throws IOException {
         Map<String, String> results = new TreeMap<>();
         for (JsonNode event : events(result)) {

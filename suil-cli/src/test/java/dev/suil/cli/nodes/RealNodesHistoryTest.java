@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ann and Bob each have a clone of the same workspace. For both, a run does the same and shows the same history. */
+/** Ann and Bob each have a clone of the same workspace. For both, a run behaves the same and shows the same history. */
 final class RealNodesHistoryTest {
 
     private static final String HOST = "web-01.example.com";
@@ -90,7 +90,7 @@ final class RealNodesHistoryTest {
     }
 
     @Test
-    void theJournalOfTheHostNamesTheCommit() {
+    void hostJournalNamesTheCommit() {
         assertThat(nodes.shell(HOST, "journalctl --sync; journalctl -q -o cat --no-pager -t suil"))
                 .endsWith("web changed 1 resource, by ann, commit " + commit.substring(0, 7));
     }

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The user www of a host tries to become root. The programs that an apply calls are wrapped: at one of their calls, www
- * first replaces all names in its folder by links to {@code /etc}.
+ * The user www on a host tries to become root. The programs that an apply calls are wrapped. Just before one of these
+ * calls, www replaces every entry in its folder with a link to {@code /etc}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -24,7 +24,10 @@ final class RealNodesImportTest {
     private static final String FRESH = "web-02.example.com";
     private static final Path SCRIPTS = Path.of("src/test/resources/nodes/import");
 
-    /** Files that may differ: those of programs, those that are left out, and those in which suil writes only lines. */
+    /**
+     * Files that may differ: generated files, files that the import skips, and files in which suil manages only some
+     * lines.
+     */
     private static final String OTHERWISE =
             "etc/(machine-id|ld.so.cache|ssh/ssh_host_.*|.*-|shop/large.bin|passwd|group|shadow|gshadow|subuid|subgid"
                     + "|default/locale|hosts|fstab|sysctl.d/.*)";

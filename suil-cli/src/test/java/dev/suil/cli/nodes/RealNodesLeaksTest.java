@@ -244,7 +244,7 @@ final class RealNodesLeaksTest {
             Files.delete(file);
         }
 
-        /** While the second node is applied, the memory must not contain the secrets of the first. */
+        /** While the second node is applied, the heap must not contain the secrets of the first. */
         void nodeAfterNode() throws Exception {
             List<String> command =
                     suil(HeldSuil.class.getName(), "\"node\":\"" + VaultSite.LATER + "\",\"module\":\"later\"", "0");
@@ -336,9 +336,7 @@ final class RealNodesLeaksTest {
             findings.folder("files that an editor was given", memory, memory, name -> !name.startsWith("/suil-"));
         }
 
-        /**
-         * Searches the host's files, as root sees them from outside, and its journal, which includes the log of sudo.
-         */
+        /** Searches the host's files, as root sees them from outside, and its journal, which includes the sudo log. */
         void node() throws IOException {
             Path root = leader().resolve("root");
             for (String folder :
@@ -357,7 +355,9 @@ final class RealNodesLeaksTest {
             journal.lines().forEach(line -> findings.text("lines of the node's journal", line.split("=", 2)[0], line));
         }
 
-        /** The host's first process, found by its namespace: other hosts on this machine can have the same name. */
+        /**
+         * The host's first process, found by its namespace, because other hosts on this machine can have the same name.
+         */
         private Path leader() throws IOException {
             String namespace = nodes.shell(HOST, "readlink /proc/1/ns/pid");
             for (Path process : processes()) {

@@ -37,14 +37,14 @@ final class RealNodesLeavesNothingTest {
                 .file("modules/failing/files/run.sh", "#!/bin/sh\n")
                 .node(nodes.host(HOST), "failing", "deploy");
         archives(scratch, site.folder().resolve("modules/failing/files"));
-        // Replace hostname by a program that refuses to set the name.
+        // Replace hostname with a program that refuses to set the name.
         nodes.shell(
                 HOST,
                 "mv /bin/hostname /bin/hostname.real; printf '#!/bin/sh\\n[ $# = 0 ] && exec hostname.real' >/bin/hostname; chmod 755 /bin/hostname");
         before = state();
     }
 
-    /** Creates an archive that ends in the middle, and one with a file where the host has a folder. */
+    /** Creates a truncated archive, and one with a file where the host has a folder. */
     private static void archives(Path scratch, Path files) throws Exception {
         Path in = Files.createDirectories(scratch.resolve("in"));
         Files.writeString(in.resolve("a"), "x".repeat(100_000));
@@ -69,8 +69,8 @@ final class RealNodesLeavesNothingTest {
     /**
      * A resource that must fail.
      *
-     * @param says a part of the expected message
-     * @param items the items of the module
+     * @param says a substring of the expected message
+     * @param items the module's items
      */
     record Failure(String name, String says, String items) {
         @Override

@@ -186,7 +186,7 @@ final class RealNodesLockOutTest {
         assertThat(nodes.traffic(TWO).since(two)).isEqualTo(new Traffic(0, 0));
     }
 
-    /** The commands represent other programs, such as the scripts of a package and a service that writes. */
+    /** The commands simulate other programs, such as package scripts and a service that writes files. */
     @Test
     void undoKeepsConcurrentChangesByOthers() {
         nodes.shell(ONE, "mkdir -p /srv/volume /srv/app; echo 1 >/srv/volume/rows; echo 1 >/srv/app/log");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Applies all ten modules of the example to three hosts with different roles. */
+/** Applies all ten example modules to three hosts with different roles. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class RealNodesModulesTest {
 
@@ -69,7 +69,7 @@ final class RealNodesModulesTest {
     }
 
     @Test
-    void serviceOfTheArchiveRunsWithItsEnvironment() {
+    void serviceFromTheArchiveRunsWithItsEnvironment() {
         assertThat(nodes.shell(APP, "systemctl is-active hello")).isEqualTo("active");
         assertThat(nodes.shell(APP, "tr '\\0' '\\n' < /proc/$(systemctl show -p MainPID --value hello)/environ"))
                 .contains("GREETING=hello from suil");

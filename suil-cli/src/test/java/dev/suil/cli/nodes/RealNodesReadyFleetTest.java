@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** The modules that come with suil, together: the example workspace on five hosts, and the web server of the tour. */
+/** Tests the built-in modules together: the example workspace on five hosts, and the web server from the tour. */
 final class RealNodesReadyFleetTest {
 
     private static final Path EXAMPLE = Path.of("../docs/example");
@@ -30,7 +30,7 @@ final class RealNodesReadyFleetTest {
 
     private final RealNodes nodes = RealNodes.orSkip(PROXY, CANARY, WEB, DATABASE, OPERATIONS);
 
-    /** The TCP ports that answer another host of the fleet. */
+    /** The TCP ports that are reachable from another host in the fleet. */
     private static final Map<String, List<Integer>> OPEN = new TreeMap<>(Map.of(
             PROXY,
             List.of(22, 80),
@@ -134,7 +134,7 @@ final class RealNodesReadyFleetTest {
         assertThat(again.exit()).as(again.all()).isZero();
     }
 
-    /** The open TCP ports of a host, as another one sees them. */
+    /** The open TCP ports of a host, as seen from another host. */
     private List<Integer> open(String host) {
         String found = nodes.shell(
                 WEB, "nmap -n -Pn -p- --min-rate 5000 -oG - " + nodes.host(host).address());

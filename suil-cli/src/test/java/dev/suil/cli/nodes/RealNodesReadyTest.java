@@ -21,8 +21,8 @@ import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
- * Applies each module that comes with suil to new hosts of two releases, alone, as the files in {@code nodes/ready} say.
- * {@code -Dsuil.ready=nginx,redis} tests only these.
+ * Applies each built-in module on its own to new hosts running two OS releases, as specified in {@code nodes/ready}.
+ * {@code -Dsuil.ready=nginx,redis} tests only the named modules.
  */
 final class RealNodesReadyTest {
 
@@ -31,7 +31,7 @@ final class RealNodesReadyTest {
     private static final Set<String> KEYS =
             Set.of("releases", "packages", "before", "data", "works", "change", "then", "service", "left");
 
-    /** A host of each release. */
+    /** One host for each OS release. */
     private static final Map<String, String> HOSTS =
             Map.of("bookworm", "web-01.example.com", "trixie", "web-03.example.com");
 
@@ -98,7 +98,7 @@ final class RealNodesReadyTest {
         assertThat(without.all()).contains("no longer declared").contains(TypeSteps.list(test, "left"));
     }
 
-    /** Applies the data of the role. The dry run must announce the same changes, and a second run has nothing to do. */
+    /** Applies the role's data. The dry run must predict the same changes, and a second run must have nothing to do. */
     private static void applied(ExampleSite site, String role) {
         site.file("data/roles/server.yaml", role);
         SuilCommand.Result dry = site.suil().run("apply", "--role", "server", "--dry-run", "--detailed-exit-code");
@@ -113,7 +113,7 @@ final class RealNodesReadyTest {
         hosts.forEach(host -> nodes.shell(host, "set -e\n" + script));
     }
 
-    /** The data below {@code key}, with the anchors that it uses from elsewhere in the file. */
+    /** The data under {@code key}, with the anchors that it uses from elsewhere in the file. */
     private static String block(Map<String, Node> test, String key) {
         DumpSettings settings = DumpSettings.builder().build();
         List<Event> events = new Serialize(settings).serializeOne(Objects.requireNonNull(test.get(key)));

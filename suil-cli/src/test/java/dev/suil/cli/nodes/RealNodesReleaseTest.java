@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A host with another release, whose OS is not known before the first run. */
+/** A host with a different release, whose OS is not known before the first run. */
 final class RealNodesReleaseTest {
 
     private static final String TRIXIE = "web-03.example.com";
 
     @Test
-    void layerOfTheReleaseIsMergedAfterTheProbe(@TempDir Path scratch) {
+    void releaseLayerIsMergedAfterTheProbe(@TempDir Path scratch) {
         RealNodes nodes = RealNodes.orSkip(TRIXIE);
         nodes.reset(TRIXIE);
         ExampleSite site = ExampleSite.in(scratch, nodes.host(TRIXIE)).web(nodes.host(TRIXIE));

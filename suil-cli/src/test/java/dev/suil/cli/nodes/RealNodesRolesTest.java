@@ -24,7 +24,7 @@ final class RealNodesRolesTest {
     @TempDir
     private Path scratch;
 
-    /** A hardened host would disturb the tests after this one. */
+    /** A hardened host would interfere with later tests. */
     @AfterEach
     void withoutTheHardening() {
         nodes.reset(HOST);

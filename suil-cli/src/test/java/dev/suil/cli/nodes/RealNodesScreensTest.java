@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Runs the tests of the screens with real hosts. The screens must be the same as with folders as hosts. */
+/** Runs the screen tests with real hosts. The screens must be the same as with folders as hosts. */
 final class RealNodesScreensTest extends Screens {
 
     @Override

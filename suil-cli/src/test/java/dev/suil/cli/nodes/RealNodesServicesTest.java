@@ -70,7 +70,7 @@ final class RealNodesServicesTest {
                 .isEqualTo("disabled");
     }
 
-    /** Applies in a new workspace: everything that remains from an earlier run is on the host. */
+    /** Applies in a new workspace, so that only the host has state from earlier runs. */
     private SuilCommand.Result apply(String module) {
         return ExampleSite.in(scratch.resolve("run" + ++runs), nodes.host(HOST))
                 .file("data/roles/services.yaml", "modules: [services]\n")

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Runs the scripts of {@code docs/sharding.md} on three Slurm workers. They apply the web nodes, then the database. */
+/** Runs the scripts in {@code docs/sharding.md} on three Slurm workers. They apply the web nodes, then the database. */
 final class RealNodesSlurmTest {
 
     private static final Path PAGE = Path.of("../docs/sharding.md");
@@ -26,7 +26,7 @@ final class RealNodesSlurmTest {
 
     private final RealNodes nodes = RealNodes.orSkip(ALL);
 
-    /** One test, because the history must also keep the two rollouts apart. */
+    /** This is a single test, because it also checks that the history keeps the two rollouts apart. */
     @Test
     void rolloutStopsAtAFailedNodeAndSurvivesADeadWorker() throws IOException {
         startCluster();

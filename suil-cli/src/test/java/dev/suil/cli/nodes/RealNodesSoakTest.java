@@ -149,7 +149,7 @@ final class RealNodesSoakTest {
         }
     }
 
-    /** Every run that ended has a record of itself and of all nodes that it started, and these records agree. */
+    /** Checks that every finished run has a record, as does each node that it started, and that these records agree. */
     private static void records(ExampleSite site) throws IOException {
         for (Path folder : site.runs()) {
             JsonNode run = JSON.readTree(folder.resolve("run.json").toFile());

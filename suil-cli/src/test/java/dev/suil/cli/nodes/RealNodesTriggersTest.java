@@ -18,7 +18,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the database user of {@code docs/reference/resources.md} on a host with PostgreSQL: its password follows the data. */
+/**
+ * Tests the database user example in {@code docs/reference/resources.md} on a host with PostgreSQL. The password must
+ * change when the data does.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class RealNodesTriggersTest {

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests every type on two releases, as the files in {@code nodes/types} say. Each type is a module, and all of them are
- * applied together. {@code -Dsuil.types=file,link} tests only these.
+ * Tests every type on two releases, as specified in {@code nodes/types}. Each type is a module, and all of them are
+ * applied together. {@code -Dsuil.types=file,link} tests only the named types.
  */
 final class RealNodesTypesTest {
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Missing requirements are found before an apply: a dry run reports all mistakes, an apply changes nothing. */
+/** Missing prerequisites are detected early. A dry run reports all mistakes, and an apply changes nothing. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class RealNodesWouldFailTest {
 
@@ -53,7 +53,7 @@ final class RealNodesWouldFailTest {
                 absent: no
             """;
 
-    /** Without the resources before it, each of these is one of the mistakes. */
+    /** Each of these resources would fail without the ones declared before it. */
     private static final String RIGHT = """
             resources:
               - group: [staff2, web2]

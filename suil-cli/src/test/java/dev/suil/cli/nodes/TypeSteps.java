@@ -39,7 +39,7 @@ record TypeSteps(List<Step> steps, Set<String> fields, List<String> remains) {
      * One apply.
      *
      * @param before a script for the host
-     * @param resources the text of a {@code module.yaml}; by default the one of the step before
+     * @param resources the text of a {@code module.yaml}; defaults to that of the previous step
      * @param state a script that prints {@code expected} afterwards
      */
     record Step(String before, String resources, String state, String expected) {}
@@ -78,7 +78,7 @@ record TypeSteps(List<Step> steps, Set<String> fields, List<String> remains) {
         return new TypeSteps(steps, fields, scalar(file, "remains").lines().toList());
     }
 
-    /** The text of a block, so that tags and quotes stay as they are written. */
+    /** The raw text of a block, with tags and quotes preserved. */
     static String lines(String text, Node block) {
         int first = block.getStartMark().orElseThrow().getLine();
         int end = block.getEndMark().orElseThrow().getLine();
@@ -89,7 +89,7 @@ record TypeSteps(List<Step> steps, Set<String> fields, List<String> remains) {
                 + "\n";
     }
 
-    /** A file that is a mapping. */
+    /** Parses a file that contains a mapping. */
     static Map<String, Node> read(String text) {
         LoadSettings settings = LoadSettings.builder().setUseMarks(true).build();
         return mapping(new Compose(settings).composeString(text).orElseThrow());

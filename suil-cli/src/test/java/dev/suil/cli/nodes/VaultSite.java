@@ -142,7 +142,7 @@ final class VaultSite {
         return folder;
     }
 
-    /** The settings of suil for this site. They contain no secret. */
+    /** The suil settings for this site. They contain no secret. */
     Map<String, String> settings() {
         return Map.of("SUIL_AGE_KEY_FILE", keyFile.toString(), "SUIL_AGE_RECIPIENT", key.recipient());
     }

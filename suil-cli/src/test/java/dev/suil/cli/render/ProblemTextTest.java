@@ -130,7 +130,7 @@ final class ProblemTextTest {
     }
 
     @Test
-    void controlCharactersOfNamesAndMessagesDoNotReachTheTerminal() {
+    void controlCharactersInNamesAndMessagesDoNotReachTheTerminal() {
         Problem problem = Problem.of(
                         ProblemCode.WORKSPACE_NAME, Origin.file("data/\u001B[2J.yaml"), "'\u001B]0;x\u0007' is no name")
                 .withPath(KeyPath.of("\u009B31m"))
@@ -149,7 +149,7 @@ final class ProblemTextTest {
     }
 
     @Test
-    void controlCharactersOfAFileDoNotReachTheTerminal() throws IOException {
+    void controlCharactersInAFileDoNotReachTheTerminal() throws IOException {
         file("a: \u001B[31m\u202Ered\n");
 
         assertThat(text(problem(1, 1))).doesNotContain("\u001B").doesNotContain("\u202E");

@@ -362,7 +362,7 @@ final class ProgressTest {
                 readingOnly);
     }
 
-    /** The start of the node's next step: all its changes are known then. */
+    /** The event that starts the node's next step. By then, all its changes are known. */
     private static RunEvent next() {
         return new RunEvent.StepStarted("a", RunEvent.Step.APPLY);
     }

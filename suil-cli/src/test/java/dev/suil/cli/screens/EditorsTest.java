@@ -34,7 +34,7 @@ final class EditorsTest {
     @TempDir
     private Path scratch;
 
-    /** An editor, with keys that search, copy and change a secret, and keys that save and leave. */
+    /** An editor, with the keystrokes to search for, copy and change a secret, and those to save and quit. */
     private enum Editor {
         VIM(
                 "vim",
@@ -105,7 +105,7 @@ final class EditorsTest {
                         + "\nlast: 1\n");
         String before = Files.readString(file);
         write("site/data/common.yaml", "");
-        // nano reads root's home folder from the list of users, not from HOME
+        // nano reads root's home folder from the user database, not from HOME
         Path home = scratch.resolve("home");
         write("home/" + editor.file, editor.configuration.replace("~", home.toString()));
         write("home/kept/here", "");

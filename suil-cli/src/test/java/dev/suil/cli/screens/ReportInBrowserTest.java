@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Draws the HTML page of a run in a real browser, wide and narrow side by side. {@code screens/measure.html} lists the
- * faults of the layout. The pictures stay in {@code target/}.
+ * Renders the HTML page of a run in a real browser, wide and narrow side by side. {@code screens/measure.html} lists
+ * the layout defects. The screenshots are kept in {@code target/}.
  */
 @Tag("slow")
 final class ReportInBrowserTest {
@@ -63,7 +63,7 @@ final class ReportInBrowserTest {
         assertThat(Files.readString(errors)).doesNotContain("CONSOLE");
     }
 
-    /** The page of a run in which one host changed, one failed and one was not reached. */
+    /** The page for a run in which one host changed, one failed and one was not reached. */
     private static String report(Path scratch) throws IOException {
         try (Site site = Site.in(scratch)) {
             site.put("web-01", "go");

@@ -43,8 +43,8 @@ final class Screen implements AutoCloseable {
     /**
      * Starts suil in {@code workspace}.
      *
-     * @param folder for the terminal's files, which go into a new folder below it
-     * @param term the type of the terminal
+     * @param folder for the terminal's files, which go into a new folder under it
+     * @param term the terminal type
      */
     static Screen start(Path folder, int columns, int rows, String term, Path workspace, String... arguments)
             throws IOException {
@@ -108,7 +108,7 @@ final class Screen implements AutoCloseable {
         return this;
     }
 
-    /** Sends keys. Each is a string, or a key name of tmux, such as {@code Enter}. */
+    /** Sends keys. Each is a string, or a tmux key name, such as {@code Enter}. */
     Screen send(String... keys) {
         for (String key : keys) {
             tmux("send-keys", key);
@@ -121,7 +121,7 @@ final class Screen implements AutoCloseable {
         return seen;
     }
 
-    /** All text that was shown, including lines that scrolled off the screen. Lines have no spaces at the end. */
+    /** All text that was shown, including lines that scrolled off the screen. Lines have no trailing spaces. */
     String text() {
         return tmux("capture-pane", "-p", "-J", "-S", "-")
                         .replaceAll(" +\n", "\n")

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares what a user sees at a terminal with the files in {@code screens/}. Times, ports and folders are replaced.
- * {@code -Dsuil.screens=write} writes the files again.
+ * {@code -Dsuil.screens=write} regenerates the files.
  */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -33,7 +33,7 @@ public abstract class Screens {
     /** Creates the site in {@code folder}. */
     protected abstract Site site(Path folder) throws IOException;
 
-    /** The widths of the terminal for the interactive mode and the live progress. */
+    /** The terminal widths for the interactive mode and the live progress. */
     protected IntStream widths() {
         return IntStream.of(80);
     }
@@ -161,7 +161,7 @@ public abstract class Screens {
         screen.check(name);
         String shown = screen.seen()
                 .replace(folder.toString(), "/tmp/suil-12345678")
-                // A longer time can move to the next line.
+                // A longer duration can wrap to the next line.
                 .replaceAll("\n +(?=\\(\\d)", " ")
                 .replaceAll(" +\\(?(\\d+ min )?\\d+(\\.\\d+)? m?s\\b\\)? *", " TIME ")
                 .replaceAll("\\d{8}T\\d{6}Z", "WHEN")

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the tests of the screens with folders as hosts. */
+/** Runs the screen tests with folders as hosts. */
 final class ScreensTest extends Screens {
 
     private static final String BROKEN = "\\b(u|un|unb|unbr|unbro|unbrok|unbroke)\\b";

@@ -18,7 +18,7 @@ public final class Site implements AutoCloseable {
         /** The host's {@code deployment} settings. */
         Map<String, String> deployment();
 
-        /** Writes a file below the host's folder. Creates missing folders. */
+        /** Writes a file under the host's folder. Creates missing folders. */
         void write(String file, String text) throws IOException;
 
         @Override
@@ -82,7 +82,8 @@ public final class Site implements AutoCloseable {
     /**
      * Creates the site in {@code folder}.
      *
-     * @param hosts the hosts of {@link #NAMES}; the files of each are in {@code folder}, in a folder with its name
+     * @param hosts the hosts for {@link #NAMES}; each host's files are in a subfolder of {@code folder} named after the
+     *     host
      */
     public static Site of(Path folder, Map<String, Host> hosts) throws IOException {
         Site site = new Site(folder, hosts);

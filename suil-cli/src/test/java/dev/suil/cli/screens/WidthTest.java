@@ -122,7 +122,9 @@ final class WidthTest {
                 .all();
     }
 
-    /** Sorted, because wrapped cells of a table mix their words. Without the signs of a continued line. */
+    /**
+     * The words without line continuation marks. They are sorted, because wrapped table cells interleave their words.
+     */
     private static List<String> words(String text) {
         return Pattern.compile("[\\s\\\\|]+").splitAsStream(text).sorted().toList();
     }

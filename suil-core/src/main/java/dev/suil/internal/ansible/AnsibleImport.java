@@ -31,8 +31,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns an Ansible inventory into layers. Its variables become the data of one module, {@code vars}, with the same names.
- * Their prefixes do not reliably name other modules, and a module that a node does not need would change its host.
+ * Turns an Ansible inventory into layers. Its variables become the data of one module, {@code vars}, with the same
+ * names. Variable prefixes do not reliably identify modules, and assigning an unneeded module to a node would change
+ * its host.
  */
 public final class AnsibleImport {
 
@@ -42,11 +43,11 @@ public final class AnsibleImport {
     /**
      * What to import.
      *
-     * @param workspace the folder that places of files start from
+     * @param workspace the folder that reported paths are relative to
      * @param fresh whether the workspace is new, so that {@code data/common.yaml} is written too
-     * @param inventory a file, or a folder with several
-     * @param playbooks the folder of the playbooks; empty to search for it
-     * @param labels names of groups that the user chose, by label, or by {@code role}
+     * @param inventory a file, or a folder of inventory files
+     * @param playbooks the playbook folder; empty to search for it
+     * @param labels the group names that the user chose for each label or for {@code role}
      * @param vault decrypts the values that Ansible Vault encrypted
      */
     public record Source(
@@ -58,9 +59,9 @@ public final class AnsibleImport {
             Vault vault) {}
 
     /**
-     * The new data.
+     * The imported data.
      *
-     * @param files their texts by path, without {@code data/common.yaml}
+     * @param files the file contents by path, except {@code data/common.yaml}
      * @param connection the {@code deployment} for {@code data/common.yaml}; empty for none
      * @param patterns the layers that the hierarchy needs, lowest first
      * @param roles the number of nodes by role
@@ -106,7 +107,7 @@ public final class AnsibleImport {
     /**
      * Reads the inventory. Writes nothing.
      *
-     * @throws SuilException if one of its files is wrong
+     * @throws SuilException if one of its files is invalid
      */
     public static Result read(Source source) {
         AnsibleImport ansible = new AnsibleImport(source);
@@ -144,7 +145,7 @@ public final class AnsibleImport {
         return written();
     }
 
-    /** The variables of a group in all places, of which later ones win. */
+    /** Returns a group's variables from all sources. Later sources win. */
     private Map<String, Value> own(Group group) {
         Map<String, Value> own = new LinkedHashMap<>(group.variables());
         variables.of(VariableFiles.GROUPS, group.name()).forEach(own::putAll);
@@ -155,7 +156,7 @@ public final class AnsibleImport {
         return byRole.computeIfAbsent(name, key -> new LayerDraft("data/roles/" + key + ".yaml"));
     }
 
-    /** The layers of a host below its own, lowest first. */
+    /** Returns the layers below the host's own layer, lowest first. */
     private List<LayerDraft> layers(Host host) {
         Stream<LayerDraft> ofGroups = groups.kinds().stream()
                 .flatMap(kind -> kind.equals(RolesAndLabels.ROLE)
@@ -164,7 +165,7 @@ public final class AnsibleImport {
         return Stream.concat(Stream.of(all), ofGroups).toList();
     }
 
-    /** The file of a host: its role, its labels, and the values that differ from those of its groups. */
+    /** Builds a host's node file: its role, its labels, and the values that differ from those of its groups. */
     private LayerDraft node(Host host, String name) {
         LayerDraft layer = new LayerDraft("data/nodes/" + name + ".yaml");
         Map<KeyPath, Optional<Value>> inherited = new HashMap<>();
@@ -211,7 +212,7 @@ public final class AnsibleImport {
         return effective;
     }
 
-    /** The line with labels; none if there are no labels. */
+    /** Returns the line that sets the labels, or an empty list if there are none. */
     private List<String> labels(Function<String, Optional<Group>> ofKind) {
         String labels = groups.kinds().stream()
                 .filter(kind -> !kind.equals(RolesAndLabels.ROLE))
@@ -221,7 +222,7 @@ public final class AnsibleImport {
         return labels.isEmpty() ? List.of() : List.of("labels: {" + labels + "}");
     }
 
-    /** Moves values from nodes to their role if Ansible has them in one place for all of these nodes. */
+    /** Moves values from nodes to their role if all of the role's nodes get them from the same Ansible definition. */
     private void shareValues() {
         Map<String, List<Host>> hosts = byHost.keySet().stream()
                 .collect(Collectors.groupingBy(host -> name(groups.role(host)), TreeMap::new, Collectors.toList()));

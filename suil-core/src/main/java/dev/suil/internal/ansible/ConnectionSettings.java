@@ -16,13 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The keys of {@code deployment} that mean the same as a variable with which Ansible connects.
+ * The {@code deployment} keys that correspond to an Ansible connection variable.
  *
- * @param complete whether they mean everything that the variable does
+ * @param complete whether the keys cover everything that the variable does
  */
 record ConnectionSettings(Map<DeploymentKey, Value> keys, boolean complete) {
 
-    /** Suil works without these: it needs no Python, and keeps one connection open. */
+    /** Variables that suil does not need: it needs no Python, and keeps one connection open. */
     private static final Pattern NEEDLESS = Pattern.compile(
             "ansible_(\\w+_interpreter|(ssh_)?pipelining|ssh_(control_path|control_path_dir|executable|transfer_method)"
                     + "|s(cp|ftp)_.*|shell_(type|executable)|remote_tmp|group_priority)");
@@ -81,7 +81,7 @@ record ConnectionSettings(Map<DeploymentKey, Value> keys, boolean complete) {
         return complete && keys.isEmpty();
     }
 
-    /** The settings for arguments of the {@code ssh} program. */
+    /** Converts {@code ssh} arguments to settings. */
     private static ConnectionSettings ofArguments(String text, Origin place) {
         Map<DeploymentKey, Value> keys = new TreeMap<>();
         boolean complete = true;
@@ -104,7 +104,7 @@ record ConnectionSettings(Map<DeploymentKey, Value> keys, boolean complete) {
         return new ConnectionSettings(keys, complete);
     }
 
-    /** Adds an option of the {@code ssh} program. Returns false if there is no setting for it. */
+    /** Adds an {@code ssh} option. Returns false if there is no setting for it. */
     private static boolean add(String name, String value, Origin place, Map<DeploymentKey, Value> keys) {
         String option = name.toLowerCase(Locale.ROOT);
         DeploymentKey same = OPTIONS.get(option);
@@ -126,7 +126,7 @@ record ConnectionSettings(Map<DeploymentKey, Value> keys, boolean complete) {
                 return true;
             }
             case "userknownhostsfile" -> {
-                // Without a file, ssh would accept changed keys too, which suil never does.
+                // Without a known hosts file, ssh would accept changed keys too, which suil never does.
                 if (!value.equals("/dev/null")) {
                     keys.put(DeploymentKey.SSH_KNOWN_HOSTS_FILE, Scalar.text(value, place));
                 }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hosts as an inventory names them: {@code web[01:03].example.com:2222} means three hosts and their port.
+ * An inventory host pattern. For example, {@code web[01:03].example.com:2222} means three hosts and their port.
  *
  * @param names empty if a range is not valid
  * @param port null if there is none

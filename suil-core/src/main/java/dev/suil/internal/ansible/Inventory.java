@@ -16,13 +16,13 @@ final class Inventory {
     static final String ALL = "all";
     static final String UNGROUPED = "ungrouped";
 
-    /** A variable that changes the order of groups, and is not a variable of their hosts. */
+    /** A variable that sets group precedence. Hosts do not inherit it. */
     private static final String PRIORITY = "ansible_group_priority";
 
     private final Map<String, Group> groups = new LinkedHashMap<>();
     private final Map<String, Host> hosts = new LinkedHashMap<>();
 
-    /** A group. Its name identifies it. */
+    /** A group, identified by its name. */
     static final class Group {
         private final String name;
         private final Origin place;
@@ -39,7 +39,7 @@ final class Inventory {
             return name;
         }
 
-        /** The first place that names it. */
+        /** The location where the group is first mentioned. */
         Origin place() {
             return place;
         }
@@ -48,14 +48,14 @@ final class Inventory {
             return variables;
         }
 
-        /** The length of the longest way from {@link #ALL}. Deeper groups win over others. */
+        /** The length of the longest path from {@link #ALL}. Deeper groups take precedence. */
         int depth() {
             return name.equals(ALL)
                     ? 0
                     : 1 + parents.stream().mapToInt(Group::depth).max().orElse(0);
         }
 
-        /** Whether this is {@code group}, or below it. */
+        /** Whether this is {@code group} or one of its descendants. */
         boolean isWithin(Group group) {
             return this == group || parents.stream().anyMatch(parent -> parent.isWithin(group));
         }
@@ -66,7 +66,7 @@ final class Inventory {
         }
     }
 
-    /** A host. Its name identifies it. */
+    /** A host, identified by its name. */
     static final class Host {
         private final String name;
         private final Origin place;
@@ -82,7 +82,7 @@ final class Inventory {
             return name;
         }
 
-        /** The first place that names it. */
+        /** The location where the host is first mentioned. */
         Origin place() {
             return place;
         }
@@ -102,7 +102,7 @@ final class Inventory {
         return group(ALL, Origin.file(""));
     }
 
-    /** All groups except {@link #ALL}, in the order of the sources. */
+    /** All groups except {@link #ALL}, in source order. */
     List<Group> groups() {
         return groups.values().stream().filter(group -> !group.name.equals(ALL)).toList();
     }
@@ -111,12 +111,12 @@ final class Inventory {
         return hosts.values();
     }
 
-    /** The group called {@code name}, which is new if necessary. */
+    /** Returns the group called {@code name}, creating it if necessary. */
     Group group(String name, Origin place) {
         return groups.computeIfAbsent(name, key -> new Group(key, place));
     }
 
-    /** The host called {@code name}, which is new if necessary, as a member of {@code group}. */
+    /** Adds the host called {@code name} to {@code group} and returns it. Creates the host if necessary. */
     Host host(String name, Origin place, Group group) {
         Host host = hosts.computeIfAbsent(name, key -> new Host(key, place));
         if (!group.name.equals(ALL)) {
@@ -125,7 +125,9 @@ final class Inventory {
         return host;
     }
 
-    /** Puts {@code child} below {@code parent}. Returns false, and does nothing, if that would be a cycle. */
+    /**
+     * Makes {@code child} a subgroup of {@code parent}. Returns false, and does nothing, if that would create a cycle.
+     */
     static boolean nest(Group parent, Group child) {
         if (parent.isWithin(child)) {
             return false;
@@ -136,7 +138,7 @@ final class Inventory {
         return true;
     }
 
-    /** Sets a variable of a group. */
+    /** Sets a group variable. */
     static void set(Group group, String name, Value value) {
         if (name.equals(PRIORITY)) {
             group.priority = value.toString().matches("[0-9]{1,9}") ? Integer.parseInt(value.toString()) : 1;
@@ -145,7 +147,7 @@ final class Inventory {
         }
     }
 
-    /** Ends the reading: hosts without a group are in {@link #UNGROUPED}, and only these. */
+    /** Finishes reading. Afterwards, {@link #UNGROUPED} contains exactly the hosts that have no other group. */
     void complete() {
         for (Host host : hosts.values()) {
             host.groups.removeIf(group -> group.name.equals(UNGROUPED));
@@ -155,7 +157,7 @@ final class Inventory {
         }
     }
 
-    /** All groups of {@code host} except {@link #ALL}. The variables of later ones win. */
+    /** All groups of {@code host} except {@link #ALL}. Variables from later groups win. */
     static List<Group> groupsOf(Host host) {
         Set<Group> all = new LinkedHashSet<>();
         host.groups.forEach(group -> addWithParents(group, all));

@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads the sources of an inventory: a file in INI or YAML format, or a folder with several. */
+/** Reads inventory sources: an INI or YAML file, or a folder of such files. */
 final class InventoryReader {
 
-    /** The endings that Ansible ignores in a folder. */
+    /** The file suffixes that Ansible ignores in a folder. */
     private static final Pattern IGNORED =
             Pattern.compile(".*(\\.(pyc|pyo|swp|bak|rpm|md|txt|rst|orig|ini|cfg|retry)|~)");
 

@@ -24,21 +24,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of data before it is written. Its values have paths such as {@code vars.http_port} or {@code
- * deployment.ssh_user}. An empty value was left out: then the node has none, whatever lower layers have.
+ * A data file that has not been written yet. Its values have paths such as {@code vars.http_port} or
+ * {@code deployment.ssh_user}. An empty value marks an omitted one. The node then has no value there, even if a lower
+ * layer sets one.
  */
 final class LayerDraft {
 
-    /** The longest mapping on one line, so that the line fits into most editors. */
+    /** The maximum width of an inline mapping, so that the line fits in most editors. */
     private static final int WIDTH = 90;
 
-    /** The longest list or mapping on one line in {@code vars}. */
+    /** The maximum width of an inline list or mapping in {@code vars}. */
     private static final int SHORT_WIDTH = 60;
 
-    /** An item or entry that can be on one line with others. */
+    /** An item or entry that can share a line with others. */
     private static final Pattern WORDS = Pattern.compile("(\"?[\\w./@~+-]+\"?(: (?!$))?)+");
 
-    /** A setting that can be on one line with others. */
+    /** A setting that can share a line with others. */
     private static final Pattern SHORT = Pattern.compile("(ssh|sudo|connector)\\w*: [\\w./@~\"-]+");
 
     private final String file;
@@ -51,13 +52,13 @@ final class LayerDraft {
         this(file, file);
     }
 
-    /** @param connectionFile the file that has {@code deployment} */
+    /** @param connectionFile the file that contains {@code deployment} */
     LayerDraft(String file, String connectionFile) {
         this.file = file;
         this.connectionFile = connectionFile;
     }
 
-    /** Its path in the workspace. */
+    /** The file's path in the workspace. */
     String file() {
         return file;
     }
@@ -77,9 +78,9 @@ final class LayerDraft {
     }
 
     /**
-     * Adds the tags that this layer needs so that its values replace those below, as they do in Ansible.
+     * Adds the tags that this layer needs so that its values replace those in lower layers, as they do in Ansible.
      *
-     * @param below the values that one node has so far; afterwards it also has those of this layer
+     * @param below the values that one node has so far; this layer's values are added to it
      */
     void tag(Map<KeyPath, Value> below) {
         values.forEach((path, value) -> {
@@ -119,20 +120,20 @@ final class LayerDraft {
         return nothing || !(above instanceof Mapping || above instanceof Sequence);
     }
 
-    /** Whether it has a value below {@code key}, such as {@code vars}. */
+    /** Whether this layer has a value under {@code key}, such as {@code vars}. */
     boolean has(String key) {
         return values.entrySet().stream()
                 .anyMatch(entry -> entry.getKey().segments().get(0).equals(key)
                         && entry.getValue().isPresent());
     }
 
-    /** The whole file. */
+    /** Renders the whole file. */
     String text() {
         return head.stream().map(line -> line + "\n").collect(Collectors.joining())
                 + text(VariableData.DEPLOYMENT, VariableData.MODULE);
     }
 
-    /** The values below {@code keys}, and a comment with the secrets that are missing there. */
+    /** Renders the values under {@code keys}, with a comment that lists the missing secrets. */
     String text(String... keys) {
         String missing = values.entrySet().stream()
                 .filter(entry -> entry.getValue().isEmpty() && VariableData.isSecret(entry.getKey()))
@@ -167,7 +168,7 @@ final class LayerDraft {
     }
 
     /**
-     * The value for {@link YamlWriter}, which would write only the digest of a secret.
+     * Converts a value for {@link YamlWriter}, which would otherwise write only a secret's digest.
      *
      * @param inline whether a short list or mapping may be on one line
      */
@@ -182,7 +183,7 @@ final class LayerDraft {
             }
             return entries;
         } else if (value instanceof Sequence list) {
-            // The items of a list look alike.
+            // Use the same style for all items in a list.
             boolean all = list.items().stream().allMatch(item -> line(item).isPresent());
             return list.items().stream().map(item -> plain(item, all)).toList();
         } else if (value instanceof Secret secret && secret.parts().get(0) instanceof Secret.Ciphertext ciphertext) {
@@ -191,7 +192,7 @@ final class LayerDraft {
         return value;
     }
 
-    /** A short list or mapping of simple values on one line. */
+    /** Renders a short list or mapping of simple values on one line. */
     private static Optional<String> line(Value value) {
         List<String> parts = new ArrayList<>();
         if (value instanceof Sequence list) {

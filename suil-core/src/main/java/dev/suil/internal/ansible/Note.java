@@ -5,15 +5,15 @@ import dev.suil.data.Origin;
 import dev.suil.internal.text.Messages;
 
 /**
- * Something in an inventory that is not in the new data, or not as Ansible shows it.
+ * A part of the inventory that the import omitted or changed.
  *
- * @param place its place in the files of Ansible
+ * @param place its location in the Ansible files
  * @param path where it is in the data, or would be; the root for none
- * @param file the file of the workspace that has it, or should have it; empty for none
+ * @param file the workspace file that contains it, or should contain it; empty for none
  */
 public record Note(Kind kind, Origin place, KeyPath path, String file) {
 
-    /** What is different. */
+    /** The kind of difference. */
     public enum Kind {
         VAULT(Messages.text("Note.vault"), Messages.text("Note.vaultHint")),
         PASSWORD(Messages.text("Note.passwords"), Messages.text("Note.passwordsHint")),
@@ -32,12 +32,12 @@ public record Note(Kind kind, Origin place, KeyPath path, String file) {
             this.hint = hint;
         }
 
-        /** What happened to what. */
+        /** Describes the difference. */
         public String message() {
             return message;
         }
 
-        /** What to do about it. */
+        /** Suggests what the user should do. */
         public String hint() {
             return hint;
         }

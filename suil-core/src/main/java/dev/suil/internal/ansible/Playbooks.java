@@ -36,12 +36,12 @@ record Playbooks(Optional<Path> folder, Set<String> groups) {
                 found |= Files.isRegularFile(file) && addPlays(file, groups);
             }
         } catch (IOException e) {
-            found = false; // a folder that cannot be read is not that of the playbooks
+            found = false; // an unreadable folder is treated as having no playbooks
         }
         return new Playbooks(found ? Optional.of(folder) : Optional.empty(), groups);
     }
 
-    /** The playbooks nearest to an inventory: in {@code folder} or in a parent folder, up to that of the project. */
+    /** The playbooks nearest to an inventory: in {@code folder} or in a parent folder, up to the project root. */
     static Playbooks near(Path folder) {
         @Nullable Path next = folder;
         for (int i = 0; i < HIGHEST && next != null; i++) {
@@ -56,7 +56,7 @@ record Playbooks(Optional<Path> folder, Set<String> groups) {
         return new Playbooks(Optional.empty(), Set.of());
     }
 
-    /** Adds the groups of the plays in {@code file}. Returns whether it is a playbook. */
+    /** Adds the groups targeted by the plays in {@code file}. Returns whether it is a playbook. */
     private static boolean addPlays(Path file, Set<String> groups) throws IOException {
         boolean plays = false;
         if (YamlReader.readAnsible(Files.readAllBytes(file), file.toString()).root() instanceof Sequence list) {
@@ -70,7 +70,7 @@ record Playbooks(Optional<Path> folder, Set<String> groups) {
                     List<Value> names = hosts instanceof Sequence several
                             ? several.items()
                             : Stream.ofNullable(hosts).toList();
-                    // 'web:!old' and 'web:&prod' are about web.
+                    // 'web:!old' and 'web:&prod' both target web.
                     names.stream()
                             .flatMap(name -> Stream.of(name.toString().split("[\\s,:]+")))
                             .filter(name -> !name.startsWith("!") && !name.startsWith("&"))

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a value of an INI inventory. It is a literal of Python, such as {@code 80}, {@code True} or {@code ['a', 'b']}.
- * Everything else is a string.
+ * Parses a value in an INI inventory as a Python literal, such as {@code 80}, {@code True} or {@code ['a', 'b']}.
+ * Anything else is a string.
  */
 final class PythonLiteral {
 
@@ -38,7 +38,7 @@ final class PythonLiteral {
         this.place = place;
     }
 
-    /** Reads {@code text}. The result, and everything in it, has the same place. */
+    /** Parses {@code text}. The result and all nested values get the same location. */
     static Value read(String text, Origin place) {
         PythonLiteral literal = new PythonLiteral(text, place);
         Value value = literal.value();
@@ -50,7 +50,7 @@ final class PythonLiteral {
         return at == text.length() || text.charAt(at) == '#';
     }
 
-    /** The value that starts here; null if this is not a literal. */
+    /** Parses the value at the current position. Returns null if it is not a literal. */
     private @Nullable Value value() {
         skipSpace();
         if (at == text.length()) {
@@ -109,7 +109,7 @@ final class PythonLiteral {
                 place);
     }
 
-    /** One or more strings next to each other, which are one string. */
+    /** Parses one or more adjacent strings and concatenates them. */
     private @Nullable Value string() {
         StringBuilder all = new StringBuilder();
         while (at < text.length() && (text.charAt(at) == '\'' || text.charAt(at) == '"')) {

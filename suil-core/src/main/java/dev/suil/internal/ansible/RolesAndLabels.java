@@ -21,15 +21,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What becomes of the groups of an inventory. A host can be in many groups, but has one role. So groups are collected in
- * kinds: no host is in two groups of one kind. The groups of one kind become roles, those of the others become values of
- * a label each.
+ * Maps inventory groups to roles and labels. A host can be in many groups, but has one role. So groups are sorted into
+ * kinds, with no host in two groups of the same kind. The groups of one kind become roles. Each other kind becomes a
+ * label, with its groups as values.
  *
- * <p>Roles are the groups that plays name, then the innermost ones, then those that the inventory names first.
+ * <p>The first choice for roles is groups that plays target, then the innermost groups, then those listed first in the
+ * inventory.
  */
 final class RolesAndLabels {
 
-    /** The kind of groups that are roles. */
+    /** The kind whose groups become roles. */
     static final String ROLE = "role";
 
     private static final String ENVIRONMENT = "env";
@@ -55,7 +56,7 @@ final class RolesAndLabels {
     private final Set<String> open = new LinkedHashSet<>(Set.of(ROLE));
 
     /**
-     * @param played the names of groups that plays name
+     * @param played the names of groups that plays target
      * @param wanted the names of groups that the user chose, by kind
      * @throws SuilException if {@code wanted} has a group that does not exist, or two that share a host
      */
@@ -127,7 +128,7 @@ final class RolesAndLabels {
         return members.keySet();
     }
 
-    /** The kinds in the order of their layers: the deeper its groups, the higher the layer, as in Ansible. */
+    /** The kinds in layer order. As in Ansible, deeper groups get a higher layer. */
     List<String> kinds() {
         return kinds.keySet().stream()
                 .sorted(Comparator.comparingDouble((String kind) -> kinds.getOrDefault(kind, List.of()).stream()
@@ -150,7 +151,10 @@ final class RolesAndLabels {
                 .findFirst();
     }
 
-    /** The group that is the role of {@code host}. If it is in none of the roles, another of its groups is one too. */
+    /**
+     * Returns the group that is the role of {@code host}. If the host is not in any role group, one of its other groups
+     * is used as its role.
+     */
     Group role(Host host) {
         return Stream.concat(open.stream(), kinds.keySet().stream())
                 .flatMap(kind -> group(kind, host).stream())

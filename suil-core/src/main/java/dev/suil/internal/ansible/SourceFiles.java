@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the files of Ansible. Collects their problems, and the files that it cannot decrypt. */
+/** Reads Ansible files. Records their problems and which files could not be decrypted. */
 final class SourceFiles {
 
     private final Path workspace;
@@ -28,7 +28,7 @@ final class SourceFiles {
     private final Problems problems = new Problems();
     private final List<Origin> locked = new ArrayList<>();
 
-    /** @param workspace the folder that places of files start from */
+    /** @param workspace the folder that reported paths are relative to */
     SourceFiles(Path workspace, Vault vault) {
         this.workspace = workspace;
         this.vault = vault;
@@ -38,17 +38,17 @@ final class SourceFiles {
         return problems;
     }
 
-    /** The encrypted files that no password fits. */
+    /** The encrypted files that no password decrypts. */
     List<Origin> locked() {
         return locked;
     }
 
-    /** The path of a file as places show it. */
+    /** The file's path as shown in source locations. */
     String shown(Path file) {
         return workspace.relativize(file).toString().replace('\\', '/');
     }
 
-    /** The text of a file; empty, with a problem, if it cannot be read. */
+    /** Reads a file. Reports a problem and returns empty if it cannot be read. */
     Optional<String> text(Path file) {
         try {
             return Optional.of(Files.readString(file));
@@ -60,7 +60,7 @@ final class SourceFiles {
         }
     }
 
-    /** The entries of a folder by name, without hidden files and copies; none if it cannot be read. */
+    /** Lists a folder, sorted by name, without hidden files and backups. Returns an empty list if it cannot be read. */
     List<Path> list(Path folder) {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.filter(entry ->
@@ -79,7 +79,7 @@ final class SourceFiles {
         return String.valueOf(path.getFileName());
     }
 
-    /** The mapping in a YAML file; empty if the file is empty, encrypted or wrong. */
+    /** The mapping in a YAML file; empty if the file is empty, encrypted or invalid. */
     Mapping mapping(Path file) {
         String shown = shown(file);
         String text = text(file).orElse("");
@@ -97,7 +97,7 @@ final class SourceFiles {
         if (read.problems().isEmpty() && read.root() instanceof Mapping mapping) {
             return (Mapping) secrets(mapping, encrypted);
         } else if (encrypted && !read.problems().isEmpty()) {
-            // The problems themselves may quote the file.
+            // The original problems are not reported, because they may quote the decrypted file.
             problems.add(IniSource.bad(Origin.file(shown), Messages.text("SourceFiles.decryptedFileNotValid")));
         } else if (read.problems().isEmpty() && !(read.root() instanceof Scalar empty && empty.isNull())) {
             problems.add(IniSource.bad(Origin.file(shown), Messages.text("SourceFiles.topLevelMustMapping")));
@@ -107,7 +107,7 @@ final class SourceFiles {
     }
 
     /**
-     * Encrypts the values for suil that were encrypted, if a password fits.
+     * Re-encrypts Ansible Vault values for suil, if one of the passwords decrypts them.
      *
      * @param all whether the whole file was encrypted
      */

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns variables into data: those with which Ansible connects into {@code deployment}, all others into the data of the
- * module {@link #MODULE}. Notes what it changes or leaves out.
+ * Converts variables to data. Connection variables go into {@code deployment}, and all others into the module
+ * {@link #MODULE}. Adds a note for anything that is changed or omitted.
  */
 final class VariableData {
 
@@ -31,13 +31,13 @@ final class VariableData {
     static final String DEPLOYMENT = "deployment";
 
     private static final Pattern EXPRESSION = Pattern.compile("\\{\\{\\s*(\\w+)\\s*}}");
-    /** A variable can contain others, also itself. */
+    /** The maximum expansion depth. A variable can refer to other variables, or to itself. */
     private static final int DEEPEST = 10;
 
     private final Vault vault;
-    /** The encrypted passwords by the place and text of the plain ones. Encrypting again would give another value. */
+    /** Encrypted passwords, cached by location and plain text. Encrypting again would give a different value. */
     private final Map<List<Object>, Optional<Value>> passwords = new HashMap<>();
-    /** Each difference once, although several hosts may have it. */
+    /** Each difference is noted once, even if it affects several hosts. */
     private final Map<List<Object>, Note> notes = new LinkedHashMap<>();
 
     VariableData(Vault vault) {
@@ -45,9 +45,9 @@ final class VariableData {
     }
 
     /**
-     * The data that variables mean. A value is empty if it was left out, but hides that of a lower group.
+     * Converts variables to data. An omitted value is empty, but still hides the value from a lower group.
      *
-     * @param host the host that they belong to; null for a group, whose expressions mean something else for each host
+     * @param host the host that they belong to; null for a group, whose expressions evaluate differently for each host
      */
     Map<KeyPath, Optional<Value>> of(Map<String, Value> variables, LayerDraft layer, @Nullable Host host) {
         Map<KeyPath, Optional<Value>> data = new LinkedHashMap<>();
@@ -68,7 +68,7 @@ final class VariableData {
         return data;
     }
 
-    /** Adds the connection settings that a variable means. */
+    /** Adds the connection settings that correspond to a variable. */
     private void connect(String name, Value value, LayerDraft layer, Map<KeyPath, Optional<Value>> data) {
         ConnectionSettings settings = ConnectionSettings.of(name, value);
         settings.keys().forEach((key, setting) -> {
@@ -90,7 +90,7 @@ final class VariableData {
         }
     }
 
-    /** The value for the data: without what Ansible Vault encrypted; empty if nothing is left. */
+    /** Returns the value without the parts that Ansible Vault encrypted, or empty if nothing is left. */
     private Optional<Value> value(Value value, KeyPath path, String file) {
         if (value instanceof Mapping mapping) {
             Entries.Builder<Value> entries = new Entries.Builder<>();
@@ -121,7 +121,7 @@ final class VariableData {
         return Optional.of(value);
     }
 
-    /** Whether a value at {@code path} that was left out is a secret. */
+    /** Whether the omitted value at {@code path} is a secret. */
     static boolean isSecret(KeyPath path) {
         return path.segments().get(0).equals(MODULE)
                 || DeploymentKey.of(path.segments().get(1))
@@ -134,7 +134,7 @@ final class VariableData {
                 && (scalar.text().contains("{{") || scalar.text().contains("{%"));
     }
 
-    /** Replaces {@code {{ name }}} by the variables of a host; empty if the expression has anything else. */
+    /** Replaces {@code {{ name }}} with the host's variable. Returns empty if the expression contains anything else. */
     private static Optional<Value> evaluated(Value value, Map<String, Value> variables, Host host, int depth) {
         if (!isExpression(value)) {
             return Optional.of(value);
@@ -164,7 +164,7 @@ final class VariableData {
         notes.putIfAbsent(List.of(kind, place, path), new Note(kind, place, path, file));
     }
 
-    /** The notes by kind and place. */
+    /** The notes, sorted by kind and location. */
     List<Note> notes() {
         return notes.values().stream()
                 .sorted(Comparator.comparing(Note::kind)

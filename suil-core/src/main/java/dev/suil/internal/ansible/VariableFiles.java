@@ -18,7 +18,7 @@ final class VariableFiles {
     static final String GROUPS = "group_vars";
     static final String HOSTS = "host_vars";
 
-    /** The endings of files with variables, in the order in which Ansible looks for them. */
+    /** The extensions of variable files, in the order in which Ansible looks for them. */
     private static final List<String> ENDINGS = List.of("", ".yml", ".yaml", ".json");
 
     private final List<Path> folders;
@@ -26,7 +26,7 @@ final class VariableFiles {
     private final Set<Path> used = new HashSet<>();
     private final Map<Path, Map<String, Value>> read = new HashMap<>();
 
-    /** @param folders those that may contain the two folders; the variables of later ones win */
+    /** @param folders the folders that may contain {@code group_vars} and {@code host_vars}; later folders win */
     VariableFiles(List<Path> folders, SourceFiles files) {
         this.folders = folders;
         this.files = files;
@@ -43,7 +43,7 @@ final class VariableFiles {
                 .toList();
     }
 
-    /** Only the first file or folder with a valid ending counts. */
+    /** Only the first file or folder with a valid extension is read. */
     private Map<String, Value> read(Path path) {
         Map<String, Value> variables = new LinkedHashMap<>();
         for (String ending : ENDINGS) {
@@ -75,7 +75,7 @@ final class VariableFiles {
         return ENDINGS.contains(dot < 0 ? "" : name.substring(dot));
     }
 
-    /** The files and folders that no group or host has read. */
+    /** The files and folders that were not read for any group or host. */
     List<Origin> unused() {
         List<Origin> unused = new ArrayList<>();
         for (Path folder : folders) {

@@ -18,7 +18,7 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Decrypts what Ansible Vault encrypted, and encrypts it for suil. Plain text is only in memory. */
+/** Decrypts Ansible Vault data and re-encrypts it for suil. Plain text is kept only in memory. */
 public final class Vault {
 
     /** Decrypts and encrypts nothing. */
@@ -33,7 +33,7 @@ public final class Vault {
     private final Optional<Recipients> recipients;
 
     /**
-     * @param passwords each is tried
+     * @param passwords the passwords to try
      * @param recipients the keys to encrypt to; required if there are passwords
      */
     public Vault(List<String> passwords, Optional<Recipients> recipients) {
@@ -46,7 +46,7 @@ public final class Vault {
         return text.startsWith(START);
     }
 
-    /** Decrypts {@code text}; empty if no password fits. */
+    /** Decrypts {@code text}; empty if no password works. */
     Optional<byte[]> decrypt(String text) {
         List<String> lines = text.lines().map(String::strip).toList();
         String[] header = lines.get(0).split(";");
@@ -55,7 +55,7 @@ public final class Vault {
         }
         try {
             String body = String.join("", lines.subList(1, lines.size()));
-            // The content is hexadecimal twice: as a whole, and each of its three lines.
+            // The content is hex-encoded twice: first each of its three lines, then as a whole.
             List<byte[]> parts = new String(HexFormat.of().parseHex(body), StandardCharsets.US_ASCII)
                     .lines()
                     .map(HexFormat.of()::parseHex)
@@ -70,7 +70,7 @@ public final class Vault {
             }
             return Optional.empty();
         } catch (IllegalArgumentException e) {
-            return Optional.empty(); // it is damaged
+            return Optional.empty(); // the data is corrupt
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java cannot decrypt Ansible Vault", e);
         }

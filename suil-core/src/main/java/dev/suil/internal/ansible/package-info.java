@@ -1,9 +1,9 @@
 /**
- * Turns an Ansible inventory into data of a workspace.
+ * Turns an Ansible inventory into workspace data.
  *
  * <p>Start with {@link dev.suil.internal.ansible.AnsibleImport}. {@code InventoryReader} reads the sources, in INI or
- * YAML, into an {@code Inventory}. {@code VariableFiles} has its {@code group_vars} and {@code host_vars}. {@code
- * RolesAndLabels} decides what becomes of each group, and {@code LayerDraft} is a file of the new data.
+ * YAML, into an {@code Inventory}. {@code VariableFiles} reads its {@code group_vars} and {@code host_vars}.
+ * {@code RolesAndLabels} maps each group to a role or label, and {@code LayerDraft} is a new data file.
  */
 @NullMarked
 package dev.suil.internal.ansible;

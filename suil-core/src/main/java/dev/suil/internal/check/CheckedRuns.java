@@ -30,9 +30,9 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks runs that are only displayed, without loading the Java code of modules. suil remembers a run without problems
- * in its cache, and checks it again only after its data, the modules or suil itself have changed, because loading the
- * modules takes longer than everything else.
+ * Checks runs that are only displayed, without loading Java module code. suil caches a successful check, and checks the
+ * run again only after its data, the modules or suil itself have changed, because loading the modules takes longer than
+ * everything else.
  */
 public final class CheckedRuns {
 
@@ -41,8 +41,8 @@ public final class CheckedRuns {
     private CheckedRuns() {}
 
     /**
-     * The directory without the nodes whose modules have problems. It has all problems, including those of
-     * {@code directory}, each once.
+     * Returns a {@code Directory} without the nodes whose modules have problems. It lists each problem once, including
+     * those already in {@code directory}.
      */
     public static Directory check(OpenWorkspace workspace, Directory directory) {
         ModuleHomes homes = LayeredWorkspace.of(workspace).moduleHomes();

@@ -35,7 +35,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds odd merges of layers: a {@code !delete} without effect, and list items that two layers add. */
+/** Finds suspicious layer merges: a {@code !delete} that has no effect, and list items that two layers add. */
 final class MergeWarnings {
 
     private final boolean osLayers;
@@ -57,7 +57,7 @@ final class MergeWarnings {
                 .anyMatch(data::anyFits);
     }
 
-    /** The warnings for nodes, each with its layers, lowest first. */
+    /** Returns the warnings for {@code nodes}, which maps each node to its layers, lowest first. */
     List<Problem> of(Map<LoadedNode, List<Layer>> nodes) {
         SharedMerges merges = new SharedMerges();
         nodes.forEach((node, layers) -> {
@@ -158,7 +158,7 @@ final class MergeWarnings {
         }
 
         /**
-         * Notes a {@code !delete}.
+         * Records a {@code !delete}.
          *
          * @param something whether there is something to delete
          * @param beside the keys of the same mapping, or the names in the same list, for a suggestion
@@ -182,7 +182,7 @@ final class MergeWarnings {
             }
         }
 
-        /** Notes a list item that a layer below has already added. */
+        /** Records a list item that a lower layer has already added. */
         private void equalItem(Value item, KeyPath path, Origin below) {
             if (!item.origin().file().equals(below.file())) {
                 equalItems.putIfAbsent(

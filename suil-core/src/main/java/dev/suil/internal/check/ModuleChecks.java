@@ -34,7 +34,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the modules of nodes without a host: whether they load, their configuration, and what they declare. */
+/** Checks each node's modules without a host: whether they load, their configuration, and what they declare. */
 public final class ModuleChecks {
 
     private static final Mapping NOTHING = new Mapping(Entries.empty(), Origin.file(""));
@@ -61,7 +61,7 @@ public final class ModuleChecks {
     /**
      * Loads the modules of {@code nodes}, and those that modules.yaml declares.
      *
-     * @param java whether to load Java code; if not, a module in Java is only checked against its schema
+     * @param java whether to load Java code; if not, a Java module is only checked against its schema
      */
     public static ModuleChecks load(OpenWorkspace workspace, Collection<Node> nodes, boolean java) {
         Set<String> names = new LinkedHashSet<>();
@@ -75,7 +75,7 @@ public final class ModuleChecks {
         return new ModuleChecks(workspace, new ModuleLoader(workspace).load(names, java));
     }
 
-    /** The names of the code of a node's modules. */
+    /** The names under which the code for a node's modules is loaded. */
     static List<String> code(Node node) {
         return node.modules().stream().map(NodeModule::code).toList();
     }
@@ -93,8 +93,8 @@ public final class ModuleChecks {
     }
 
     /**
-     * The directory without the nodes whose modules have problems. It has all problems, including those of
-     * {@code directory}, each once.
+     * Returns a {@code Directory} without the nodes whose modules have problems. It lists each problem once, including
+     * those already in {@code directory}.
      */
     public Directory check(Directory directory) {
         ProblemCollector all = new ProblemCollector();
@@ -113,7 +113,7 @@ public final class ModuleChecks {
         return all.list().isEmpty() ? directory : ResolvedRun.of(directory).with(correct, all.list());
     }
 
-    /** The problems of the modules of {@code node}. */
+    /** Returns the problems in the node's modules. */
     private List<Problem> problems(Node node) {
         Problems found = new Problems();
         List<Desired> desired = new ArrayList<>();
@@ -171,7 +171,7 @@ public final class ModuleChecks {
         }
     }
 
-    /** The modules of {@code node} that need facts of the host before they can declare resources. */
+    /** The modules of {@code node} that need host facts before they can declare resources. */
     Set<String> probing(Node node) {
         Set<String> probing = new TreeSet<>();
         @Nullable OsFacts os = node.os();
@@ -184,14 +184,17 @@ public final class ModuleChecks {
                         probing.add(named.name());
                     }
                 } catch (SuilException e) {
-                    // checking the node reports it
+                    // reported when the node is checked
                 }
             }
         }
         return probing;
     }
 
-    /** What the module declares. Secrets get two different values, to find what must not depend on them. */
+    /**
+     * Returns the module's desired state. Renders secrets with two different values, to detect declarations that depend
+     * on a secret but must not.
+     */
     private static Desired desired(LoadedModule module, Mapping configuration, NodeContext context) {
         AtomicBoolean secrets = new AtomicBoolean();
         Declarations shown = module.declare(

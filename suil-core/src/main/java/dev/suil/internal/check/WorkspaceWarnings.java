@@ -30,7 +30,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what is odd in a workspace, but not an error: mostly what nothing uses, for example because of a typo. */
+/** Finds suspicious things in a workspace that are not errors. Most are unused items, for example because of a typo. */
 final class WorkspaceWarnings {
 
     private final LayeredWorkspace workspace;
@@ -39,7 +39,7 @@ final class WorkspaceWarnings {
     private final Set<String> modules = new TreeSet<>();
     private final List<Problem> warnings = new ArrayList<>();
 
-    /** @throws SuilException if the data of a node is wrong */
+    /** @throws SuilException if the data of a node is invalid */
     WorkspaceWarnings(LayeredWorkspace workspace) {
         this.workspace = workspace;
         this.data = workspace.data();
@@ -91,7 +91,7 @@ final class WorkspaceWarnings {
         return a.compareTo(b) <= 0 ? a : b;
     }
 
-    /** The first place where a list names {@code module}; null if other modules only require it. */
+    /** The location where {@code module} is first listed; null if it is only required by other modules. */
     private @Nullable Origin listed(String module) {
         Origin common = data.common().modules().names().get(module);
         if (common != null) {
@@ -181,7 +181,10 @@ final class WorkspaceWarnings {
         }
     }
 
-    /** Why no node has a layer with these placeholder values; null if one has, or may have once its OS is known. */
+    /**
+     * Explains why no node has a layer with these placeholder values. Returns null if a node has the layer, or may have
+     * it once its OS is known.
+     */
     private @Nullable Problem unused(String path, Map<String, String> values) {
         for (Map.Entry<String, String> value : values.entrySet()) {
             String name = value.getValue();

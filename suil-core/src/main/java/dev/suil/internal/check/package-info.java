@@ -1,4 +1,4 @@
-/** Finds the problems of a workspace without connecting to a host. */
+/** Finds problems in a workspace without connecting to a host. */
 @NullMarked
 package dev.suil.internal.check;
 

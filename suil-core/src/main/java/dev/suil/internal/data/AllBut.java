@@ -6,7 +6,7 @@ import java.util.RandomAccess;
 
 /**
  * A view of a list without a range of its items. Immutable. If every node looks up the values of all others, copies
- * would need memory for the square of the number of nodes.
+ * would need memory quadratic in the number of nodes.
  */
 public final class AllBut<T> extends AbstractList<T> implements RandomAccess {
 

@@ -14,7 +14,7 @@ public final class Glob {
         this.everything = everything;
     }
 
-    /** Reads a glob. A bracket that is not closed matches itself. */
+    /** Parses a glob. A bracket that is not closed matches itself. */
     public static Glob of(String text) {
         StringBuilder regex = new StringBuilder();
         int at = 0;
@@ -40,7 +40,7 @@ public final class Glob {
         }
         try {
             return new Glob(Pattern.compile(regex.toString(), Pattern.DOTALL), text.equals("*"));
-        } catch (PatternSyntaxException e) { // such as the range [z-a]
+        } catch (PatternSyntaxException e) { // invalid pattern, such as the range [z-a]
             return new Glob(Pattern.compile(Pattern.quote(text)), false);
         }
     }

@@ -23,7 +23,7 @@ public final class Truth {
 
     private Truth() {}
 
-    /** Whether {@code value} is true; null for an absent value. */
+    /** Whether {@code value} is true. Pass null for an absent value. */
     public static boolean of(@Nullable Written value) {
         if (value == null) {
             return false;
@@ -65,7 +65,7 @@ public final class Truth {
         return !FALSE_TEXTS.contains(text.toLowerCase(Locale.ROOT));
     }
 
-    /** Reads the words for yes and no, for options that allow nothing else; null for any other word. */
+    /** Parses a boolean word, for options that accept only booleans. Returns null for any other word. */
     public static @Nullable Boolean ofWord(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "yes", "on", "true" -> true;
@@ -83,7 +83,7 @@ public final class Truth {
         };
     }
 
-    /** Any spelling of zero: {@code 0}, {@code -0}, {@code 0x00}, {@code 0o0}, {@code .0}, {@code 0.0e7}. */
+    /** Recognizes any spelling of zero: {@code 0}, {@code -0}, {@code 0x00}, {@code 0o0}, {@code .0}, {@code 0.0e7}. */
     private static boolean isZero(String number) {
         String digits = number.startsWith("-") || number.startsWith("+") ? number.substring(1) : number;
         if (digits.startsWith("0x") || digits.startsWith("0o")) {

@@ -11,23 +11,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * When dpkg ran on a host. A file that was written at that time comes from the script of a package, and has not been
- * changed since.
+ * The times when dpkg ran on a host. A file last modified during a run was written by a package script.
  *
- * <p>The log of dpkg has local times without their zone, and the zone may have changed since. So each run is compared
- * with the times at which it wrote its lists of files.
+ * <p>The dpkg log uses local times without a time zone, and the zone may have changed since. So each run is compared
+ * with the modification times of the file lists that it wrote.
  */
 final class DpkgRuns {
 
-    /** Runs with shorter breaks belong to one call of apt. In seconds. */
+    /** Runs less than this many seconds apart belong to the same apt call. */
     private static final int BREAK = 5;
-    /** How long the installation of the whole system took at most, in seconds. */
+    /** The assumed maximum duration of the OS installation, in seconds. */
     private static final int INSTALLATION = 3600;
-    /** The offsets of time zones are multiples of this number of seconds. */
+    /** Time zone offsets are multiples of this number of seconds. */
     private static final int ZONE_STEP = 900;
 
     private final List<long[]> runs = new ArrayList<>();
-    /** When dpkg wrote the list of files of each package, by the name of the list, in seconds. */
+    /** The time in seconds when dpkg wrote each package's file list, by list name. */
     private final Map<String, Double> lists = new HashMap<>();
 
     private final double installed;
@@ -56,7 +55,7 @@ final class DpkgRuns {
     /**
      * The offset of the log's time zone during a run.
      *
-     * @param unpacked words of {@code time=package}
+     * @param unpacked words in the form {@code time=package}
      */
     private Optional<Long> offset(String unpacked) {
         for (String word : HostReport.words(unpacked)) {
@@ -82,19 +81,19 @@ final class DpkgRuns {
         }
     }
 
-    /** Whether a package is from the installation of the system, and was not updated since. */
+    /** Whether a package was installed with the OS and has not been updated since. */
     boolean isInitial(String name) {
         return lists.getOrDefault(name + ".list", Double.MAX_VALUE) < installed + INSTALLATION;
     }
 
     /**
-     * Whether the script of a package wrote the file last.
+     * Whether the file was last written by a package script.
      *
-     * @param named whether such a script names the path; this decides for files from the first and last second of a
-     *     run, and from before the log begins
+     * @param named whether such a script mentions the path; this is the deciding factor for files from the first and
+     *     last second of a run, and from before the log begins
      */
     boolean wrote(Entry file, boolean named) {
-        // The log of an image is often missing.
+        // OS images often lack the log.
         if (named
                 && file.time()
                         < Math.min(installed + INSTALLATION, runs.isEmpty() ? Double.MAX_VALUE : runs.get(0)[0])) {

@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Users and groups that were made by hand, with their keys, and the files of all users that programs read. */
+/** Drafts manually created users and groups with their keys, and each user's files that programs read. */
 final class DraftedAccounts {
 
     private static final String GROUP = Messages.text("DraftedAccounts.heading");
 
-    /** DraftedAccounts with lower numbers belong to the system or to packages. */
+    /** Accounts with lower IDs belong to the system or to packages. */
     private static final int FIRST = 1000;
-    /** DraftedAccounts with lower numbers are part of every installation. */
+    /** Accounts with lower IDs are part of every installation. */
     private static final int FIRST_OF_PACKAGES = 100;
 
     private static final int NOBODY = 65534;
@@ -28,7 +28,7 @@ final class DraftedAccounts {
     private final Set<String> ofPackages;
     private final Set<String> homes;
     private final Map<String, String> passwords = new HashMap<>();
-    /** The names of groups by number, and the groups of each user. */
+    /** Group names by ID. */
     private final Map<String, String> groupNames = new HashMap<>();
 
     private final Map<String, Set<String>> memberships = new HashMap<>();

@@ -20,16 +20,16 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The files and links that were made or changed by hand, as resources with their contents. */
+/** Drafts resources, including content, for files and links that were created or changed by hand. */
 final class DraftedFiles {
 
-    /** Folders that a system has, although they belong to no package. */
+    /** Standard system folders that belong to no package. */
     private static final String STANDARD =
             "/usr/local(/(bin|sbin|etc|lib|share|share/ca-certificates))?|/usr/share/keyrings|/etc(/opt)?|/root";
 
     private static final String KEYRING = "(/etc/apt/(keyrings|trusted[.]gpg[.]d)|/usr/share/keyrings)/.*";
 
-    /** Known secrets that are shorter are not searched in other files. */
+    /** Other files are searched only for known secrets of at least this length. */
     private static final int LEAST_SECRET = 6;
 
     private final HostReport report;
@@ -105,7 +105,7 @@ final class DraftedFiles {
         }
     }
 
-    /** Takes the entry at {@code path} out of this list, and returns it with its content if it is text. */
+    /** Removes the entry at {@code path} from this list, and returns its content if it is text. */
     Optional<String> take(String path) {
         Entry entry = byHand.remove(path);
         return entry == null ? Optional.empty() : text(entry);
@@ -179,7 +179,7 @@ final class DraftedFiles {
         draft.add(group, item);
     }
 
-    /** The folders above an entry that a fresh host does not have and that no earlier item declares. */
+    /** The parent folders of an entry that a fresh host does not have and that no earlier item declares. */
     private List<Entry> newFolders(Entry entry) {
         List<Entry> missing = new ArrayList<>();
         for (int slash = entry.path().indexOf('/', 1);
@@ -207,7 +207,7 @@ final class DraftedFiles {
         }
     }
 
-    /** Adds the content to {@code item}. Returns why this is not possible, or empty. */
+    /** Adds the content to {@code item}. Returns the reason if that fails, otherwise empty. */
     private Optional<String> content(Entry entry, Map<String, Object> item) {
         String path = entry.path();
         Bytes content = report.contents().get(path);
@@ -247,7 +247,7 @@ final class DraftedFiles {
         return Optional.empty();
     }
 
-    /** The secrets in a string, also those that were only recognized in another file. */
+    /** The secrets in a string, including those that were only recognized in another file. */
     private List<Part> secrets(String path, String text) {
         List<Part> parts = new ArrayList<>(FoundSecrets.parts(path, text));
         for (String secret : draft.secretValues()) {

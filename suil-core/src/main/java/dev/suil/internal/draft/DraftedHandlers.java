@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What must run on a host after one of its files has changed. */
+/** Finds the handler that must run after a file changes. */
 final class DraftedHandlers {
 
-    /** Files whose change needs a command: pattern, name of the handler, command. */
+    /** Files that need a command after a change. Each row holds a pattern, handler name and command. */
     private static final List<List<String>> COMMANDS = List.of(
             List.of("/etc/default/grub*", "update grub", "update-grub"),
             List.of("/etc/aliases", "update aliases", "newaliases"),
@@ -24,7 +24,7 @@ final class DraftedHandlers {
             "/etc/(apt|cron[^/]*|default|logrotate[.]d|pam[.]d|profile[.]d|security|ssl|sudoers)(/.*|[.]d/.*)?"
                     + "|/etc/(crontab|sudoers)";
 
-    /** These services use every setting after a reload. */
+    /** These services apply all settings on reload. */
     private static final Set<String> RELOADED = Set.of("apache2", "fail2ban", "haproxy", "nginx", "ssh");
 
     private final HostReport report;
@@ -80,7 +80,7 @@ final class DraftedHandlers {
         return name.contains(folder) || folder.equals("mysql") && name.contains("mariadb");
     }
 
-    /** The unit that a file of systemd describes or configures; empty for other files. */
+    /** The unit that a systemd file describes or configures; empty for other files. */
     private static Optional<String> unit(String path) {
         String name = path.replaceFirst("^/(etc|usr/local/lib)/systemd/system/", "");
         if (!name.equals(path)) {

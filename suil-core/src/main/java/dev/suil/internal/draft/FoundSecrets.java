@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds passwords, keys and tokens in the text of a file. If in doubt, a value counts as a secret: it is then encrypted
- * without need, which does no harm.
+ * Finds passwords, keys and tokens in the text of a file. If in doubt, a value counts as a secret, because unnecessary
+ * encryption does no harm.
  */
 final class FoundSecrets {
 
@@ -22,9 +22,9 @@ final class FoundSecrets {
     private static final String QUOTED = "\"[^\"\\n]*\"|'[^'\\n]*'";
     private static final String EQUALS = "[\"']?[ \\t]*(?:=>|:=|=|:)[ \\t]*";
 
-    /** Where secrets are. The group {@code value} is the secret. */
+    /** Patterns that find secrets. The group {@code value} captures the secret. */
     private static final List<Pattern> PLACES = List.of(
-            // name = the rest of the line, also in a comment
+            // name = the rest of the line, even in a comment
             of("^[ \\t#;]*(?:export[ \\t]+|-[ \\t]+|[{,][ \\t]*)?[\"']?" + NAME + EQUALS
                     + "(?<value>\\S.*?)[ \\t\\r]*$"),
             // "name=value with spaces"
@@ -45,30 +45,30 @@ final class FoundSecrets {
             // hashes as in /etc/shadow and htpasswd
             of("(?<value>[$](?:1|2[abxy]|5|6|7|y|gy|apr1|argon2id?|pbkdf2[\\w-]*)[$][^\\s:\"',;]{8,})"));
 
-    /** Values that are not secrets: words of settings, variables, place holders, and paths of system folders. */
+    /** Values that are not secrets: configuration keywords, variables, placeholders, and system paths. */
     private static final Pattern HARMLESS = of("[\\[\\]{}()|>,;*!x]*|yes|no|on|off|true|false|none|null|nil|ask|prompt"
             + "|required|optional|sufficient|requisite|include|default|all|(?:files|compat)\\b.*|[{(\\[]|<.*>|%.*%"
             + "|/(?:etc|run|var|srv|opt|home|usr|root|tmp|dev|proc|mnt)(?:/.*)?|(?-i:[$](?:[{(].*|[A-Z_][A-Z0-9_]*))");
 
     private static final Pattern VARIABLE = Pattern.compile("[$]\\w+");
 
-    /** Such a value continues on the next lines. */
+    /** Matches the start of a multiline value. */
     private static final Pattern BLOCK = Pattern.compile("[|>][+-]?|\"\"\"|'''|<<.*|.*\\\\");
 
     private static final Pattern PRIVATE_KEY = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----|AGE-SECRET-KEY-1");
 
-    /** Files that only have secrets. */
+    /** Files that contain only secrets. */
     private static final Pattern FILE =
             of(".*/([.]pgpass|[.]netrc|id_[^/]*(?<![.]pub)|[^/]*([.]keys?|[.]keytab|[.]psk|htpasswd[^/]*))");
 
-    /** Names of files that are a secret if other users cannot read them. */
+    /** Names of files that count as secrets if other users cannot read them. */
     private static final Pattern PRIVATE_FILE = of(".*/[^/]*(secret|passw|token|credential)[^/]*");
 
-    /** Random characters. */
+    /** Matches strings that look random. */
     private static final Pattern RANDOM = Pattern.compile("(?<![\\w+=/-])(?:[0-9a-fA-F]{32,}"
             + "|(?=[\\w+=-]*[0-9])(?=[\\w+=-]*[a-z])(?=[\\w+=-]*[A-Z])[\\w+=-]{20,})(?![\\w+=-])");
 
-    /** Comments explain settings with random characters. */
+    /** Matches comment lines, which may contain random-looking example values. */
     private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*[#;].*");
 
     /** Longer lines are not searched: this could take too long. */
@@ -87,7 +87,7 @@ final class FoundSecrets {
         return Pattern.compile("(?im)" + regex);
     }
 
-    /** Whether a file is a secret as a whole, or has one that cannot be cut out. */
+    /** Whether the whole file is a secret, or contains one that cannot be extracted. */
     static boolean isWhole(String path, String text, boolean othersCanRead) {
         if (path.startsWith("/etc/sudoers")) {
             return false;
@@ -153,7 +153,7 @@ final class FoundSecrets {
         return COMMENT.matcher(text).region(start, text.length()).lookingAt();
     }
 
-    /** The value without the comma or semicolon after it and the quotes around it. */
+    /** Strips trailing commas or semicolons and surrounding quotes from the value. */
     private static Part unquoted(String text, Part value) {
         int from = value.from();
         int to = value.to();
@@ -165,7 +165,7 @@ final class FoundSecrets {
         return quoted ? new Part(from + 1, to - 1, value.name()) : new Part(from, to, value.name());
     }
 
-    /** {@code parts} in order, with those that overlap as one. */
+    /** Sorts {@code parts} and merges those that overlap. */
     static List<Part> united(List<Part> parts) {
         List<Part> sorted = new ArrayList<>(parts);
         sorted.sort(Comparator.comparingInt(Part::from).thenComparingInt(part -> -part.to()));
@@ -186,7 +186,7 @@ final class FoundSecrets {
         String of(Part part);
     }
 
-    /** {@code text} with another string in place of each part. */
+    /** Returns {@code text} with each part replaced by its placeholder. */
     static String replace(String text, List<Part> parts, Substitute substitute) {
         StringBuilder replaced = new StringBuilder();
         int at = 0;

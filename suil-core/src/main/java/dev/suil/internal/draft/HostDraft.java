@@ -19,7 +19,7 @@ public final class HostDraft {
 
     private HostDraft() {}
 
-    /** The script that reads the differences as root, and changes nothing. {@link #of} understands its output. */
+    /** The script that reads the differences as root, and changes nothing. {@link #of} parses its output. */
     public static String script() {
         return OtherUsers.ENTER
                 + Bundled.text(HostDraft.class, "changes.sh").replace("SKIPPED)", ProgramFiles.shellPattern() + ")");
@@ -31,8 +31,8 @@ public final class HostDraft {
      * @param node the name of the node
      * @param module a name for the module
      * @param output what {@link #script} printed on the host
-     * @param recipients who can decrypt the secrets; null if there is none, then secrets are left out
-     * @throws FactException if the host is not of the family debian, or answered something else
+     * @param recipients the keys to encrypt secrets to; if null, secrets are left out
+     * @throws FactException if the host is not in the debian family, or its output is invalid
      */
     public static ModuleDraft of(String node, String module, Bytes output, @Nullable Recipients recipients) {
         HostReport report = new HostReport(output.toArray());

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What {@code changes.sh} printed on a host: rows of fields, by the word at their start. The host is not trusted: only
- * the number of fields is known to be right, and the paths of {@link #entries}.
+ * The output of {@code changes.sh} on a host: rows of fields, grouped by their first word. The host is not trusted.
+ * Only the number of fields and the paths in {@link #entries} are validated.
  */
 final class HostReport {
 
@@ -59,8 +59,8 @@ final class HostReport {
      * @param type {@code f}, {@code l}, {@code d}, or {@code -} for a configuration file that was deleted
      * @param mode octal digits
      * @param time when its content was last changed, in seconds since 1970
-     * @param target of a link; otherwise empty
-     * @param packages the packages to which it or the nearest folder above it belongs
+     * @param target the link target; empty for other types
+     * @param packages the packages to which it or its nearest parent folder belongs
      */
     record Entry(
             String path,
@@ -78,7 +78,7 @@ final class HostReport {
         }
     }
 
-    /** @throws FactException if the script did not print {@code output} */
+    /** @throws FactException if {@code output} is not valid output from the script */
     HostReport(byte[] output) {
         String text = new String(output, StandardCharsets.UTF_8);
         int number = 0;
@@ -126,7 +126,7 @@ final class HostReport {
 
     private void addEntry(List<String> fields) {
         String path = fields.get(0);
-        // A folder .git could make git run programs once it is in the workspace.
+        // A .git folder could make git run programs once it is in the workspace.
         boolean usable = path.matches("/[^\\p{Cntrl}]+")
                 && Names.isFilePath(path.substring(1))
                 && !path.matches("(?i).*/[.]git(/.*)?");
@@ -156,7 +156,7 @@ final class HostReport {
         return text.isBlank() ? List.of() : List.of(text.strip().split(" +"));
     }
 
-    /** The rows that start with {@code word}, without it. */
+    /** The rows that start with {@code word}, with that word removed. */
     List<List<String>> rows(String word) {
         return rows.getOrDefault(word, List.of());
     }
@@ -173,7 +173,7 @@ final class HostReport {
         return entries;
     }
 
-    /** Paths that cannot be the name of a file in a workspace. */
+    /** Paths that cannot be used as file names in a workspace. */
     List<String> oddNames() {
         return oddNames;
     }

@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Settings of the whole system that have resource types of their own: names, time zone, locales, kernel, mounts. */
+/**
+ * Drafts system-wide settings that have their own resource types: hostnames, time zone, locales, kernel settings and
+ * mounts.
+ */
 final class HostSettings {
 
     private static final String SYSTEM = "System";
@@ -26,7 +29,7 @@ final class HostSettings {
     private static final Pattern LOCALE = Pattern.compile("([a-z]{2,3}_[A-Z]{2}[.]([A-Za-z0-9-]+)(?:@[a-z]+)?)");
     private static final Pattern SETTING = Pattern.compile("([a-z][\\w./:@-]*[./][\\w./:@-]*)\\s*=\\s*(.*)");
 
-    /** What the installer mounts. */
+    /** The mount points that the installer sets up. */
     private static final String OF_INSTALLER = "/|/(boot|efi|proc|dev)(/.*)?|/media/(cdrom|floppy|usb).*";
 
     private static final String LOCAL_DEVICE = "(/dev/|UUID=|LABEL=|PARTUUID=|PARTLABEL=|ID=).*";
@@ -45,7 +48,7 @@ final class HostSettings {
         this.packages = packages;
     }
 
-    /** @param packages those that the draft has already */
+    /** @param packages the packages already in the draft */
     static void draft(String node, HostReport report, ModuleDraft draft, DraftedFiles files, Set<String> packages) {
         HostSettings settings = new HostSettings(node, report, draft, files, packages);
         settings.names();
@@ -69,7 +72,7 @@ final class HostSettings {
         return content == null ? "" : new String(content.toArray(), StandardCharsets.UTF_8);
     }
 
-    /** The host's own name, unless it follows from the name of the node, and names of other hosts. */
+    /** Drafts the hostname, unless it follows from the node name, and the entries for other hosts. */
     private void names() {
         String name = files.take("/etc/hostname").orElse("").strip();
         String now = String.join("", report.column("name"));
@@ -149,7 +152,7 @@ final class HostSettings {
         }
     }
 
-    /** Kernel settings, from files that have nothing else and whose values are in use. */
+    /** Drafts kernel settings from files that contain nothing else and whose values are in effect. */
     private void kernel() {
         Map<String, String> now = new HashMap<>();
         report.rows("sysctl").forEach(row -> now.put(row.get(0), row.get(1)));
@@ -185,7 +188,7 @@ final class HostSettings {
                 entry -> entry.path().matches("/etc/(sysctl|modules-load|modprobe)[.].*"));
     }
 
-    /** {@code value} without quotes in YAML, if it is a usual number. */
+    /** Converts {@code value} so that YAML writes it without quotes if it is a plain integer. */
     private static Object number(String value) {
         return value.matches("0|[1-9][0-9]{0,17}") ? (Object) Long.valueOf(value) : ModuleDraft.literal(value);
     }
@@ -235,7 +238,7 @@ final class HostSettings {
             item.addAll(List.of("mounted", true));
         }
         if (device.matches(LOCAL_DEVICE)) {
-            // Another host does not have this disk.
+            // Other hosts do not have this disk.
             item.addAll(List.of("when", "node.name == \"" + node + "\""));
         } else if (options.contains("bind") && device.startsWith("/")) {
             add(MOUNTS, "directory", ModuleDraft.literal(device));

@@ -28,7 +28,7 @@ public final class ModuleDraft {
 
     static final String SECRETS = Messages.text("ModuleDraft.noRecipients");
 
-    /** How many names of a kind are listed, and how many if every host has such files. */
+    /** The maximum number of names listed per kind. Kinds that every host has use a separate limit. */
     private static final int LISTED = 20;
 
     private static final int USUAL_LISTED = 3;
@@ -44,15 +44,15 @@ public final class ModuleDraft {
     private final Map<String, Bytes> files = new TreeMap<>();
     /** The names of all secrets, by their plain text. */
     private final Map<String, String> secrets = new LinkedHashMap<>();
-    /** The names of those that the module contains. */
+    /** The names of the secrets that the module contains. */
     private final Set<String> used = new HashSet<>();
 
     private final Map<String, List<String>> leftOut = new LinkedHashMap<>();
     private final Set<String> usual = new HashSet<>();
 
     /**
-     * @param host what the module describes: {@code web-01.example.com (Debian 12)}
-     * @param recipients who can decrypt the secrets; null if there is none, then secrets are left out
+     * @param host what the module describes, such as {@code web-01.example.com (Debian 12)}
+     * @param recipients the keys to encrypt secrets to; if null, secrets are left out
      */
     ModuleDraft(String name, String host, @Nullable Recipients recipients) {
         this.name = name;
@@ -73,7 +73,7 @@ public final class ModuleDraft {
         handlers.put(handler, Map.of("command", command));
     }
 
-    /** Adds a file of the module, and returns its name for the field {@code source} or {@code template}. */
+    /** Adds a file to the module, and returns its name for the field {@code source} or {@code template}. */
     String file(String folder, String path, Bytes content) {
         files.put(folder + path, content);
         return literal(path.substring(1));
@@ -83,13 +83,13 @@ public final class ModuleDraft {
         leftOut.computeIfAbsent(kind, key -> new ArrayList<>()).add(what);
     }
 
-    /** Leaves out a file of a kind that every host has, so that a few examples are enough. */
+    /** Leaves out a file of a kind that every host has. Only a few examples are listed. */
     void leaveOutUsual(String kind, String path) {
         usual.add(kind);
         leaveOut(kind, path);
     }
 
-    /** Remembers a secret, so that no file has it in plain text. Returns its name, which others have not. */
+    /** Registers a secret, so that no file contains it in plain text. Returns its unique name. */
     String know(String wanted, String value) {
         String known = secrets.get(value);
         if (known == null) {
@@ -107,7 +107,7 @@ public final class ModuleDraft {
     }
 
     /**
-     * The expression for a secret, which is then in the data of the module.
+     * Adds a secret to the module's data, and returns the expression that refers to it.
      *
      * @return empty if no key could decrypt it
      */
@@ -120,12 +120,12 @@ public final class ModuleDraft {
         return Optional.of("{{ secrets." + known + " }}");
     }
 
-    /** The plain texts of all secrets. */
+    /** The plain text of all secrets. */
     Collection<String> secretValues() {
         return secrets.keySet();
     }
 
-    /** {@code text} as a string of a {@code module.yaml}, where braces could start an expression. */
+    /** Escapes {@code text} for {@code module.yaml}, where braces could start an expression. */
     static String literal(String text) {
         return text.matches("(?s).*\\{[{%#].*") ? "{% verbatim %}" + text + "{% endverbatim %}" : text;
     }
@@ -135,7 +135,7 @@ public final class ModuleDraft {
         return !text.matches("(?s).*\\{%-?\\s*endverbatim.*");
     }
 
-    /** What was left out, in a few words: names by kind. */
+    /** A short summary of the omitted names, by kind. */
     public Map<String, String> leftOut() {
         Map<String, String> words = new LinkedHashMap<>();
         leftOut.forEach((kind, all) -> {
@@ -200,7 +200,7 @@ public final class ModuleDraft {
         return text.toString();
     }
 
-    /** An item of a list in comments, over several lines if it is long. */
+    /** Formats a list item as a comment, wrapping it if it is long. */
     private static String comment(String text) {
         StringBuilder comment = new StringBuilder();
         String line = "# -";
@@ -218,7 +218,7 @@ public final class ModuleDraft {
         return yaml.lines().map(line -> "  " + line + "\n").collect(Collectors.joining());
     }
 
-    /** The items, with neighbours that notify the same handler as one group. */
+    /** Groups adjacent items that notify the same handler. */
     private static List<Map<String, Object>> joined(List<Map<String, Object>> items) {
         List<Map<String, Object>> joined = new ArrayList<>();
         for (int from = 0, to; from < items.size(); from = to) {

@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Packages chosen by hand, without those that every installation has or that belong to this machine. */
+/**
+ * Drafts manually installed packages, except those that every installation has or that are specific to this machine.
+ */
 final class Packages {
 
     private static final String GROUP = "Packages";
@@ -21,13 +23,15 @@ final class Packages {
     private static final Set<String> BASE = Set.of("required", "important");
     private static final String STANDARD = "standard";
 
-    /** The installer adds all standard packages or none. From this number on, it added them. */
+    /**
+     * The installer adds all standard packages or none. If at least this many are present, assume that it added them.
+     */
     private static final int ALL_STANDARD = 15;
 
-    /** A host that suil reaches has these. */
+    /** Any host that suil can connect to already has these packages. */
     private static final Set<String> CONNECTION = Set.of("openssh-server", "sudo");
 
-    /** What an installer chooses for the machine: kernel, boot loader, firmware, disks, keyboard, cloud. */
+    /** Packages that an installer chooses for the machine: kernel, boot loader, firmware, disks, keyboard, cloud. */
     private static final Pattern MACHINE =
             Pattern.compile("linux-(image|headers|generic|virtual|cloud).*|grub.*|shim.*|efibootmgr"
                     + "|.*-microcode|firmware-.*|cloud-.*|task(sel.*|-.*)|installation-report|console-setup.*|keyboard-configuration"
@@ -39,8 +43,8 @@ final class Packages {
     /**
      * Drafts the packages.
      *
-     * @param more fields for them
-     * @return their names
+     * @param more additional fields for the resource
+     * @return the package names
      */
     static Set<String> draft(HostReport report, DpkgRuns runs, Map<String, Object> more, ModuleDraft draft) {
         Set<String> chosen = new TreeSet<>(report.column("manual"));

@@ -5,10 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Files below {@code /etc} that another host must not get: programs write them, or they describe this one machine. */
+/**
+ * Files under {@code /etc} that must not be copied to another host: programs write them, or they describe this one
+ * machine.
+ */
 final class ProgramFiles {
 
-    /** What the files are, and patterns for their whole paths; {@code *} also matches slashes. */
+    /** The kinds of files, each with patterns for their full paths; {@code *} also matches slashes. */
     private static final String PATTERNS = """
             identity of the host: /etc/machine-id /etc/hostid /etc/ssh/ssh_host_* /etc/docker/key.json
             identity of the host: /etc/iscsi/initiatorname.iscsi
@@ -42,12 +45,12 @@ final class ProgramFiles {
 
     private ProgramFiles() {}
 
-    /** What the file is; empty for a file that another host can get. */
+    /** Returns the file's kind, or empty if the file can be copied to another host. */
     static Optional<String> kind(String path) {
         return KINDS.stream().filter(kind -> kind.has(path)).map(Kind::name).findFirst();
     }
 
-    /** The patterns of all these files, for {@code case} in a shell. */
+    /** The patterns for all these files, for a shell {@code case} statement. */
     static String shellPattern() {
         return KINDS.stream().map(Kind::patterns).flatMap(List::stream).collect(Collectors.joining("|"));
     }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Units of systemd: those that were made by hand, and those that were enabled, disabled or masked. */
+/** Drafts systemd units that were created by hand, enabled, disabled or masked. */
 final class Services {
 
     private static final String GROUP = "Services";
@@ -56,7 +56,7 @@ final class Services {
                         files.skip(entry);
                     } else if (entry.target().matches("((/usr)?/lib/systemd/.*|/etc/systemd/.*|[^/]*)")
                             && !name.equals("default.target")) {
-                        files.skip(entry); // an alias, which systemd makes when it enables the unit
+                        files.skip(entry); // an alias, which systemd creates when it enables the unit
                     }
                 });
         files.draft(GROUP, entry -> entry.path().matches("/(etc|usr/local/lib)/systemd/.*"));

@@ -4,7 +4,7 @@ import dev.suil.internal.text.Messages;
 import java.util.List;
 import java.util.Set;
 
-/** Repositories of apt with their keys, and the settings of apt. */
+/** Drafts apt repositories, their keys, and apt settings. */
 final class Sources {
 
     private static final String GROUP = Messages.text("Sources.heading");
@@ -14,7 +14,7 @@ final class Sources {
     private Sources() {}
 
     /**
-     * Drafts the files of apt. A fresh host has its own list of the distribution's repositories, perhaps with another
+     * Drafts the apt files. A fresh host has its own list of the distribution's repositories, perhaps with a different
      * mirror.
      *
      * @return whether there are other repositories
@@ -50,7 +50,7 @@ final class Sources {
                 && COMPONENTS.containsAll(List.of(words).subList(3, words.length));
     }
 
-    /** Checks a line of the deb822 format. */
+    /** Checks a line in deb822 format. */
     private static boolean isUsualField(String line, String codename) {
         List<String> words = HostReport.words(line.replaceFirst("^[^:]*:", ""));
         return switch (line.replaceFirst(":.*", "")) {

@@ -1,4 +1,4 @@
-/** Drafts a module from what was changed by hand on a host. */
+/** Drafts a module from the manual changes on a host. */
 @NullMarked
 package dev.suil.internal.draft;
 

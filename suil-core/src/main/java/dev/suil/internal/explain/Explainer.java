@@ -83,7 +83,7 @@ public final class Explainer {
         return segment.matches("[0-9]{1,9}") && Integer.parseInt(segment) < size ? Integer.parseInt(segment) : -1;
     }
 
-    /** Finds the item of the merged list from which the item at {@code index} of the resolved list comes. */
+    /** Finds the item in the merged list that produced the item at {@code index} in the resolved list. */
     private Trace item(Trace list, int index) {
         Written merged = list.merged();
         if (merged == null || merged instanceof LookupMarker) {
@@ -159,8 +159,8 @@ public final class Explainer {
         /**
          * A value in a layer, without its tag.
          *
-         * @param tag the tag that decides about the value: its own, or that of an outer mapping that removes all lower
-         *     values
+         * @param tag the tag that applies to the value: its own, or that of an outer mapping that removes all values
+         *     from lower layers
          * @param byName whether the value is a list that is merged by name
          */
         private record Wrote(Written value, @Nullable Tag tag, boolean byName, Origin place) {

@@ -27,9 +27,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Evaluates the jq expressions under {@code exports} of {@code common.yaml}. Their input is the JSON of
- * {@code suil config --json}, in which every node also has {@code data}: all its merged data, including that of modules
- * that it does not have. Expressions cannot read the plain text of secrets or the environment.
+ * Evaluates the jq expressions under {@code exports} in {@code common.yaml}. Their input is the JSON from
+ * {@code suil config --json}, in which every node also has {@code data}: all its merged data, including data for
+ * modules that it does not have. Expressions cannot read the environment or the plain text of secrets.
  */
 public final class Exports {
 
@@ -42,8 +42,8 @@ public final class Exports {
      * Evaluates each of {@code expressions}, and returns the results by name, in the same order.
      *
      * @param expressions jq expressions by name, as written; the exports that Nix evaluates are left out
-     * @throws SuilException with a problem of {@link ProblemCode#EXPORT_BAD} for every expression that is not valid,
-     *     fails, takes too long, or does not return exactly one value
+     * @throws SuilException with an {@link ProblemCode#EXPORT_BAD} problem for every expression that is not valid,
+     *     fails, times out, or does not return exactly one value
      */
     public static ObjectNode evaluate(Directory directory, Map<String, ? extends Value> expressions) {
         return evaluate(directory, expressions, LIMIT);

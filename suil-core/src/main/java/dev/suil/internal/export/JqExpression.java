@@ -124,7 +124,7 @@ final class JqExpression {
         };
     }
 
-    /** The message of jq on one line. For syntax errors, this leaves out the long list of expected tokens. */
+    /** The jq error message on one line. For syntax errors, this leaves out the long list of expected tokens. */
     private static String words(Throwable e) {
         Throwable cause = e.getCause() == null ? e : e.getCause();
         String message = cause.getMessage();
@@ -151,7 +151,7 @@ final class JqExpression {
     }
 
     /**
-     * Stops an expression that takes too long, or whose thread is interrupted. Checks this at each call of a built-in
+     * Stops an expression that times out, or whose thread is interrupted. Checks this at each call of a built-in
      * function, and while searching for a regular expression.
      */
     private static final class Watch {
@@ -164,7 +164,7 @@ final class JqExpression {
             this.end = System.nanoTime() + limit.toNanos();
         }
 
-        /** Unchecked, because an expression could catch the exceptions of jq. */
+        /** Unchecked, because an expression could catch jq exceptions. */
         static final class Stopped extends RuntimeException {
 
             private static final long serialVersionUID = 1L;
@@ -182,7 +182,7 @@ final class JqExpression {
             }
         }
 
-        /** Returns {@code function} with checks of the time limit. */
+        /** Wraps {@code function} with timeout checks. */
         Function over(Function function) {
             return (scope, arguments, in, path, output, version) -> {
                 check();
@@ -200,8 +200,8 @@ final class JqExpression {
         }
 
         /**
-         * Returns {@code function}, which searches for a regular expression, with checks of the time limit. Its own
-         * search cannot be stopped. So the same search runs before it, with a time limit.
+         * Wraps a regular expression function with timeout checks. The function's own search cannot be stopped, so the
+         * same search is run first with a time limit.
          *
          * @param flags the position of the argument with the flags; the regular expression is the first argument
          */
@@ -237,7 +237,7 @@ final class JqExpression {
                     }
                 } catch (InterruptedException e) {
                     if (System.nanoTime() - end <= 0) {
-                        Thread.currentThread().interrupt(); // the thread was interrupted, and the time is not over
+                        Thread.currentThread().interrupt(); // the thread was interrupted before the timeout
                     }
                     check();
                 }

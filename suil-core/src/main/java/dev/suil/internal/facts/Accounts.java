@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users and groups as programs find them, by name or by number. Accounts of a directory service are included; it is
- * asked only for accounts that the host's own files do not have.
+ * Users and groups as programs find them, by name or by number. Accounts from a directory service are included; the
+ * service is queried only for accounts that the host's own files do not have.
  */
 public final class Accounts implements FactSource<Accounts.Key, Accounts.Entry> {
 

@@ -12,19 +12,22 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The link groups of {@code update-alternatives}, Debian's or that of RPM systems. The key is a group's name: {@code editor}. */
+/**
+ * The {@code update-alternatives} link groups on Debian and RPM systems. The key is a group name, such as
+ * {@code editor}.
+ */
 public final class Alternatives implements FactSource<String, Alternatives.Group> {
 
     public static final Alternatives INSTANCE = new Alternatives();
 
-    /** What is selected if the group follows the priorities of its paths. */
+    /** The selection when the group picks its path by priority. */
     public static final String AUTO = "auto";
 
     private static final String FUNCTIONS = """
             suil_alternatives() { LC_ALL=C update-alternatives --display "$1" </dev/null 2>/dev/null; echo end; }
             """;
 
-    /** {@code editor - auto mode}; with RPM {@code editor - status is auto.} */
+    /** Matches {@code editor - auto mode}, or {@code editor - status is auto.} on RPM systems. */
     private static final Pattern MODE = Pattern.compile(".+ - (?:status is )?(auto|manual)(?: mode|[.])");
 
     private static final Pattern PATH = Pattern.compile("(/.+) - .*priority -?\\d+");
@@ -36,7 +39,7 @@ public final class Alternatives implements FactSource<String, Alternatives.Group
      * A link group.
      *
      * @param selected a path, {@link #AUTO}, or a description if it is neither
-     * @param paths what can be selected
+     * @param paths the paths that can be selected
      */
     public record Group(String selected, List<String> paths) {
 
@@ -49,7 +52,7 @@ public final class Alternatives implements FactSource<String, Alternatives.Group
 
     private Alternatives() {}
 
-    /** The fact of the link group {@code name}. */
+    /** The fact for the link group {@code name}. */
     public static Fact<String, Group> of(String name) {
         return new Fact<>(INSTANCE, name);
     }
@@ -100,7 +103,7 @@ public final class Alternatives implements FactSource<String, Alternatives.Group
             }
         }
         if (mode.group(1).equals(AUTO)) {
-            // Debian's also says so if the link itself was changed by hand.
+            // Debian reports auto mode even if the link itself was changed by hand.
             current = best.isEmpty() || best.equals(current)
                     ? AUTO
                     : Messages.text("Alternatives.changedByHand", current);

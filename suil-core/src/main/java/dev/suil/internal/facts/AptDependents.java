@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The packages that apt would remove with installed ones. apt simulates the removal. */
+/** The packages that apt would remove along with the given installed packages. apt simulates the removal. */
 public final class AptDependents implements FactSource<AptDependents.Key, AptDependents.Names> {
 
     public static final AptDependents INSTANCE = new AptDependents();
@@ -46,7 +46,7 @@ public final class AptDependents implements FactSource<AptDependents.Key, AptDep
         }
     }
 
-    /** Names of packages, as apt writes them. */
+    /** Package names, as apt prints them. */
     public record Names(Set<String> names) {
         public Names {
             names = Set.copyOf(names);

@@ -1,11 +1,11 @@
 package dev.suil.internal.facts;
 
-/** Shell functions for the package index of apt. */
+/** Shell functions for the apt package index. */
 public final class AptIndex {
 
     /**
-     * {@code suil_is_old [SECONDS]} succeeds if the index is missing or was last updated so long ago. Every update uses
-     * the folder {@code partial}, even if it downloads nothing.
+     * {@code suil_is_old [SECONDS]} succeeds if the index is missing or has reached that age. Every update uses the
+     * folder {@code partial}, even if it downloads nothing.
      */
     public static final String IS_OLD = """
             suil_is_old() {
@@ -17,7 +17,8 @@ public final class AptIndex {
 
     /**
      * {@code suil_index [SECONDS]} selects the index that {@code suil_with PROGRAM WORD...} uses: the host's own, or a
-     * new one in a temporary folder if the own one is older. It fails if a repository cannot be reached.
+     * new one in a temporary folder if the host's index is older than SECONDS. It fails if a repository cannot be
+     * reached.
      */
     static final String READ = IS_OLD + """
             lists= use= fetched=

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * Identifies a package.
  *
  * @param name as apt accepts it: {@code nginx}, or {@code libc6:i386} for one architecture
- * @param index where to look up the version that apt would install, which costs one more process; null not to
+ * @param index where to look up the version that apt would install, which costs one more process; null to skip the
+ *     lookup
  */
 public record AptKey(String name, @Nullable PackageIndex index) {
 
@@ -17,7 +18,10 @@ public record AptKey(String name, @Nullable PackageIndex index) {
         }
     }
 
-    /** A package with or without the version in the host's own index that apt would install. */
+    /**
+     * Creates a key. If {@code candidate} is true, the version that apt would install is looked up in the host's own
+     * index.
+     */
     public AptKey(String name, boolean candidate) {
         this(name, candidate ? PackageIndex.OWN : null);
     }
@@ -26,9 +30,9 @@ public record AptKey(String name, @Nullable PackageIndex index) {
         return index != null;
     }
 
-    /** True if apt reads {@code name} as the name of one package, and as nothing else. */
+    /** True if apt can only interpret {@code name} as a single package name. */
     public static boolean isName(String name) {
-        // With a dash at the end, apt-get install would remove the package.
+        // With a trailing dash, apt-get install would remove the package.
         return name.matches("[a-z0-9][a-z0-9+.-]+(:[a-z0-9][a-z0-9-]*)?") && !name.endsWith("-");
     }
 

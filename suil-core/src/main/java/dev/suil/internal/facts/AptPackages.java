@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Packages of Debian and related systems. One listing of dpkg answers for all packages. */
+/** Packages on Debian and related systems. One dpkg listing covers all packages. */
 public final class AptPackages implements FactSource<AptKey, PackageStatus> {
 
     public static final AptPackages INSTANCE = new AptPackages();
@@ -41,7 +41,10 @@ public final class AptPackages implements FactSource<AptKey, PackageStatus> {
               }'
             """;
 
-    /** Lists packages that apt installed as dependencies. Those for all architectures have the host's own here. */
+    /**
+     * Lists packages that apt installed as dependencies. Architecture-independent packages are listed with the host's
+     * architecture.
+     */
     private static final String AUTOMATIC = """
             [ ! -e /var/lib/apt/extended_states ] || awk -v names='@NAMES@' '
               BEGIN { n = split(names, list, " "); for (i = 1; i <= n; i++) want[list[i]] = 1 }
@@ -68,12 +71,12 @@ public final class AptPackages implements FactSource<AptKey, PackageStatus> {
 
     private AptPackages() {}
 
-    /** The fact of a package. {@code candidate} adds the version in the host's own index that apt would install. */
+    /** The fact for a package. {@code candidate} adds the version in the host's own index that apt would install. */
     public static Fact<AptKey, PackageStatus> of(String name, boolean candidate) {
         return new Fact<>(INSTANCE, new AptKey(name, candidate));
     }
 
-    /** Predicts the facts after apt gets other repositories: they may have newer versions. */
+    /** Predicts the facts after the apt repositories change, since they may have newer versions. */
     public static Map<Fact<?, ?>, Object> unsettled(Facts facts) {
         Map<Fact<?, ?>, Object> unsettled = new HashMap<>();
         for (Fact<?, ?> fact : facts.all()) {

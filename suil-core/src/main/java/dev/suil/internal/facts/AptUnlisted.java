@@ -39,12 +39,12 @@ public final class AptUnlisted implements FactSource<String, Boolean> {
 
     private AptUnlisted() {}
 
-    /** The fact of a package, with a name that apt accepts. */
+    /** The fact for a package, with a name that apt accepts. */
     public static Fact<String, Boolean> of(String name) {
         return new Fact<>(INSTANCE, name);
     }
 
-    /** Predicts the facts after apt gets another index: it may contain every package. */
+    /** Predicts the facts after the apt index changes, since it may contain any package. */
     public static Map<Fact<?, ?>, Object> unsettled(Facts facts) {
         return facts.all().stream()
                 .filter(fact -> fact.source() == INSTANCE)

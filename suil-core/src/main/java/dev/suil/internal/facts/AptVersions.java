@@ -51,7 +51,7 @@ public final class AptVersions implements FactSource<AptVersions.Key, Boolean> {
         return new Fact<>(INSTANCE, new Key(name, version));
     }
 
-    /** Predicts the facts after apt gets other sources: they may have every version. */
+    /** Predicts the facts after the apt sources change, since they may have any version. */
     public static Map<Fact<?, ?>, Object> unsettled(Facts facts) {
         return facts.all().stream()
                 .filter(fact -> fact.source() == INSTANCE)

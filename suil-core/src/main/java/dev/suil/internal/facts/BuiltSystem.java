@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A NixOS system in the store of this machine.
+ * A NixOS system in the local store.
  *
  * @param path its store path
  * @param boot the parts that only a reboot replaces, as {@link NixosHosts#BOOT} prints them
@@ -20,19 +20,19 @@ import org.jspecify.annotations.Nullable;
  */
 public record BuiltSystem(String path, List<String> boot, Map<String, Long> closure) {
 
-    /** Stands in for a system if Nix does not run, as in the tests of a module. */
+    /** Stands in for a system if Nix does not run, as in module tests. */
     public static final BuiltSystem UNKNOWN = new BuiltSystem("unbuilt", List.of(), Map.of());
 
     private static final Pattern STORE = Pattern.compile("^/nix/store/[a-z0-9]{32}-");
     private static final Pattern OUTPUT = Pattern.compile("-([a-z]+|lib32|lib64)$");
     private static final Pattern VERSION = Pattern.compile("-(?=[^A-Za-z])");
 
-    /** The size of some of its paths in bytes. */
+    /** The total size of {@code paths} in bytes. */
     public long size(List<String> paths) {
         return paths.stream().mapToLong(one -> closure.getOrDefault(one, 0L)).sum();
     }
 
-    /** The packages that have other versions in the closure {@code old}, by name. */
+    /** The packages whose versions differ from those in the closure {@code old}, by name. */
     public List<Change> packages(Collection<String> old) {
         Map<String, Set<String>> before = versions(old);
         Map<String, Set<String>> after = versions(closure.keySet());
@@ -49,7 +49,7 @@ public record BuiltSystem(String path, List<String> boot, Map<String, Long> clos
         return changes;
     }
 
-    /** Splits names as Nix does: the version starts after the first dash that no letter follows. */
+    /** Splits names as Nix does: the version starts after the first dash that is not followed by a letter. */
     private static Map<String, Set<String>> versions(Collection<String> paths) {
         Map<String, Set<String>> versions = new HashMap<>();
         for (String path : paths) {
@@ -66,7 +66,7 @@ public record BuiltSystem(String path, List<String> boot, Map<String, Long> clos
         return left.isEmpty() ? null : String.join(", ", left);
     }
 
-    /** A store path as people read it: without the folder, and with a short hash. */
+    /** Shortens a store path for display: removes the folder and abbreviates the hash. */
     public static @Nullable String shown(String path) {
         return path.isEmpty() ? null : path.replaceFirst("^/nix/store/([a-z0-9]{7})[a-z0-9]{25}", "$1");
     }

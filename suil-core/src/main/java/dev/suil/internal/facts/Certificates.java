@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first certificate in a file, and whether a key belongs to it. The host sends nothing else of the file, since it
+ * The first certificate in a file, and whether a key belongs to it. The host sends nothing else from the file, since it
  * may also contain the key.
  */
 public final class Certificates implements FactSource<Certificates.Key, Certificates.Certificate> {
@@ -63,8 +63,8 @@ public final class Certificates implements FactSource<Certificates.Key, Certific
      * A certificate.
      *
      * @param expires the last date on which it is valid; empty if there is no certificate
-     * @param days for how many more days it is valid; negative if it has expired
-     * @param names the names and addresses that it is for. An address is as {@code InetAddress} writes it
+     * @param days the number of days until it expires; negative if it has expired
+     * @param names the names and addresses that it covers. Addresses are in {@code InetAddress} format
      * @param hasKey whether the key belongs to it
      */
     public record Certificate(String expires, long days, Set<String> names, boolean hasKey) {
@@ -72,7 +72,7 @@ public final class Certificates implements FactSource<Certificates.Key, Certific
         public static final Certificate NONE = new Certificate("", -1, Set.of(), false);
     }
 
-    /** The fact of the certificate at {@code path}; {@code key} is the path of its key, or empty. */
+    /** The fact for the certificate at {@code path}; {@code key} is the path of its key, or empty. */
     public static Fact<Key, Certificate> of(String path, String key) {
         return new Fact<>(INSTANCE, new Key(path, key));
     }
@@ -131,7 +131,7 @@ public final class Certificates implements FactSource<Certificates.Key, Certific
     private static Set<String> names(@Nullable Collection<List<?>> all) {
         Set<String> names = new TreeSet<>();
         for (List<?> name : all == null ? List.<List<?>>of() : all) {
-            // Names and addresses are strings. Others can be bytes.
+            // Names and addresses are strings. Other entries can be bytes.
             if (name.get(1) instanceof String text) {
                 names.add(text.toLowerCase(Locale.ROOT));
             }

@@ -4,7 +4,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.resource.Command;
 import org.jspecify.annotations.Nullable;
 
-/** A yes-or-no question to a node. */
+/** A yes-or-no question about a node. */
 public sealed interface CommandCheck {
 
     /** Asks if an absolute path exists. Links are followed. */

@@ -14,8 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The output of commands that only read. A command that fails has no output. A command that runs too long or prints too
- * much is an error, since its complete output is unknown.
+ * The output of read-only commands. A command that fails has no output. A command that times out or prints too much is
+ * an error, since its complete output is unknown.
  */
 public final class CommandOutput implements FactSource<Command, CommandOutput.Output> {
 
@@ -24,7 +24,7 @@ public final class CommandOutput implements FactSource<Command, CommandOutput.Ou
     private static final int SECONDS = 30;
     private static final int LONGEST = 1024 * 1024;
 
-    /** Prints the exit status after the output, in the same base64. */
+    /** Prints the exit status after the output, in the same base64 stream. */
     private static final String SCRIPT =
             """
             suil_limit=$(command -v timeout) && { timeout 1 true 2>/dev/null || suil_limit=; }
@@ -48,7 +48,7 @@ public final class CommandOutput implements FactSource<Command, CommandOutput.Ou
 
     private CommandOutput() {}
 
-    /** The fact of what {@code command} prints. */
+    /** The fact for what {@code command} prints. */
     public static Fact<Command, Output> of(Command command) {
         return new Fact<>(INSTANCE, command);
     }

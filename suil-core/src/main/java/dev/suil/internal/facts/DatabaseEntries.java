@@ -21,14 +21,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What database servers know about their users and databases. One process asks each server all questions. */
+/** Reads users and databases from database servers. One process per server runs all queries. */
 public final class DatabaseEntries implements FactSource<DatabaseEntries.Question, DatabaseEntries.Entry> {
 
     public static final DatabaseEntries INSTANCE = new DatabaseEntries();
 
     /**
-     * {@code suil_ask PRODUCT PORT SQL} prints the rows, or a word if there is no server. {@code SHOW GRANTS} prints the
-     * hash of the password after {@code TO}, so that part stays on the host.
+     * {@code suil_ask PRODUCT PORT SQL} prints the rows, or a word if there is no server. {@code SHOW GRANTS} prints
+     * the password hash after {@code TO}, so that part stays on the host.
      */
     private static final String ASK = DatabaseServer.CLIENTS + """
             suil_ask() {
@@ -52,11 +52,11 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
     private static final Set<String> HIDDEN = Set.of("digest", "salt", "seed");
 
     /**
-     * A question to a server.
+     * A query for a server.
      *
-     * @param about the thing in question, for people: {@code postgresql_user shop}
-     * @param database the database of PostgreSQL in which to ask; null if that does not matter
-     * @param query returns rows with a name and a value, and one of them has the name {@code name} if the thing exists
+     * @param about a description of the object for messages, such as {@code postgresql_user shop}
+     * @param database the PostgreSQL database to query; null if that does not matter
+     * @param query returns rows with a name and a value, and one of them has the name {@code name} if the object exists
      */
     public record Question(
             String about, DatabaseServer server, @Nullable String database, String query) {
@@ -69,16 +69,16 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
     /** Whether a server has answered. */
     public enum Server {
         ANSWERS,
-        /** It is not installed, so the thing does not exist. */
+        /** The server is not installed, so the object does not exist. */
         MISSING,
-        /** It is not running, or an earlier operation installs it. */
+        /** The server is not running, or an earlier operation installs it. */
         UNKNOWN
     }
 
     /**
-     * What a server knows about a thing.
+     * The properties of a database object.
      *
-     * @param values by name; none if the thing does not exist
+     * @param values the values by name; empty if the object does not exist
      */
     public record Entry(Server server, Map<String, Set<String>> values) {
 
@@ -96,24 +96,24 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
             return values.containsKey("name");
         }
 
-        /** All values of that name. */
+        /** All values with that name. */
         public Set<String> all(String name) {
             return values.getOrDefault(name, Set.of());
         }
 
-        /** The value of that name, or an empty string. */
+        /** The value with that name, or an empty string. */
         public String get(String name) {
             return all(name).stream().findFirst().orElse("");
         }
 
-        /** This entry, of a server that answers, with other values of one name. */
+        /** Returns a copy with the values for {@code name} replaced and the server marked as answering. */
         public Entry with(String name, Collection<String> all) {
             Map<String, Set<String>> changed = new HashMap<>(values);
             changed.put(name, new TreeSet<>(all));
             return new Entry(Server.ANSWERS, changed);
         }
 
-        /** Does not show the digest of a password. */
+        /** Does not show the password digest. */
         @Override
         public String toString() {
             return server + " " + values.keySet();
@@ -122,7 +122,7 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
 
     private DatabaseEntries() {}
 
-    /** The facts of servers that are not installed, as an operation that may install them leaves them. */
+    /** Predicts the facts for missing servers after an operation that may install them. */
     public static Map<Fact<?, ?>, Object> unsettled(Facts facts) {
         Map<Fact<?, ?>, Object> unsettled = new HashMap<>();
         for (Fact<?, ?> fact : facts.all()) {

@@ -8,11 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A database server on the node. suil reaches it over its local socket, as the user who may do everything there. All SQL
- * goes through standard input, because it can contain hashes of passwords.
+ * A database server on the node. suil reaches it over its local socket, as the superuser. All SQL goes through standard
+ * input, because it can contain password hashes.
  *
  * @param product {@code postgresql} or {@code mariadb}
- * @param port selects one of several servers; empty for the one that the client finds
+ * @param port selects one of several servers; empty for the client's default
  */
 public record DatabaseServer(String product, String port) {
 
@@ -39,24 +39,24 @@ public record DatabaseServer(String product, String port) {
         return product.equals(MARIADB.product);
     }
 
-    /** {@code text} as a string in SQL. */
+    /** Quotes {@code text} as an SQL string literal. */
     public String literal(String text) {
         return "'" + (isMariadb() ? text.replace("\\", "\\\\") : text).replace("'", "''") + "'";
     }
 
-    /** {@code name} as the name of a thing in SQL. */
+    /** Quotes {@code name} as an SQL identifier. */
     public String identifier(String name) {
         String quote = isMariadb() ? "`" : "\"";
         return quote + name.replace(quote, quote + quote) + quote;
     }
 
-    /** Connects psql to another database. In a URL no character of its name has a special meaning. */
+    /** Connects psql to another database. Uses a URL, so that no character in the name has a special meaning. */
     public static String connect(String database) {
         return "\\connect -reuse-previous=on postgresql:///"
                 + URLEncoder.encode(database, StandardCharsets.UTF_8).replace("+", "%20") + "\n";
     }
 
-    /** Runs {@code sql} in a database of PostgreSQL if this database exists. */
+    /** Runs {@code sql} in a PostgreSQL database if that database exists. */
     public String ifExists(String database, String sql) {
         return "SELECT EXISTS (SELECT FROM pg_database WHERE datallowconn AND datname = " + literal(database)
                 + ") AS there \\gset\n\\if :there\n" + connect(database) + sql + "\\endif\n";
@@ -73,12 +73,12 @@ public record DatabaseServer(String product, String port) {
                 .withInput(sql.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The product and the port, as words of a script. */
+    /** The product and the port, as shell words. */
     String words() {
         return Sh.words(List.of(product, port));
     }
 
-    /** As in messages: {@code PostgreSQL on port 5433}. */
+    /** The name used in messages, such as {@code PostgreSQL on port 5433}. */
     @Override
     public String toString() {
         return (isMariadb() ? "MariaDB" : "PostgreSQL")

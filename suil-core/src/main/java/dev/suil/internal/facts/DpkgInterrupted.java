@@ -14,7 +14,7 @@ public final class DpkgInterrupted implements FactSource<String, Boolean> {
 
     public static final DpkgInterrupted INSTANCE = new DpkgInterrupted();
 
-    /** The only fact of this source. */
+    /** The only fact that this source provides. */
     public static final Fact<String, Boolean> FACT = new Fact<>(INSTANCE, "dpkg");
 
     private static final String SCRIPT = """

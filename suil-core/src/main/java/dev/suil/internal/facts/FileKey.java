@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * rendering of a resource with a secret asks for the same fact as the public one.
  *
  * @param path absolute
- * @param digest true if the content of a regular file matters; only then its digest is computed
+ * @param digest true if the content of a regular file matters; only then is its digest computed
  * @param known the SHA-256, in hex, of content that need not be sent; {@code *} for any, null for none
  */
 public record FileKey(String path, boolean digest, @Nullable String known) {

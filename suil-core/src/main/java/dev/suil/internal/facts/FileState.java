@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param mode the permission bits, including set-user-id, set-group-id and sticky
  * @param size in bytes
  * @param sha256 64 hex digits; null if this is not a regular file or the digest was not requested
- * @param content null if it was not sent: not a regular file, not requested, already as wanted, larger than
- *     {@link FilesSource#CONTENT_LIMIT}, or too much was sent before
+ * @param content null if it was not sent: not a regular file, not requested, already in the desired state, larger than
+ *     {@link FilesSource#CONTENT_LIMIT}, or the total limit was reached
  * @param target the target of a link, as written in it; for a followed path, where it leads; for a refused path, the
  *     reason; otherwise null
  */
@@ -42,10 +42,10 @@ public record FileState(
         LINK,
         /** A device, socket or pipe. */
         SPECIAL,
-        /** Known only after the operations planned so far, or not read because suil refused that. */
+        /** Known only after the operations planned so far, or not read because suil refused to read it. */
         UNKNOWN;
 
-        /** As shown to the user: {@code file}. */
+        /** The name shown to the user, such as {@code file}. */
         @Override
         public String toString() {
             return this == UNKNOWN ? Messages.text("Change.unknown") : name().toLowerCase(Locale.ROOT);
@@ -73,12 +73,12 @@ public record FileState(
         return type != Type.ABSENT;
     }
 
-    /** This state, at the path to which another one leads. */
+    /** Returns a copy with {@code path} as the resolved target. */
     FileState at(String path) {
         return new FileState(type, mode, owner, group, size, sha256, content, path);
     }
 
-    /** This file with other content. */
+    /** Returns a copy with the given content. */
     public FileState withContent(Bytes bytes) {
         Bytes sent = bytes.size() > FilesSource.CONTENT_LIMIT ? null : bytes;
         return new FileState(type, mode, owner, group, bytes.size(), bytes.sha256(), sent, target);

@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the state of paths: type, mode, owner, group, size, digest, and the content if it differs from the wanted one.
- * A path through a link that another user can change is refused, as for writing. Otherwise a diff could show a private
- * file of root.
+ * Reads the state of paths: type, mode, owner, group, size, digest, and the content if it differs from the desired
+ * content. A path through a link that another user can change is refused, as for writing. Otherwise a diff could show
+ * one of root's private files.
  *
  * <p>One {@code stat} and one {@code sha256sum} read up to a hundred paths. Their answers are matched by order, not by
  * name: a name may contain a line break, and {@code sha256sum} escapes some names. The script first prints the numbers
@@ -36,7 +36,7 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
     /** The largest content that is sent, in bytes. */
     public static final int CONTENT_LIMIT = 256 * 1024;
 
-    /** The limit for content that is only for diffs, in bytes for all files: a host's answer is limited. */
+    /** The total limit in bytes for content that is sent only for diffs. A host's answer has a maximum size. */
     private static final int DIFF_LIMIT = 8 << 20;
 
     private static final int CHUNK = 100;
@@ -113,17 +113,17 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
 
     private FilesSource() {}
 
-    /** The fact of everything except the content of {@code path}. */
+    /** The fact for everything except the content of {@code path}. */
     public static Fact<FileKey, FileState> attributes(String path) {
         return new Fact<>(INSTANCE, FileKey.attributes(path));
     }
 
-    /** The fact of {@code path} with its content. The content is not sent if its digest is {@code known}. */
+    /** The fact for {@code path} with its content. The content is not sent if its digest is {@code known}. */
     public static Fact<FileKey, FileState> content(String path, @Nullable String known) {
         return new Fact<>(INSTANCE, FileKey.content(path, known));
     }
 
-    /** The fact of {@code path} with the digest of its content, which is not sent. */
+    /** The fact for {@code path} with the digest of its content, which is not sent. */
     public static Fact<FileKey, FileState> digest(String path) {
         return content(path, "*");
     }
@@ -142,7 +142,7 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
         return unsettled;
     }
 
-    /** Predicts the paths below {@code path} after something is put there that may contain any of them. */
+    /** Predicts the paths under {@code path} after new content is put there. That content may include any of them. */
     public static Map<Fact<?, ?>, Object> unsettled(String path, Facts facts) {
         Map<Fact<?, ?>, Object> unsettled = new HashMap<>();
         for (Fact<?, ?> fact : facts.all()) {
@@ -153,7 +153,7 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
         return unsettled;
     }
 
-    /** Predicts the facts of {@code path} after it gets {@code state}. */
+    /** Predicts the facts for {@code path} after it gets {@code state}. */
     public static Map<Fact<?, ?>, Object> predict(String path, FileState state) {
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(Map.of(attributes(path), state, content(path, null), state));
         if (state.type() != Type.LINK) {
@@ -163,12 +163,12 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
         return predicted;
     }
 
-    /** The known facts of {@code path}, each changed by {@code change}. */
+    /** The known facts for {@code path}, each changed by {@code change}. */
     public static Map<Fact<?, ?>, Object> known(String path, Facts facts, UnaryOperator<FileState> change) {
         return facts.known(List.of(attributes(path), content(path, null)), change);
     }
 
-    /** The known facts of paths below {@code path}, without those of files to which links there lead. */
+    /** The known facts for paths under {@code path}, except facts that follow links. */
     public static Set<Fact<FileKey, FileState>> below(String path, Facts facts) {
         Set<Fact<FileKey, FileState>> below = new HashSet<>();
         for (Fact<?, ?> fact : facts.all()) {
@@ -218,7 +218,10 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
         return path.substring(0, Math.max(1, path.lastIndexOf('/')));
     }
 
-    /** Checks the way to each folder for links of other users, unless only root can write to all of them. */
+    /**
+     * Checks the path to each folder for links that other users can change. Skips the check if only root can write to
+     * the folders and their parents.
+     */
     private static String ways(List<String> folders) {
         Set<String> all = new TreeSet<>(List.of("/"));
         for (String folder : folders) {
@@ -401,7 +404,10 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
         return Sh.words(chunk.stream().map(FileKey::path).toList());
     }
 
-    /** The cases in which content is not sent: it is as wanted, or it is only for a diff and enough was sent. */
+    /**
+     * The cases in which content is not sent: it is already correct, or it is only for a diff and the limit was
+     * reached.
+     */
     private static String known(List<FileKey> chunk) {
         StringBuilder cases = new StringBuilder();
         for (int i = 0; i < chunk.size(); i++) {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the files to which paths lead if they are links. The {@code target} of a state is the path without links. Links
- * that another user can change are refused.
+ * Reads files, following links. A state's {@code target} is the resolved path. Links that another user can change are
+ * refused.
  */
 public final class FollowedFiles implements FactSource<FileKey, FileState> {
 
@@ -29,12 +29,12 @@ public final class FollowedFiles implements FactSource<FileKey, FileState> {
 
     private FollowedFiles() {}
 
-    /** The fact of everything except the content of the file to which {@code path} leads. */
+    /** The fact for everything except the content of the file that {@code path} resolves to. */
     public static Fact<FileKey, FileState> attributes(String path) {
         return new Fact<>(INSTANCE, FileKey.attributes(path));
     }
 
-    /** The fact of that file with the digest of its content, which is not sent. */
+    /** The fact for the file that {@code path} resolves to, with its digest but not its content. */
     public static Fact<FileKey, FileState> digest(String path) {
         return new Fact<>(INSTANCE, FilesSource.digest(path).key());
     }

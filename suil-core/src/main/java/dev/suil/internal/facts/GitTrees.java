@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Git work trees. The remote repository is asked only on request. git runs programs that the tree's configuration
+ * Git work trees. The remote repository is queried only on request. git runs programs that the tree's configuration
  * names, so it runs as the user who owns the tree.
  */
 public final class GitTrees implements FactSource<GitTrees.Key, GitTrees.Tree> {
@@ -76,7 +76,7 @@ public final class GitTrees implements FactSource<GitTrees.Key, GitTrees.Tree> {
      *
      * @param path absolute
      * @param version a branch, tag or commit
-     * @param remote the repository to ask for the version's current commit; null to not ask
+     * @param remote the repository to ask for the version's current commit; null to skip the query
      * @param changes true to find files that were changed by hand, even if the commit is already right
      * @param submodules true if a submodule at another commit counts as such a change
      */
@@ -88,16 +88,16 @@ public final class GitTrees implements FactSource<GitTrees.Key, GitTrees.Tree> {
     }
 
     /**
-     * A repository to ask.
+     * A remote repository to query.
      *
      * @param ssh the command that connects to it, see {@link #ssh}
      */
     public record Remote(String url, String ssh) {}
 
     /**
-     * The command that git uses to connect over SSH. It never asks a question.
+     * The command that git uses to connect over SSH. It never prompts.
      *
-     * @param keyFile the path of the private key on the node; null for the keys of the user
+     * @param keyFile the path of the private key on the node; null for the user's default keys
      */
     public static String ssh(@Nullable String keyFile) {
         return "ssh -o BatchMode=yes" + (keyFile == null ? "" : " -o IdentitiesOnly=yes -i " + Sh.quote(keyFile));
@@ -109,8 +109,8 @@ public final class GitTrees implements FactSource<GitTrees.Key, GitTrees.Tree> {
      * @param url the URL of its repository
      * @param head the current commit; {@code none} if there is none, or if it cannot be read
      * @param local the commit of the version, as far as the tree knows it
-     * @param remote the commit of the version in the repository; empty if the repository was not asked
-     * @param changed the paths of files that differ from the commit, relative to the tree; empty if this was not asked
+     * @param remote the commit of the version in the repository; empty if the repository was not queried
+     * @param changed the paths of files that differ from the commit, relative to the tree; empty if not requested
      */
     public record Tree(String url, String head, String local, String remote, List<String> changed) {
 

@@ -27,7 +27,7 @@ public final class GroupsSource implements FactSource<String, GroupsSource.Group
         public static final Group ABSENT = new Group(false, null);
     }
 
-    /** The fact of the group {@code name}. */
+    /** The fact for the group {@code name}. */
     public static Fact<String, Group> of(String name) {
         return new Fact<>(INSTANCE, name);
     }

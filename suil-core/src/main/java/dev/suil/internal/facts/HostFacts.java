@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The data of a host besides its OS. Templates use it as {@code host}. */
+/** Host facts other than the OS. Templates access them as {@code host}. */
 public final class HostFacts {
 
     /** The init system of OS families that do not use systemd. */

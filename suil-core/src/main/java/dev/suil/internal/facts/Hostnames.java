@@ -12,7 +12,7 @@ public final class Hostnames implements FactSource<String, Hostnames.Names> {
 
     public static final Hostnames INSTANCE = new Hostnames();
 
-    /** The only fact of this source. */
+    /** The only fact that this source provides. */
     public static final Fact<String, Names> FACT = new Fact<>(INSTANCE, "hostname");
 
     private static final String SCRIPT = """
@@ -24,7 +24,7 @@ public final class Hostnames implements FactSource<String, Hostnames.Names> {
     private Hostnames() {}
 
     /**
-     * The names.
+     * The configured and current hostnames.
      *
      * @param file the content of {@code /etc/hostname}, which is the name after the next boot; empty if the file is
      *     missing

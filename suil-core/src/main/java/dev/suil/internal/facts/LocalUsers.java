@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All users in {@code /etc/passwd}, with {@code name}, {@code uid}, {@code gid}, {@code home}, {@code shell} and {@code
- * password}: whether one is valid. The password itself never leaves the host.
+ * All users in {@code /etc/passwd}, with {@code name}, {@code uid}, {@code gid}, {@code home}, {@code shell} and
+ * {@code password} (whether the user has a valid password). The password itself never leaves the host.
  */
 public final class LocalUsers implements FactSource<String, List<Map<String, Object>>> {
 
-    /** The only fact of this source. */
+    /** The only fact that this source provides. */
     public static final Fact<String, List<Map<String, Object>>> ALL = new Fact<>(new LocalUsers(), "all");
 
     private LocalUsers() {}

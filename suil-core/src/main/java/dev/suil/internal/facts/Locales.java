@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks if locales can be used, by name: {@code de_DE.UTF-8}. One listing answers for all locales. */
+/** Checks if locales can be used, by name: {@code de_DE.UTF-8}. One listing covers all locales. */
 public final class Locales implements FactSource<String, Boolean> {
 
     public static final Locales INSTANCE = new Locales();

@@ -8,10 +8,12 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The privileges of users of MariaDB, as {@code SHOW GRANTS} prints them. */
+/** The MariaDB user privileges, as {@code SHOW GRANTS} prints them. */
 public final class MariadbGrants {
 
-    /** The privileges for a database, a table or the whole server. Grants of roles and procedures are different. */
+    /**
+     * Matches privileges on a database, a table or the whole server. Role and procedure grants have a different format.
+     */
     private static final Pattern GRANT =
             Pattern.compile("GRANT (.+) ON ((?:[*]|`(?:[^`]|``)+`)[.](?:[*]|`(?:[^`]|``)+`))( WITH GRANT OPTION)?");
 
@@ -23,7 +25,7 @@ public final class MariadbGrants {
             "REPLICATION REPLICA", "REPLICATION SLAVE",
             "DELETE VERSIONING ROWS", "DELETE HISTORY");
 
-    /** How the names of privileges start. The rest is what they are for, as in SQL. */
+    /** The name prefix for privilege entries. The rest of the name is the object they apply to, in SQL syntax. */
     public static final String ON = "privileges on ";
 
     private MariadbGrants() {}

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The mount points at a path or below it. They must not be entered when a directory is changed or removed. */
+/** The mount points at or under a path. They must not be entered when a directory is changed or removed. */
 public final class MountPoints implements FactSource<String, List<String>> {
 
     public static final MountPoints INSTANCE = new MountPoints();
@@ -25,7 +25,7 @@ public final class MountPoints implements FactSource<String, List<String>> {
 
     private MountPoints() {}
 
-    /** The fact of the mount points at {@code path} and below. */
+    /** The fact for the mount points at or under {@code path}. */
     public static Fact<String, List<String>> in(String path) {
         return new Fact<>(INSTANCE, path);
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Checks if an entry of {@code /etc/fstab} is mounted at its path, or in use if it is a swap area. */
+/** Checks if an {@code /etc/fstab} entry is mounted at its path, or in use if it is a swap area. */
 public final class Mounts implements FactSource<Mounts.Key, Mounts.State> {
 
     public static final Mounts INSTANCE = new Mounts();
@@ -40,7 +40,7 @@ public final class Mounts implements FactSource<Mounts.Key, Mounts.State> {
      * Asks what is mounted at a path.
      *
      * @param path absolute
-     * @param entry the line of {@code /etc/fstab}, with single spaces; empty to accept any file system
+     * @param entry the line from {@code /etc/fstab}, with single spaces; empty to accept any file system
      */
     public record Key(String path, String entry) {
 
@@ -64,9 +64,9 @@ public final class Mounts implements FactSource<Mounts.Key, Mounts.State> {
     /** What is mounted at a path. */
     public enum State {
         NOTHING,
-        /** Another file system than the entry names. This is reported only if it is certain. */
+        /** A different file system from the one in the entry. This is reported only if it is certain. */
         ANOTHER,
-        /** The file system of the entry, but without one of the entry's options. */
+        /** The entry's file system is mounted, but one of its options is missing. */
         OTHER_OPTIONS,
         AS_DECLARED
     }
@@ -76,7 +76,7 @@ public final class Mounts implements FactSource<Mounts.Key, Mounts.State> {
         return new Fact<>(INSTANCE, new Key(path, entry));
     }
 
-    /** {@code text} as a field of {@code /proc/mounts} or {@code /etc/fstab}, with white space in octal. */
+    /** Escapes {@code text} as a field in {@code /proc/mounts} or {@code /etc/fstab}, with white space in octal. */
     public static String field(String text) {
         return text.replace("\\", "\\134")
                 .replace(" ", "\\040")
@@ -84,7 +84,7 @@ public final class Mounts implements FactSource<Mounts.Key, Mounts.State> {
                 .replace("\n", "\\012");
     }
 
-    /** The text that a {@link #field} stands for. */
+    /** Unescapes a {@link #field}. */
     public static String text(String field) {
         return OCTAL.matcher(field)
                 .replaceAll(

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The systems of a NixOS host, and what it lacks of another one. The key is that other system. */
+/**
+ * The systems on a NixOS host, and the store paths that it still needs for the desired system. The key is the desired
+ * system.
+ */
 public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Systems> {
 
     public static final NixosHosts INSTANCE = new NixosHosts();
@@ -70,12 +73,12 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
      *
      * @param profile the system of the selected generation
      * @param running the active system
-     * @param booted the {@link #BOOT_PARTS} that the host was started with
+     * @param booted the {@link #BOOT_PARTS} that the host booted with
      * @param willActivate whether the activation is pending
      * @param willReboot whether a reboot is pending
      * @param free the free bytes for the store
-     * @param closure the paths of the active system; empty if it is the wanted one
-     * @param missing the paths of the wanted system that the host does not have
+     * @param closure the paths of the active system; empty if it is the desired one
+     * @param missing the paths of the desired system that the host does not have
      */
     public record Systems(
             boolean hasNix,
@@ -93,7 +96,7 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
         public static final Systems NONE =
                 new Systems(true, true, "", "", List.of(), false, false, 0, List.of(), List.of());
 
-        /** This host after {@code system} became its generation. */
+        /** Returns the host's state after {@code system} is selected as its generation. */
         public Systems selected(String system) {
             return new Systems(hasNix, isNixos, system, running, booted, true, willReboot, free, closure, List.of());
         }

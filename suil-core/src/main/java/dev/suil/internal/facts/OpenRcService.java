@@ -3,7 +3,7 @@ package dev.suil.internal.facts;
 import java.util.List;
 
 /**
- * A service of OpenRC.
+ * An OpenRC service.
  *
  * @param state {@code started}, {@code stopped}, {@code crashed}, {@code starting}, {@code inactive}, ...; empty if
  *     there is no such service

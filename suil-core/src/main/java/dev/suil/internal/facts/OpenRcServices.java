@@ -12,16 +12,16 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Services of OpenRC, by name: {@code nginx}. They come from its lists of all services and of runlevels. */
+/** OpenRC services by name, such as {@code nginx}. They are read from OpenRC's service and runlevel lists. */
 public final class OpenRcServices implements FactSource<String, OpenRcService> {
 
     public static final OpenRcServices INSTANCE = new OpenRcServices();
 
-    /** The state is the first word in the brackets. For a supervised service, the time since its start follows. */
+    /** The state is the first word in the brackets. For a supervised service, its uptime follows. */
     private static final Pattern STATE = Pattern.compile("\\s*(\\S+)\\s+\\[\\s*(\\w+)[^\\]]*\\]\\s*");
 
     private static final Pattern RUNLEVELS = Pattern.compile("\\s*(\\S+)\\s*\\|(.*)");
-    /** The start of messages between the answers, for example when OpenRC updates its cache of dependencies. */
+    /** The prefix of messages between the answers, for example when OpenRC updates its dependency cache. */
     private static final String REMARK = " * ";
 
     private static final String BETWEEN = "-- runlevels";
@@ -29,7 +29,7 @@ public final class OpenRcServices implements FactSource<String, OpenRcService> {
 
     private OpenRcServices() {}
 
-    /** The fact of the service with this name. */
+    /** The fact for the service with this name. */
     public static Fact<String, OpenRcService> of(String service) {
         return new Fact<>(INSTANCE, service);
     }

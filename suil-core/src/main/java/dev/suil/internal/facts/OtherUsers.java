@@ -1,16 +1,16 @@
 package dev.suil.internal.facts;
 
 /**
- * Shell functions for folders of other users, who can replace any name in them at any moment. Scripts that read or
- * change files must use these functions.
+ * Shell functions for folders controlled by other users, who can replace any entry in them at any moment. Scripts that
+ * read or change files must use these functions.
  */
 public final class OtherUsers {
 
     /**
      * {@code suil_enter PATH} changes to a folder. It follows links only if no other user can change them.
      * {@code suil_down NAME} changes to a folder in the current one, and follows no link. {@code suil_own FOLDER}
-     * succeeds if only root and the current user can write there. {@code suil_open NAME} opens a file of the current
-     * folder as descriptor 9, and follows no link. If a link is refused, the shell ends with status 3 and a message.
+     * succeeds if only root and the current user can write there. {@code suil_open NAME} opens a file in the current
+     * folder as descriptor 9, and follows no link. If a link is refused, the shell exits with status 3 and a message.
      */
     public static final String ENTER = """
             suil_fail() { echo "$1" >&2; exit 1; }
@@ -65,7 +65,7 @@ public final class OtherUsers {
             """;
 
     /**
-     * For files that may be links themselves. {@code suil_real PATH} prints the path to which such a link leads, and
+     * For files that may be links themselves. {@code suil_real PATH} prints the path that such a link resolves to, and
      * {@code suil_read PATH} prints the file there. Both refuse links that another user can change.
      */
     public static final String FOLLOW = """
@@ -96,7 +96,10 @@ public final class OtherUsers {
             )
             """;
 
-    /** {@code suil_as USER COMMAND} runs a command as a user in this folder and session. It ends with the script. */
+    /**
+     * {@code suil_as USER COMMAND} runs a command as a user in this folder and session. The command ends when the
+     * script does.
+     */
     public static final String AS = """
             suil_as() {
               if command -v runuser >/dev/null 2>&1; then
@@ -112,8 +115,8 @@ public final class OtherUsers {
      * git runs programs that the tree's configuration names. If the tree belongs to the current user but others can
      * write to its {@code .git}, the function fails.
      *
-     * <p>git uses absolute paths. If another user can replace a folder above a tree of root, git works at a path that only
-     * it can see.
+     * <p>git uses absolute paths. If another user can replace a parent folder of a root-owned tree, git works at a path
+     * that only git can see.
      */
     public static final String IN_TREE = AS + """
             suil_fixed() (

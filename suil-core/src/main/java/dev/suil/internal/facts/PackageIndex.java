@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The package index in which the newest version of a package is looked up.
  *
- * @param age the highest age in seconds. If the host's own index is older, a newer one is read instead, and the own one
- *     stays as it is. Null to read the own one in any case
- * @param release the release that is preferred; null for the choice of the package manager
+ * @param age the maximum age in seconds. If the host's own index is older, a newer one is read instead, and the host's
+ *     index is left unchanged. Null to always read the host's index
+ * @param release the preferred release; null for the package manager's default
  */
 public record PackageIndex(@Nullable Long age, @Nullable String release) {
 
-    /** The host's own index, as it is. */
+    /** The host's own index, without an update. */
     public static final PackageIndex OWN = new PackageIndex(null, null);
 
     @Override

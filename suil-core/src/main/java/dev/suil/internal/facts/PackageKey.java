@@ -1,7 +1,7 @@
 package dev.suil.internal.facts;
 
 /**
- * Identifies a package of a manager other than apt.
+ * Identifies a package for a package manager other than apt.
  *
  * @param name as the manager accepts it
  * @param candidate true to read the version that would be installed too, which costs one more process
@@ -14,7 +14,7 @@ public record PackageKey(String name, boolean candidate) {
         }
     }
 
-    /** True if package managers read {@code name} as the name of a package, and as nothing else. */
+    /** True if package managers can only interpret {@code name} as a package name. */
     public static boolean isName(String name) {
         return name.matches("[A-Za-z0-9][A-Za-z0-9+._@-]*");
     }

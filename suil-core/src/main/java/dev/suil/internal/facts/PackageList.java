@@ -10,19 +10,19 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Packages of a manager other than apt. One listing answers for all packages. The version that would be installed comes
- * from the manager's index on the node, which is not updated first.
+ * Packages from a package manager other than apt. One listing covers all packages. The version that would be installed
+ * comes from the manager's index on the node, which is not updated first.
  *
- * @param name the name of this source: {@code package.dnf}
+ * @param name the name of this source, such as {@code package.dnf}
  * @param installed a script that prints {@code is NAME VERSION} and {@code provides NAME PROVIDER}, separated by tabs,
  *     for each installed package, or at least for those in {@code $names}
- * @param candidates a script that prints {@code candidate NAME VERSION} for each installed package of {@code $names} that
- *     has a newer version, or for all of them without names; it prints nothing if there is no index
+ * @param candidates a script that prints {@code candidate NAME VERSION} for each installed package in {@code $names}
+ *     that has a newer version, or for all of them if {@code $names} is empty; it prints nothing if there is no index
  */
 public record PackageList(String name, String installed, String candidates)
         implements FactSource<PackageKey, PackageStatus> {
 
-    /** Installed packages come from rpm, and newer versions from the cache of dnf, or of yum on older systems. */
+    /** Installed packages come from rpm, and newer versions from the dnf cache, or the yum cache on older systems. */
     public static final PackageList DNF = new PackageList("package.dnf", Scripts.RPM, """
             dnf=$(command -v dnf || command -v yum) || exit 0
             { "$dnf" -q -C check-update $names 2>/dev/null || :; } | awk '
@@ -80,7 +80,7 @@ public record PackageList(String name, String installed, String candidates)
                 """;
     }
 
-    /** The fact of a package. {@code candidate} adds the version that would be installed. */
+    /** The fact for a package. {@code candidate} adds the version that would be installed. */
     public Fact<PackageKey, PackageStatus> of(String name, boolean candidate) {
         return new Fact<>(this, new PackageKey(name, candidate));
     }
@@ -116,7 +116,7 @@ public record PackageList(String name, String installed, String candidates)
         return value.shown();
     }
 
-    /** The output of the scripts, by the name of the package. */
+    /** The output of the scripts, by package name. */
     private record Lines(Map<String, String> versions, Map<String, String> providers, Map<String, String> candidates) {
 
         static Lines read(String source, byte[] output) {
@@ -127,8 +127,7 @@ public record PackageList(String name, String installed, String candidates)
                 if (part.length != 3) {
                     throw answer.wrong();
                 }
-                // A package can have several installed versions, as a kernel has. The last one in the list is the
-                // newest.
+                // A package can have several installed versions, as kernels do. The last one in the list is the newest.
                 switch (part[0]) {
                     case "is" -> lines.versions.put(part[1], part[2]);
                     case "provides" -> lines.providers.put(part[1], part[2]);

@@ -26,7 +26,7 @@ public record PackageStatus(
         boolean automatic,
         boolean configured) {
 
-    /** A {@code candidate} that only the repositories can tell. */
+    /** A {@code candidate} whose version is unknown until the repositories are queried. */
     public static final String NEWEST = Messages.text("PackageStatus.newest");
 
     /** A package that left no configuration files. */
@@ -40,7 +40,7 @@ public record PackageStatus(
         this(installed, version, provider, candidate, held, automatic, false);
     }
 
-    /** A package that was installed on request. */
+    /** A package that was installed explicitly. */
     public PackageStatus(
             boolean installed,
             @Nullable String version,
@@ -56,7 +56,7 @@ public record PackageStatus(
         this(installed, version, provider, candidate, false);
     }
 
-    /** The same package with another {@code candidate}. */
+    /** Returns a copy with {@code candidate} set to {@code newest}. */
     PackageStatus withCandidate(String newest) {
         return new PackageStatus(installed, version, provider, newest, held, automatic, configured);
     }

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The changes that an upgrade of all packages would make.
  *
- * @param steps by the name of the package
- * @param known false if the host cannot tell: its package index cannot be updated, or earlier operations decide
+ * @param steps the changes by package name
+ * @param known false if the host cannot tell: its package index cannot be updated, or the result depends on earlier
+ *     operations
  */
 public record PackageUpgrades(Map<String, Step> steps, boolean known) {
 
@@ -45,7 +46,7 @@ public record PackageUpgrades(Map<String, Step> steps, boolean known) {
         return predicted;
     }
 
-    /** Predicts the known facts after the package manager gets other repositories. */
+    /** Predicts the known facts after the package repositories change. */
     public static Map<Fact<?, ?>, Object> unsettled(Facts facts) {
         Map<Fact<?, ?>, Object> predicted = new HashMap<>();
         for (Fact<?, ?> fact : facts.all()) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** When passwords and accounts expire, and if a password is locked. The password itself never leaves the node. */
+/** Reads password and account expiry, and whether a password is locked. The password itself never leaves the node. */
 public final class ShadowSource implements FactSource<String, ShadowSource.Entry> {
 
     public static final ShadowSource INSTANCE = new ShadowSource();
@@ -30,13 +30,13 @@ public final class ShadowSource implements FactSource<String, ShadowSource.Entry
 
     /** The state of a password. */
     public enum Password {
-        /** There is none, so it cannot be unlocked. */
+        /** There is no password, so it cannot be unlocked. */
         NONE,
         LOCKED,
         OPEN
     }
 
-    /** The fields with a number of days, in the order of the file. */
+    /** The fields with a number of days, in file order. */
     public enum Days {
         MIN("password_expire_min", "-m"),
         MAX("password_expire_max", "-M"),
@@ -57,13 +57,13 @@ public final class ShadowSource implements FactSource<String, ShadowSource.Entry
             return key;
         }
 
-        /** The option of {@code chage} that sets the field. */
+        /** The {@code chage} option that sets the field. */
         public String option() {
             return option;
         }
     }
 
-    /** @param days for each field its number; -1 if it is empty, which means no limit */
+    /** @param days the number of days for each field; -1 if the field is empty, which means no limit */
     public record Entry(Password password, Map<Days, Long> days) {
 
         /** No such user. */
@@ -74,7 +74,7 @@ public final class ShadowSource implements FactSource<String, ShadowSource.Entry
         }
     }
 
-    /** The fact of the user {@code name}. */
+    /** The fact for the user {@code name}. */
     public static Fact<String, Entry> of(String name) {
         return new Fact<>(INSTANCE, name);
     }

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Files in the {@code .ssh} folders of users, by names such as {@code ~ann/.ssh/authorized_keys}. */
+/** Files in users' {@code .ssh} folders, by names such as {@code ~ann/.ssh/authorized_keys}. */
 public final class SshFiles implements FactSource<String, SshFiles.Content> {
 
     public static final SshFiles INSTANCE = new SshFiles();
@@ -41,7 +41,7 @@ public final class SshFiles implements FactSource<String, SshFiles.Content> {
     private SshFiles() {}
 
     /**
-     * The content of a file, which is empty if there is none.
+     * The content of a file; empty if the file does not exist.
      *
      * @param open true if another user owns the file or its folder, or can write there; sshd then ignores the file
      * @param link true if the file or its folder is a link, which is not followed
@@ -52,7 +52,7 @@ public final class SshFiles implements FactSource<String, SshFiles.Content> {
         public static final Content NONE = new Content(Bytes.of(""), false, false);
     }
 
-    /** The fact of the file {@code name} in the {@code .ssh} folder of a user. */
+    /** The fact for the file {@code name} in a user's {@code .ssh} folder. */
     public static Fact<String, Content> of(String user, String name) {
         return new Fact<>(INSTANCE, "~" + user + "/.ssh/" + name);
     }

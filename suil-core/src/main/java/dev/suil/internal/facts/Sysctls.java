@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Settings of the running kernel, by path below {@code /proc/sys}: {@code vm/swappiness}. */
+/** Settings of the running kernel, by path under {@code /proc/sys}, such as {@code vm/swappiness}. */
 public final class Sysctls implements FactSource<String, Sysctls.Setting> {
 
     public static final Sysctls INSTANCE = new Sysctls();
@@ -30,15 +30,15 @@ public final class Sysctls implements FactSource<String, Sysctls.Setting> {
      * A kernel setting.
      *
      * @param writable true if it can be changed; in a container many settings cannot
-     * @param value with a single space in place of any white space
+     * @param value the value, with a single space in place of any white space
      */
     public record Setting(boolean exists, boolean writable, String value) {
 
-        /** The kernel has no such setting, or not yet. */
+        /** The kernel does not currently have this setting. */
         public static final Setting ABSENT = new Setting(false, false, "");
     }
 
-    /** The fact of the setting at {@code path} below {@code /proc/sys}. */
+    /** The fact for the setting at {@code path} under {@code /proc/sys}. */
     public static Fact<String, Setting> of(String path) {
         return new Fact<>(INSTANCE, path);
     }

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Units of systemd, by full name: {@code nginx.service}. One {@code systemctl show} reads all of them. */
+/** Reads systemd units by full name, such as {@code nginx.service}. One {@code systemctl show} reads all of them. */
 public final class SystemdUnits implements FactSource<String, SystemdUnit> {
 
     public static final SystemdUnits INSTANCE = new SystemdUnits();
@@ -31,7 +31,7 @@ public final class SystemdUnits implements FactSource<String, SystemdUnit> {
 
     private SystemdUnits() {}
 
-    /** The fact of the unit with this full name. */
+    /** The fact for the unit with this full name. */
     public static Fact<String, SystemdUnit> of(String unit) {
         return new Fact<>(INSTANCE, unit);
     }
@@ -57,7 +57,7 @@ public final class SystemdUnits implements FactSource<String, SystemdUnit> {
         return SCRIPT.formatted(Sh.words(keys));
     }
 
-    /** Parses lines of {@code Name=value} and an empty line for each unit, in the order of {@code keys}. */
+    /** Parses {@code Name=value} lines and an empty line for each unit, in the order of {@code keys}. */
     @Override
     public Map<String, SystemdUnit> parse(byte[] output, List<String> keys) {
         AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);

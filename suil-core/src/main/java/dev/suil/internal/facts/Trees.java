@@ -64,7 +64,7 @@ public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
             return new Key(path, null, null, null, false);
         }
 
-        /** The test of {@code find} that selects these entries, as shell words; empty to select all. */
+        /** The {@code find} test that selects these entries, as shell words; empty to select all. */
         public String test() {
             List<String> tests = new ArrayList<>();
             if (owner != null) {
@@ -88,7 +88,7 @@ public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
     /**
      * The entries of a directory.
      *
-     * @param paths a folder comes before its entries
+     * @param paths the paths, with each folder before its entries
      * @param settled false if planned operations may add more entries
      */
     public record Entries(List<String> paths, boolean settled) {
@@ -101,7 +101,7 @@ public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
         }
     }
 
-    /** The words with which {@code find} selects folders that {@code mode} would change. */
+    /** The {@code find} arguments that select the folders that {@code mode} would change. */
     public static List<String> otherMode(String mode) {
         int set = new Mode(mode).of(0, true);
         int kept = new Mode(mode).of(07777, true);
@@ -120,7 +120,7 @@ public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
         return unsettled("", facts);
     }
 
-    /** Predicts directories after something is put at {@code path} whose content only the node knows. */
+    /** Predicts directories after content that only the node knows is put at {@code path}. */
     public static Map<Fact<?, ?>, Object> unsettled(String path, Facts facts) {
         Map<Fact<?, ?>, Object> unsettled = new HashMap<>();
         for (Fact<?, ?> fact : facts.all()) {

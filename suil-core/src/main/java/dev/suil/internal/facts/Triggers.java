@@ -42,7 +42,7 @@ public final class Triggers implements FactSource<String, Triggers.Recorded> {
         }
     }
 
-    /** The fact of the value with which the command {@code name} last succeeded. */
+    /** The fact for the value with which the command {@code name} last succeeded. */
     public static Fact<String, Recorded> of(String name) {
         return new Fact<>(INSTANCE, name);
     }

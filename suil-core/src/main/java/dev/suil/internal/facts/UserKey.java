@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Identifies a user.
  *
  * @param name the login name
- * @param password true to read the password too; only then {@code /etc/shadow} is read
+ * @param password true to read the password too; only then is {@code /etc/shadow} read
  */
 public record UserKey(String name, boolean password) {
 

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users in {@code /etc/passwd}, {@code /etc/group} and, if a password matters, {@code /etc/shadow}. Users of a
+ * Users in {@code /etc/passwd}, {@code /etc/group} and, if a password matters, {@code /etc/shadow}. Users from a
  * directory service are not included: they are managed there. The content of {@code /etc/shadow} never leaves the node,
  * only its digest does.
  */
@@ -42,12 +42,12 @@ public final class UsersSource implements FactSource<UserKey, UserAccount> {
 
     private UsersSource() {}
 
-    /** The fact of a user. {@code password} adds the digest of the password. */
+    /** The fact for a user. {@code password} adds the password digest. */
     public static Fact<UserKey, UserAccount> of(String name, boolean password) {
         return new Fact<>(INSTANCE, new UserKey(name, password));
     }
 
-    /** The known facts of a user, each changed by {@code change}. */
+    /** The known facts for a user, each changed by {@code change}. */
     public static Map<Fact<?, ?>, Object> known(String name, Facts facts, UnaryOperator<UserAccount> change) {
         return facts.known(List.of(of(name, false), of(name, true)), change);
     }

@@ -6,14 +6,14 @@ import dev.suil.resource.FactException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The answer of a {@link Section}.
+ * The result of running a {@link Section}.
  *
  * @param status its exit status
  * @param output its standard output, byte for byte
  */
 public record Answer(Section section, int status, Bytes output) {
 
-    /** The limit of {@link #text} in bytes. Split into lines, the text needs several times that memory. */
+    /** The maximum size of {@link #text} in bytes. Split into lines, the text needs several times that memory. */
     private static final int LONGEST = 2 << 20;
 
     /**

@@ -41,8 +41,8 @@ public final class Declarer {
     private final UnaryOperator<NixosResource> building;
 
     /**
-     * @param modules the code of the modules, by its name; some modules have none
-     * @param only the modules to touch; empty for all
+     * @param modules the module code, by name; some modules have none
+     * @param only the modules to include; empty for all
      */
     public Declarer(Map<String, LoadedModule> modules, Set<String> only) {
         this(modules, only, SuilException::throwIfAny, system -> system);
@@ -59,12 +59,12 @@ public final class Declarer {
         this.building = building;
     }
 
-    /** A copy that leaves out modules with problems and passes the problems to {@code report}. */
+    /** Returns a copy that leaves out modules with problems and passes the problems to {@code report}. */
     public Declarer reporting(Consumer<List<Problem>> report) {
         return new Declarer(modules, only, report, building);
     }
 
-    /** A copy that declares {@code built} in place of the same NixOS system that is not built yet. */
+    /** Returns a copy that declares {@code built} in place of the same NixOS system that is not built yet. */
     public Declarer with(NixosResource built) {
         return new Declarer(
                 modules,
@@ -76,7 +76,10 @@ public final class Declarer {
                         : system);
     }
 
-    /** A copy in which each module assumes its {@code facts}, to declare before the node is read. */
+    /**
+     * Returns a copy in which each module assumes its {@code facts}, so it can declare resources before the node is
+     * read.
+     */
     public Declarer assuming(Map<String, Map<String, @Nullable Object>> facts) {
         Map<String, LoadedModule> assuming = new HashMap<>();
         modules.forEach(
@@ -96,7 +99,7 @@ public final class Declarer {
         return facts;
     }
 
-    /** The modules of {@code node} that are touched and have code, in run order. */
+    /** The modules of {@code node} that are included in the run and have code, in run order. */
     public List<LoadedModule> touched(Node node) {
         return node.modules().stream()
                 .filter(module -> isTouched(module.name()))
@@ -108,7 +111,7 @@ public final class Declarer {
         return only.isEmpty() || only.contains(module);
     }
 
-    /** The secrets that applying {@code node} uses. */
+    /** The secrets needed to apply {@code node}. */
     public List<Secrets.Use> secrets(Node node) {
         List<Secrets.Use> uses = new ArrayList<>();
         for (LoadedModule module : touched(node)) {
@@ -120,9 +123,9 @@ public final class Declarer {
     }
 
     /**
-     * The facts that the modules of {@code node} need before they declare.
+     * The facts that the modules of {@code node} need before they can declare resources.
      *
-     * @throws SuilException with the problems of all modules
+     * @throws SuilException with the problems found in all modules
      */
     public Set<Fact<?, ?>> probes(Node node, NodeContext context) {
         Set<Fact<?, ?>> probes = new LinkedHashSet<>();
@@ -135,9 +138,9 @@ public final class Declarer {
      * not answer.
      *
      * @param reveal returns the value of a secret for the private rendering. If null, a stand-in is used that only
-     *     differs from the public rendering: this shows without a key which resources contain secrets
+     *     differs from the public rendering: this reveals which resources contain secrets, and needs no key
      * @param force true to plan operations as if the state were unknown
-     * @throws SuilException with the problems of all modules
+     * @throws SuilException with the problems found in all modules
      */
     public List<Desired> declare(
             Node node, NodeContext context, @Nullable Function<Secret, String> reveal, boolean force) {

@@ -14,9 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All facts of one source that are read together.
+ * All facts from one source that are read together.
  *
- * @param keys without duplicates, in the order in which they were requested
+ * @param keys the keys without duplicates, in the order in which they were requested
  */
 public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
 

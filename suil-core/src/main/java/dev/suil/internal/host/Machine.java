@@ -17,10 +17,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What must be known of a host before its modules declare anything.
+ * The host facts that are needed before modules can declare resources.
  *
  * @param os its operating system
- * @param host the variable {@code host} of templates: {@code hostname}, {@code kernel}, {@code cpus}, {@code memory} in
+ * @param host the template variable {@code host}: {@code hostname}, {@code kernel}, {@code cpus}, {@code memory} in
  *     MiB, {@code addresses}, {@code virtualisation}, {@code init} ({@code systemd} or {@code openrc}), {@code mounts};
  *     unknown values are left out
  * @param pending the handlers that earlier applies left pending
@@ -45,7 +45,7 @@ public record Machine(OsFacts os, Map<String, Object> host, Set<HandlerRef> pend
     }
 
     /**
-     * Parses the answers of {@link #sections}. Further answers in the list are ignored.
+     * Parses the answers from {@link #sections}. Further answers in the list are ignored.
      *
      * @throws dev.suil.SuilException if the OS has a name that cannot be used
      */
@@ -57,7 +57,10 @@ public record Machine(OsFacts os, Map<String, Object> host, Set<HandlerRef> pend
                 handlers(answers.get(2)));
     }
 
-    /** A problem if the OS family is not the cached one: it may be another host. Only {@code suil facts} accepts it. */
+    /**
+     * Returns a problem if the OS family differs from the cached one, because this may be a different host. Only
+     * {@code suil facts} accepts the change.
+     */
     public List<Problem> changes(Node node) {
         @Nullable OsFacts before = node.os();
         if (before == null || before.family().equals(os.family())) {

@@ -3,7 +3,7 @@ package dev.suil.internal.host;
 /**
  * One of several scripts that run as one.
  *
- * @param name for messages: {@code the package.apt facts}
+ * @param name the name for messages, such as {@code the package.apt facts}
  * @param script POSIX sh; runs in its own subshell with empty standard input
  */
 public record Section(String name, String script) {}

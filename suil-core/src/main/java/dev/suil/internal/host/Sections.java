@@ -15,7 +15,8 @@ public final class Sections {
     private Sections() {}
 
     /**
-     * The joined script. It is one group: if only a part of it arrives, it is a syntax error and does nothing.
+     * The joined script. It is a single command group: if only a part of it arrives, it is a syntax error and does
+     * nothing.
      *
      * @param mark a random word that starts the lines between the answers
      */

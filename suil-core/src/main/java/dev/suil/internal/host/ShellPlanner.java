@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Plans a host through any {@link Shell} of the caller. */
+/** Plans a host through a {@link Shell} that the caller provides. */
 public final class ShellPlanner {
 
     private final Shell shell;
@@ -40,8 +40,8 @@ public final class ShellPlanner {
      * Reads the host and plans it.
      *
      * @param directory contains the node, resolved as far as its OS is known
-     * @param load loads the code of modules
-     * @throws SuilException if the node's data is wrong, or a secret cannot be decrypted
+     * @param load loads module code
+     * @throws SuilException if the node's data is invalid, or a secret cannot be decrypted
      * @throws IOException if the host cannot be read
      */
     public static NodePlan plan(

@@ -19,8 +19,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the nodes of a directory as a dynamic inventory for Ansible, in the format of {@code --list}. There is a group
- * for each role, for each phase, and for each label with its value. Passwords are left out, even encrypted ones.
+ * Writes the nodes in a {@link Directory} as a dynamic inventory for Ansible, in the format of {@code --list}. There is
+ * a group for each role, for each phase, and for each label with its value. Passwords are left out, even encrypted
+ * ones.
  */
 public final class AnsibleInventory {
 
@@ -137,7 +138,7 @@ public final class AnsibleInventory {
         }
     }
 
-    /** Options of the ssh program. Ansible splits them like a shell. */
+    /** The ssh options. Ansible splits them like a shell. */
     private static List<String> options(Deployment deployment) {
         List<String> options = new ArrayList<>();
         if (deployment.configFile() != null) {

@@ -19,7 +19,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 
-/** Writes a directory in the format of {@code suil config --json}. */
+/** Writes a {@link Directory} in the format of {@code suil config --json}. */
 public final class DirectoryJson {
 
     private DirectoryJson() {}
@@ -32,7 +32,7 @@ public final class DirectoryJson {
     /**
      * Writes {@code directory} node by node, and flushes {@code out}, which stays open.
      *
-     * @param origins whether to add the place of every value
+     * @param origins whether to add the location of every value
      */
     public static void write(Directory directory, boolean origins, OutputStream out) throws IOException {
         JsonOutput.document(out, json -> {
@@ -186,7 +186,7 @@ public final class DirectoryJson {
      * Writes {@code values} and flushes {@code out}, which stays open.
      *
      * @param values the value of each node, by name, in order
-     * @param problems the problems of the nodes that are left out
+     * @param problems the problems found in the omitted nodes
      */
     public static void writeValues(Map<String, Value> values, List<Problem> problems, OutputStream out)
             throws IOException {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Converts values to plain Java types, with the same content as the JSON of {@link PublicJson}. */
+/** Converts values to plain Java types, with the same content as the JSON from {@link PublicJson}. */
 public final class JavaValues {
 
     private JavaValues() {}

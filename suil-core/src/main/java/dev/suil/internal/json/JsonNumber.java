@@ -9,8 +9,8 @@ final class JsonNumber {
     private JsonNumber() {}
 
     /**
-     * The JSON number for a YAML number. Hexadecimal and octal numbers are converted to decimal, others stay as
-     * written. Null if JSON cannot have the number as written, such as {@code 0644}, {@code +1} or {@code .inf}.
+     * The JSON number for a YAML number. Hexadecimal and octal numbers are converted to decimal; others are kept as
+     * written. Null if JSON cannot represent the number as written, such as {@code 0644}, {@code +1} or {@code .inf}.
      */
     static @Nullable String of(String text) {
         if (text.startsWith("0x")) {
@@ -21,7 +21,10 @@ final class JsonNumber {
         return isJson(text) ? text : null;
     }
 
-    /** Whether {@code text} is a JSON number. No regular expression, because it is called for every number. */
+    /**
+     * Whether {@code text} is a JSON number. Avoids a regular expression, because this method is called for every
+     * number.
+     */
     static boolean isJson(String text) {
         int at = text.startsWith("-") ? 1 : 0;
         int end = digits(text, at);

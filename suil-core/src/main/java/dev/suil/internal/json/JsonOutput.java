@@ -19,7 +19,7 @@ import java.io.OutputStream;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Writes JSON in the format of all documents: UTF-8, indented by two spaces, with a line break at the end. */
+/** Writes JSON in the format shared by all documents: UTF-8, indented by two spaces, with a line break at the end. */
 public final class JsonOutput {
 
     private static final JsonFactory FACTORY = new JsonFactoryBuilder()

@@ -27,7 +27,7 @@ public final class PublicTree {
 
     private PublicTree() {}
 
-    /** The tree of {@code value}. */
+    /** Converts {@code value} to a tree. */
     public static JsonNode of(Value value) {
         if (value instanceof Mapping mapping) {
             Entries<Value> entries = mapping.entries();

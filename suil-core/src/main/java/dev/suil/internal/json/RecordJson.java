@@ -10,14 +10,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes Java records as JSON objects with the names of their components. Null components are left out. Jackson's
+ * Writes Java records as JSON objects with the component names as keys. Null components are left out. Jackson's
  * databind could do this too, but it takes longer to load than a run with nothing to do.
  */
 public final class RecordJson {
 
     private RecordJson() {}
 
-    /** The JSON of {@code record} on one line, without a line break at the end. */
+    /** Returns {@code record} as JSON on one line, without a line break at the end. */
     public static String line(Record record) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try {

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON of a {@link Run} in {@code config --json} and in {@code run.json}. */
+/** The JSON form of a {@link Run} in {@code config --json} and in {@code run.json}. */
 public final class RunJson {
 
     private RunJson() {}
 
-    /** The fields by name, in the order of the output. The values are strings, lists of strings and {@code true}. */
+    /** The fields by name, in output order. The values are strings, lists of strings and {@code true}. */
     public static Map<String, Object> of(Run run) {
         Map<String, Object> map = new LinkedHashMap<>();
         switch (run.kind()) {

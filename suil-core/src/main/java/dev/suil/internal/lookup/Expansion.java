@@ -13,7 +13,7 @@ import dev.suil.internal.problem.Problems;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Replaces the lookup markers in the data of a node by their values, and remembers the sources. Not thread-safe. */
+/** Replaces the lookup markers in a node's data with their values, and remembers the sources. Not thread-safe. */
 public final class Expansion {
 
     private final Lookups lookups;
@@ -23,7 +23,7 @@ public final class Expansion {
 
     /**
      * @param asking the node whose data is expanded
-     * @param problems receives the problems of its lookups
+     * @param problems receives the problems found in its lookups
      */
     public Expansion(Lookups lookups, String asking, Problems problems) {
         this.lookups = lookups;
@@ -31,7 +31,7 @@ public final class Expansion {
         this.problems = problems;
     }
 
-    /** The lookups so far that found values, in the order of the data. */
+    /** The lookups that have found values so far, in data order. */
     public List<NodeLookup> found() {
         return List.copyOf(found);
     }

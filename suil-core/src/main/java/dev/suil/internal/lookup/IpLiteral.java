@@ -7,7 +7,7 @@ public final class IpLiteral {
 
     private IpLiteral() {}
 
-    /** Whether {@code text} is an address of {@code family}. Always true for {@link Ip#ANY}. */
+    /** Whether {@code text} is an address in the given {@code family}. Always true for {@link Ip#ANY}. */
     public static boolean is(String text, Ip family) {
         int slash = text.indexOf('/');
         String address = slash < 0 ? text : text.substring(0, slash);

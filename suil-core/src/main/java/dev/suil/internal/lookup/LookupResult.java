@@ -74,7 +74,7 @@ record LookupResult(SeenNode node, List<Value> values, List<Refused> refused) {
         return item instanceof Secret && marker.ip() != Ip.ANY ? Reason.IP : null;
     }
 
-    /** The result for an explanation, with the values that were left out and the reasons. */
+    /** Returns this result as part of an explanation, including which values were skipped and why. */
     LookupAnswer answer(LookupMarker marker) {
         List<Skip> skips = new ArrayList<>();
         Written value = at(node, marker.field(), new ArrayList<>());

@@ -67,7 +67,7 @@ public final class Lookups {
         return new Lookups(() -> nodes, osLayers, this);
     }
 
-    /** The same lookups, with a new version of {@code node}. */
+    /** Returns a copy that uses the given version of {@code node}. */
     public Lookups with(SeenNode node) {
         return new Lookups(
                 () -> seen.get().stream()
@@ -105,7 +105,8 @@ public final class Lookups {
      * @param all the values of all nodes, in order
      * @param sources the names of the nodes that have values
      * @param starts the position in {@code all} of the first value of each node
-     * @param clean whether no value is refused and no node has problems, so that the single results need no check
+     * @param clean whether no value is refused and no node has problems, so that the individual results need not be
+     *     checked
      */
     private record Gathered(
             Map<String, LookupResult> found,
@@ -179,15 +180,15 @@ public final class Lookups {
         return new Gathered(found, List.copyOf(all), List.copyOf(sources), starts, clean);
     }
 
-    /** The names of the nodes that have a value for {@code marker} of the node {@code asking}. */
+    /** The names of the nodes that supply a value when the node {@code asking} looks up {@code marker}. */
     public List<String> sources(LookupMarker marker, String asking) {
         return gathered(marker).sources(marker.self(), asking);
     }
 
     /**
-     * The names of {@code nodes} that have a value for {@code marker} of the node {@code asking}, or may have one. A
-     * value may be in a file that cannot be read, or in an OS layer if the OS is unknown. Nodes that no longer exist
-     * are left out.
+     * The names in {@code nodes} that supply, or may supply, a value when the node {@code asking} looks up
+     * {@code marker}. A value may be in a file that cannot be read, or in an OS layer if the OS is unknown. Nodes that
+     * no longer exist are left out.
      */
     public List<String> mayHave(LookupMarker marker, String asking, Set<String> nodes) {
         Glob names = Glob.of(marker.nodes());
@@ -202,8 +203,8 @@ public final class Lookups {
     }
 
     /**
-     * Returns the values for {@code marker} of the node {@code asking}. Reports values that cannot be looked up as
-     * problems of {@code asking}, at the marker.
+     * Returns the values for {@code marker} in the node {@code asking}. Reports values that cannot be looked up at the
+     * marker, against that node.
      */
     List<Value> values(LookupMarker marker, String asking, KeyPath path, Problems problems) {
         Gathered gathering = gathered(marker);
@@ -253,7 +254,8 @@ public final class Lookups {
     }
 
     /**
-     * The answers of all searched nodes to {@code marker} of the node {@code asking}, by name, also of skipped ones.
+     * Returns each searched node's answer to {@code marker} in the node {@code asking}, sorted by name. Includes
+     * skipped nodes.
      */
     public List<LookupAnswer> answers(LookupMarker marker, String asking) {
         Glob names = Glob.of(marker.nodes());
@@ -269,7 +271,7 @@ public final class Lookups {
     }
 
     /**
-     * Returns why {@code marker} of the node {@code asking} does not read {@code node}; null if it does.
+     * Returns why {@code marker} in the node {@code asking} does not read {@code node}; null if it does.
      *
      * @param names the glob of the marker
      */
@@ -293,7 +295,7 @@ public final class Lookups {
     /** Explains why a lookup finds nothing, and how to fix it. The same for every node that has the marker. */
     private record EmptyLookup(LookupMarker marker, String message, String hint) {
 
-        /** @param lookups the lookups that found nothing for {@code marker} of the node {@code asking} */
+        /** @param lookups the lookups that found nothing for {@code marker} in the node {@code asking} */
         static EmptyLookup of(LookupMarker marker, String asking, Lookups lookups) {
             String wanted = marker.field() + filter(marker);
             String message = lookups.searchesWorkspace()
@@ -396,7 +398,7 @@ public final class Lookups {
     }
 
     /**
-     * A lookup of a resolved node, and the nodes from which its values came.
+     * A lookup in a resolved node, and the nodes that supplied its values.
      *
      * @param path the path of the marker in the node's data; several markers in one list have the same path
      * @param marker as written

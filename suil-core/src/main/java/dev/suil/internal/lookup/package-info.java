@@ -1,4 +1,4 @@
-/** Expands {@code !LOOKUP} markers, with which one node reads values from other nodes. */
+/** Expands {@code !LOOKUP} markers, which let one node read values from other nodes. */
 @NullMarked
 package dev.suil.internal.lookup;
 

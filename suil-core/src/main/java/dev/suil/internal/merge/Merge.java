@@ -27,8 +27,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges one tree over another. The result has no merge tags, but still has lookup markers. If a tag is used wrongly,
- * this is a problem, and the lower value is kept.
+ * Merges one tree over another. The result has no merge tags, but still has lookup markers. A misused tag is reported,
+ * and the lower value is kept.
  *
  * <table>
  * <caption>The result for two values</caption>
@@ -167,7 +167,7 @@ public final class Merge {
         return new ArrayList<>(merged.values().stream().filter(Objects::nonNull).toList());
     }
 
-    /** The items by name, in order. Items without a name, and repeated names, are reported and left out. */
+    /** The items by name, in order. Items without a name, and duplicate names, are reported and left out. */
     private Map<String, Written> named(List<? extends Written> items) {
         Map<String, Written> named = new LinkedHashMap<>();
         for (Written item : items) {
@@ -263,7 +263,7 @@ public final class Merge {
                 : null;
     }
 
-    /** A mapping of {@code entries}; a {@link Value} if all of them are. */
+    /** Creates a mapping from {@code entries}. The result is a {@link Value} if every entry is one. */
     private static Written mapping(Entries<Written> entries, Written at) {
         for (int i = 0; i < entries.size(); i++) {
             if (!(entries.value(i) instanceof Value)) {

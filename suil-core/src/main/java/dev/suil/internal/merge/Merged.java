@@ -31,7 +31,7 @@ public final class Merged {
         this.warnings = warnings;
     }
 
-    /** The result without layers. */
+    /** The empty result, before any layer is merged. */
     public static Merged nothing() {
         return new Merged(Entries.empty(), List.of(), List.of());
     }
@@ -50,7 +50,7 @@ public final class Merged {
                 : Stream.concat(below.stream(), above.stream()).toList();
     }
 
-    /** The same data with additional problems. */
+    /** Returns a copy with additional problems. */
     public Merged with(List<Problem> more) {
         return more.isEmpty() ? this : new Merged(data, joined(problems, more), warnings);
     }
@@ -60,7 +60,7 @@ public final class Merged {
         return data;
     }
 
-    /** The problems of the layers and of merging them. */
+    /** The problems found while reading and merging the layers. */
     public List<Problem> problems() {
         return problems;
     }
@@ -73,7 +73,10 @@ public final class Merged {
     /** Finds strings that look like templates or encrypted values. The host would get them unchanged. */
     private static final class SuspiciousStrings {
 
-        /** Jinja or Hiera. Apache and curl also use percent signs with braces, so only Hiera's own words count. */
+        /**
+         * Matches Jinja or Hiera syntax. Apache and curl also use percent signs with braces, so only Hiera's own
+         * keywords count.
+         */
         private static final Pattern TEMPLATE =
                 Pattern.compile("\\{[{%]|%\\{(?:(?:lookup|alias|hiera)\\(|(?:facts|trusted)\\.|::)");
 
@@ -82,7 +85,7 @@ public final class Merged {
 
         private SuspiciousStrings() {}
 
-        /** Returns a warning for each of these strings. */
+        /** Returns a warning for each suspicious string in {@code layer}. */
         static List<Problem> find(Layer layer) {
             SuspiciousStrings search = new SuspiciousStrings();
             search.entries(layer.data());

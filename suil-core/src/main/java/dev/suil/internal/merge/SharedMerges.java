@@ -28,7 +28,7 @@ public final class SharedMerges {
         }
     }
 
-    /** The result without layers, with which all nodes start. Must always be the same object. */
+    /** The empty result that every node starts from. Must always be the same object. */
     public Merged nothing() {
         return nothing;
     }

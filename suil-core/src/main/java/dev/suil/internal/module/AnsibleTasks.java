@@ -5,7 +5,7 @@ import dev.suil.internal.text.Messages;
 import java.util.List;
 import java.util.Optional;
 
-/** Hints for users who write an item like a task of Ansible: what to write here instead. */
+/** Suggests suil equivalents to users who write an item like an Ansible task. */
 final class AnsibleTasks {
     private AnsibleTasks() {}
 
@@ -14,7 +14,7 @@ final class AnsibleTasks {
         return module.substring(module.lastIndexOf('.') + 1);
     }
 
-    /** What to write instead of a module of Ansible. */
+    /** The suil equivalent of an Ansible module. */
     static Optional<String> type(String module) {
         return Optional.ofNullable(
                         switch (shortName(module)) {
@@ -38,7 +38,7 @@ final class AnsibleTasks {
                 .map(AnsibleTasks::write);
     }
 
-    /** What to do with an unknown field of an item that can have the {@code known} fields. */
+    /** A hint for an unknown field in an item whose valid fields are {@code known}. */
     static String field(String name, String value, List<String> known) {
         List<String> same = switch (name) {
             case "loop", "with_items", "with_dict", "with_list" -> List.of("each");
@@ -71,7 +71,7 @@ final class AnsibleTasks {
         };
     }
 
-    /** What to do with an unknown key at the top of a {@code module.yaml}. */
+    /** A hint for an unknown top-level key in a {@code module.yaml}. */
     static String topKey(String name) {
         return switch (name) {
             case "serial", "require", "requires" -> field(name, "", List.of());

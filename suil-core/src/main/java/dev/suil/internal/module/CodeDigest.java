@@ -24,7 +24,7 @@ final class CodeDigest {
         }
     }
 
-    /** {@code sha256:} and the digest of the files {@code paths} of {@code module}, which must be sorted. */
+    /** Returns {@code sha256:} followed by the digest of the given module files. {@code paths} must be sorted. */
     static String of(ModuleFolder module, List<String> paths) throws IOException {
         return "sha256:" + new CodeDigest().files(module, paths).hex();
     }
@@ -36,7 +36,7 @@ final class CodeDigest {
             Optional<byte[]> content = module.files().read(file);
             if (content.isPresent()) {
                 digest.update(content.get());
-                // the length after the content: otherwise the end of one file could look like the start of the next
+                // add the length after the content: otherwise the end of one file could look like the start of the next
                 digest.update(ByteBuffer.allocate(Long.BYTES).putLong(0, content.get().length));
             } else {
                 text(Files.isSymbolicLink(file) ? Files.readSymbolicLink(file).toString() : "");

@@ -4,10 +4,10 @@ import dev.suil.data.Mapping;
 import dev.suil.problem.Problem;
 import java.util.List;
 
-/** The rules for the configuration of a module. */
+/** The rules for a module's configuration. */
 interface Configuration {
 
-    /** All problems of {@code configuration}, each at the place of the wrong value in the data. */
+    /** Returns all problems in {@code configuration}, each located at the invalid value in the data. */
     List<Problem> problems(Mapping configuration);
 
     /** Accepts everything; for a module without a schema. */

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@code module.yaml} defines for its items: the facts that it asks the host for, and its variables.
+ * The host facts and variables that a {@code module.yaml} defines for its items.
  *
  * @param assumed facts to use instead of the host's answers; null to use the answers
  */
@@ -31,7 +31,7 @@ record Definitions(
         List<ModuleVariable> vars,
         @Nullable Map<String, @Nullable Object> assumed) {
 
-    /** The names that items can use outside of an {@code each}. */
+    /** The names that items can use outside an {@code each}. */
     VariableNames names(Mapping configuration) {
         return withoutVars(configuration)
                 .with(vars.stream().map(ModuleVariable::name).toList());
@@ -43,7 +43,7 @@ record Definitions(
         return scope.names(configuration).with(ModuleScope.FACTS, names);
     }
 
-    /** The problems with unknown names in the definitions themselves. */
+    /** Checks the definitions themselves for unknown names. */
     List<Problem> check(Mapping configuration) {
         List<Problem> problems = new ArrayList<>();
         VariableNames known = withoutVars(configuration);
@@ -96,7 +96,7 @@ record Definitions(
         return define(beforeFacts(), scope.variables(names(configuration), configuration, node, null, Secret::digest));
     }
 
-    /** The values of the facts; null for what does not exist or was not read. */
+    /** The fact values. A value is null if its subject does not exist or the fact was not read. */
     Map<String, @Nullable Object> values(Mapping configuration, NodeContext node, Problems problems) {
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         if (assumed != null) {
@@ -128,7 +128,7 @@ record Definitions(
         return define(vars, scope.variables(names(configuration), configuration, node, values, reveal));
     }
 
-    /** Renders the variables in order. If one cannot be rendered, that is a problem only for what uses it. */
+    /** Renders the variables in order. A rendering error is reported only where the variable is used. */
     private static Variables define(List<ModuleVariable> vars, Variables variables) {
         Variables defined = variables;
         for (ModuleVariable one : vars) {

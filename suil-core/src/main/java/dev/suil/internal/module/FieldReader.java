@@ -39,7 +39,7 @@ record FieldReader(Templates templates, Problems problems) {
         return well ? Optional.of(new Texts(parts, value instanceof Sequence, value.origin(), path)) : Optional.empty();
     }
 
-    /** The field {@code key}, names with values: a mapping, or strings {@code NAME=value}. */
+    /** Reads the field {@code key} as name-value pairs: either a mapping or {@code NAME=value} strings. */
     Optional<Texts> variables(Entries<Value> entries, String key, KeyPath parent) {
         if (!(entries.get(key) instanceof Mapping mapping)) {
             return texts(entries, key, parent).map(Texts::asVariables);
@@ -87,7 +87,7 @@ record FieldReader(Templates templates, Problems problems) {
                 : Messages.text("FieldReader.quoteList");
     }
 
-    /** Whether {@code value} is what remains of double braces without quotes, which already are a problem. */
+    /** Whether {@code value} results from unquoted double braces, which have already been reported. */
     boolean isReported(Value value) {
         return value instanceof Mapping mapping
                 && mapping.entries().isEmpty()

@@ -34,7 +34,7 @@ record ItemReader(
 
     static final KeyPath RESOURCES = KeyPath.of("resources");
 
-    /** Reads the items of a list. A problem in one item does not hide the problems of others. */
+    /** Reads the items of a list. A problem in one item does not hide the problems in the others. */
     List<YamlItem> read(@Nullable Value value) {
         List<YamlItem> items = new ArrayList<>();
         if (value instanceof Sequence sequence) {
@@ -117,10 +117,10 @@ record ItemReader(
     }
 
     /**
-     * The values of the fields that the item has. Unknown fields are problems.
+     * Reads the fields that the item sets, and reports unknown ones.
      *
      * @param own the key that says what kind of item it is
-     * @param what the item's name in problems
+     * @param what the item's name in messages
      */
     private Map<String, Texts> given(Entries<Value> entries, String own, List<RecordField> fields, String what) {
         Map<String, Texts> given = new LinkedHashMap<>();
@@ -149,7 +149,10 @@ record ItemReader(
         return given;
     }
 
-    /** The type whose name is a key. Another type can have a field of that name: a cron job has a {@code user}. */
+    /**
+     * Finds the resource type named by one of the keys. A type name can also be a field of another type. For example, a
+     * cron job has a {@code user} field.
+     */
     private @Nullable TypeRecord type(Mapping mapping) {
         Entries<Value> entries = mapping.entries();
         List<TypeRecord> candidates = new ArrayList<>();

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
  * A module written in Java.
  *
  * @param types the resource types by name
- * @param module supplies the module: a new object for each declaration, so that no state passes from node to node; only
- *     a module of the program itself is always the same object
+ * @param module supplies a new instance for each declaration, so that no state passes from node to node; only an
+ *     instance passed in by the calling program is reused
  */
 record JavaModule(
         String digest,
@@ -67,7 +67,7 @@ record JavaModule(
                         List.of(new Rendering("", new ModuleContent(folder, templates, variables).template(template))));
     }
 
-    /** A question to the module's code. */
+    /** A call into the module's code. */
     private interface Question<T> {
         T ask(Module<Object> code, Object configuration, Variables variables, Problems problems);
     }
@@ -106,7 +106,7 @@ record JavaModule(
         return answer.orElseThrow();
     }
 
-    /** Empty only if there are problems. */
+    /** Calls the module's code. The result is empty only if problems were reported. */
     private <T> Optional<T> answer(
             Mapping configuration,
             Function<Secret, String> reveal,
@@ -151,7 +151,10 @@ record JavaModule(
         e.problems().forEach(problem -> problems.add(ModuleContent.placed(problem, place)));
     }
 
-    /** The problem for an exception of the module's code, whose message may contain any value, even a secret. */
+    /**
+     * Converts an exception from module code to a problem. The exception's message may contain any value, even a
+     * secret.
+     */
     private Problem failed(Throwable thrown, Variables variables) {
         boolean wraps = thrown instanceof IllegalStateException || thrown instanceof ExceptionInInitializerError;
         Throwable cause = wraps && thrown.getCause() != null ? thrown.getCause() : thrown;
@@ -166,14 +169,14 @@ record JavaModule(
         return variables.confidential() ? problem.withHint(Messages.text("JavaModule.messageMayHoldSecret")) : problem;
     }
 
-    /** Contains neither code nor templates, because they can be confidential. */
+    /** Omits code and templates, because they can be confidential. */
     @Override
     public String toString() {
         return "module " + name() + " " + digest;
     }
 
     /**
-     * Finds the line of a Java module where something happened.
+     * Maps stack frames to source lines in a Java module.
      *
      * @param sources the module's sources; empty if it consists of jars
      * @param loader the class loader of the module
@@ -212,7 +215,7 @@ record JavaModule(
             }
             int dot = className.lastIndexOf('.');
             String path = (dot < 0 ? "" : className.substring(0, dot).replace('.', '/') + "/") + file;
-            // the folder of a source need not match its package
+            // a source file's folder need not match its package
             return Stream.of(path, file)
                     .flatMap(end -> sources.stream().filter(source -> source.equals(end) || source.endsWith("/" + end)))
                     .findFirst()

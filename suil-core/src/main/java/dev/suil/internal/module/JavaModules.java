@@ -43,7 +43,7 @@ record JavaModules(
         ModuleScope scope,
         Configuration check) {
 
-    /** A module that consists of Java sources. They are compiled if the cache does not have their classes. */
+    /** Loads a module from Java sources, compiling them unless their classes are cached. */
     Optional<LoadedModule> ofSources(List<String> sources, Problems problems) throws IOException {
         ClassPath classPath = ClassPath.ofProcess(Module.class);
         String key = new CodeDigest()
@@ -61,7 +61,7 @@ record JavaModules(
         return classes.scan(compiled.get(), problems).map(module -> loaded(module, sources, classes.loader()));
     }
 
-    /** A module in jars; empty if they only have resource types for other modules, or if there are problems. */
+    /** Loads a module from jars. Returns empty if the jars only provide resource types, or if there are problems. */
     Optional<LoadedModule> ofJars(List<String> jars, Problems problems) throws IOException {
         ModuleClasses classes = ModuleClasses.in(folder, jars);
         return classes.hasTypesAlone()
@@ -69,7 +69,7 @@ record JavaModules(
                 : classes.service(problems).map(module -> loaded(module, List.of(), classes.loader()));
     }
 
-    /** A module that the program passes as an object. */
+    /** Wraps a module instance passed in by the calling program. */
     LoadedModule ofProgram(Module<?> module) {
         return loaded(() -> module, List.of(), module.getClass().getClassLoader());
     }
@@ -79,16 +79,16 @@ record JavaModules(
         return new JavaModule(digest, folder, ModuleContent.templates(folder), places, types, module, scope, check);
     }
 
-    /** The resource types that jars of a module list. */
+    /** The resource types listed in a module's jars. */
     static List<TypeRecord> types(ModuleFolder folder, List<String> jars, Problems problems) throws IOException {
         return ModuleClasses.in(folder, jars).types(problems);
     }
 
     /**
-     * The classes of a Java module, in their own class loader below suil's. This separates modules from each other; it
-     * does not restrict what they may do.
+     * The classes of a Java module, in their own class loader, a child of suil's. This separates modules from each
+     * other; it does not restrict what they may do.
      *
-     * @param place the place for problems with the classes as a whole
+     * @param place where to report problems with the classes as a whole
      */
     private record ModuleClasses(URLClassLoader loader, Origin place) {
 
@@ -105,7 +105,10 @@ record JavaModules(
             return new ModuleClasses(new OwnFirst(urls.toArray(URL[]::new), Module.class.getClassLoader()), place);
         }
 
-        /** Looks in the module first: a program, such as its test, may have the same classes on its class path. */
+        /**
+         * Searches the module first, because the calling program (such as the module's test) may have the same classes
+         * on its class path.
+         */
         private static final class OwnFirst extends URLClassLoader {
 
             /** The packages that suil and its modules share. */
@@ -129,7 +132,7 @@ record JavaModules(
             }
         }
 
-        /** The only module among the classes below {@code folder}. The supplier makes a new object each time. */
+        /** Finds the single module class under {@code folder}. The supplier creates a new instance each time. */
         Optional<Supplier<Module<?>>> scan(Path folder, Problems problems) throws IOException {
             List<Constructor<?>> found = new ArrayList<>();
             List<String> unusable = new ArrayList<>();
@@ -257,10 +260,10 @@ record JavaModules(
     }
 
     /**
-     * A cache of compiled classes, by a digest of what they were compiled from. An entry appears completely or not at
-     * all, so that several processes can share a cache.
+     * A cache of compiled classes, keyed by a digest of the compiler's inputs. Entries are created atomically, so
+     * several processes can share a cache.
      *
-     * @param cache suil's cache folder; it is created when it is needed, and only its user can access it
+     * @param cache suil's cache folder; it is created when it is needed, and only its owner can access it
      */
     private record CompiledCache(Path cache) {
 
@@ -271,7 +274,7 @@ record JavaModules(
             boolean make(Path folder) throws IOException;
         }
 
-        /** The folder of {@code key}. If it does not exist, it is made first; empty if that failed. */
+        /** Returns the folder for {@code key}, creating it if needed. Returns empty if that fails. */
         public Optional<Path> get(String key, Maker maker) throws IOException {
             Path entry = cache.resolve("compiled").resolve(key);
             if (Files.isDirectory(entry)) {

@@ -189,7 +189,7 @@ final class JavaResources implements Resources {
             return this;
         }
 
-        /** The values without null, which a module may pass if its configuration has no value. */
+        /** Drops null values, which a module may pass for unset configuration keys. */
         private Texts.Rendered given(String field, String[] values) {
             List<String> given = values == null
                     ? List.of()

@@ -21,7 +21,7 @@ public interface LoadedModule {
     /** {@code sha256:...} of the module's code: everything in its folder except data, tests, Markdown and VCS files. */
     String digest();
 
-    /** The names of the resource types that the module uses; empty if they are unknown, as for a module in Java. */
+    /** The names of the resource types that the module uses; empty if they are unknown, as for a Java module. */
     default Set<String> usedTypes() {
         return Set.of();
     }
@@ -32,16 +32,16 @@ public interface LoadedModule {
     }
 
     /**
-     * The problems of the module with {@code configuration} on every host: values that its schema does not allow,
-     * unknown names in strings, conditions and templates, and missing files. They depend neither on the OS nor on the
-     * state of a host, and have no node. {@link #declare} reports them too.
+     * Finds the host-independent problems with {@code configuration}: schema violations, missing files, and unknown
+     * names in strings, conditions and templates. These do not depend on a host's OS or state, so they name no node.
+     * {@link #declare} reports them too.
      */
     default List<Problem> check(Mapping configuration) {
         return List.of();
     }
 
     /**
-     * Renders the file {@code template} of {@code templates/}, with digests instead of secrets: once for each resource
+     * Renders the file {@code template} in {@code templates/}, with digests instead of secrets: once for each resource
      * that uses it, or once on its own if no resource does.
      *
      * @throws dev.suil.SuilException if there is no such template, or it cannot be rendered
@@ -53,29 +53,29 @@ public interface LoadedModule {
     /**
      * The facts that must be in {@link NodeContext#facts} before {@link #declare} is called.
      *
-     * @throws dev.suil.SuilException if the configuration is wrong, with every problem found
+     * @throws dev.suil.SuilException if the configuration is invalid, with every problem found
      */
     default Set<Fact<?, ?>> probes(Mapping configuration, NodeContext node) {
         return Set.of();
     }
 
-    /** The facts of the host that the module uses by name: maps, lists, strings, numbers, booleans and null. */
+    /** The host facts that the module uses by name: maps, lists, strings, numbers, booleans and null. */
     default Map<String, @Nullable Object> facts(Mapping configuration, NodeContext node) {
         return Map.of();
     }
 
-    /** This module, but with {@code facts} as the result of {@link #facts}: it then does not ask the host. */
+    /** Returns a copy whose {@link #facts} returns {@code facts} without querying the host. */
     default LoadedModule assuming(Map<String, @Nullable Object> facts) {
         return this;
     }
 
     /**
-     * The resources that the module declares for a node. Called with the digests of secrets, and during an apply once
-     * more with their plain texts.
+     * The resources that the module declares for a node. Called once with secrets replaced by digests. An apply calls
+     * it again with the decrypted secrets.
      *
      * @param configuration the module's resolved configuration
      * @param reveal returns the string to use for a secret: {@link Secret#digest}, or its plain text
-     * @throws dev.suil.SuilException if the configuration or a template is wrong, with every problem found
+     * @throws dev.suil.SuilException if the configuration or a template is invalid, with every problem found
      */
     Declarations declare(Mapping configuration, Function<Secret, String> reveal, NodeContext node, boolean force);
 

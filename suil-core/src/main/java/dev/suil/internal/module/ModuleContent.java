@@ -121,7 +121,10 @@ record ModuleContent(ModuleFolder folder, Templates templates, Variables variabl
         }
     }
 
-    /** The problem of a missing file; empty if it exists, or if its name is invalid, which reading it reports. */
+    /**
+     * Returns a problem if the file is missing. Returns empty for an invalid name, which is reported when the file is
+     * read.
+     */
     static Optional<Problem> missing(ModuleFolder folder, String kind, String name) throws IOException {
         return !Names.isFilePath(name) || folder.read(kind, name).isPresent()
                 ? Optional.empty()
@@ -139,7 +142,7 @@ record ModuleContent(ModuleFolder folder, Templates templates, Variables variabl
                 : "'" + name.replace("\0", "\\0") + "'";
     }
 
-    /** Adds {@code place} to a problem: as its place if it has none, otherwise as the other place. */
+    /** Sets {@code place} as the problem's location, or as its secondary location if it already has one. */
     static Problem placed(Problem problem, @Nullable Origin place) {
         return problem.place() != null ? problem.withOther(place) : problem.withPlace(place);
     }

@@ -19,12 +19,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The folder of a module. Nothing outside of it is read, neither by a name with {@code ..} nor through a link.
+ * A module's folder. Nothing outside it is read, even through {@code ..} or a link.
  *
  * @param name the module's name
  * @param root the folder
- * @param shown the folder as problems show it: relative to the workspace if it is inside it
- * @param files reads the files, and keeps what it has read
+ * @param shown the folder as shown in messages: relative to the workspace if it is inside it
+ * @param files reads the files, and caches them
  */
 record ModuleFolder(String name, Path root, String shown, ReadOnce files) {
 
@@ -32,7 +32,7 @@ record ModuleFolder(String name, Path root, String shown, ReadOnce files) {
         return new ModuleFolder(home.name(), home.folder(), home.shown(), home.files());
     }
 
-    /** The place of the whole file {@code path} of the module. */
+    /** The location that refers to the module file {@code path} as a whole. */
     Origin place(String path) {
         return Origin.file(shown + "/" + path);
     }
@@ -63,7 +63,7 @@ record ModuleFolder(String name, Path root, String shown, ReadOnce files) {
         return Files.isRegularFile(file) && file.toRealPath().startsWith(root.toRealPath());
     }
 
-    /** The files below {@code folder}, relative to it and sorted. */
+    /** The files under {@code folder}, relative to it and sorted. */
     List<String> names(String folder) throws IOException {
         Path below = root.resolve(folder);
         return files.list(below, () -> Files.isDirectory(below) ? list(below, path -> true) : List.of());
@@ -74,7 +74,7 @@ record ModuleFolder(String name, Path root, String shown, ReadOnce files) {
         return files.list(root, () -> list(root, path -> isCode(path) && !FileTrees.isNixTree(root, Path.of(path))));
     }
 
-    /** Those of {@code paths} that are links to something outside of the module, or to nothing. */
+    /** Returns the {@code paths} that are broken links or that point outside the module. */
     List<String> leadingOut(List<String> paths) throws IOException {
         List<String> out = new ArrayList<>();
         for (String path : paths) {

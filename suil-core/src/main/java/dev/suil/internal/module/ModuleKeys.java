@@ -16,10 +16,10 @@ public final class ModuleKeys {
     /** The keys at the top level of the file. */
     public static final List<String> FILE = List.of("description", "facts", "vars", "resources", "handlers");
 
-    /** What a fact can ask for, with a description of its value. */
+    /** The kinds of fact, each with a description of its value. */
     public static final Map<String, String> FACTS = facts();
 
-    /** How the output of a command can be read. */
+    /** The formats in which command output can be parsed. */
     public static final List<String> OUTPUTS = List.of("text", "lines", "json");
 
     private static Map<String, String> facts() {

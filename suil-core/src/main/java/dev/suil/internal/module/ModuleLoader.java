@@ -82,9 +82,9 @@ public final class ModuleLoader {
     /**
      * The result of loading modules.
      *
-     * @param modules by name, in the order of the names, without those that have only data
-     * @param broken the names of the modules with problems; {@code modules} has them as far as they could be read
-     * @param problems the problems of all modules
+     * @param modules the modules by name, in the requested order, excluding data-only modules
+     * @param broken the names of the modules with problems; {@code modules} contains the parts that could be read
+     * @param problems the problems found in all modules
      * @param complete whether all Java code was loaded; if not, some modules declare nothing
      */
     public record Loaded(
@@ -101,8 +101,8 @@ public final class ModuleLoader {
     /**
      * Loads modules.
      *
-     * @return by name, in the order of the names, without those that have only data
-     * @throws SuilException if any module cannot be loaded, with every problem of all of them
+     * @return the modules by name, in the requested order, excluding data-only modules
+     * @throws SuilException if any module cannot be loaded; lists the problems in all modules
      */
     public Map<String, LoadedModule> loadAll(Collection<String> names) {
         Loaded loaded = load(names, true);
@@ -111,9 +111,9 @@ public final class ModuleLoader {
     }
 
     /**
-     * Loads those of {@code names} that can be loaded.
+     * Loads as many of the named modules as possible.
      *
-     * @param java whether to load Java code; if not, a module in Java can only be checked
+     * @param java whether to load Java code; if not, a Java module can only be checked
      */
     public Loaded load(Collection<String> names, boolean java) {
         Problems problems = new Problems();
@@ -142,10 +142,10 @@ public final class ModuleLoader {
     }
 
     /**
-     * What modules that are loaded together have in common.
+     * The state shared by modules that are loaded together.
      *
      * @param types the resource types that they can use
-     * @param complete whether these are all types; if not, there may be others in jars that are not loaded
+     * @param complete whether {@code types} is complete; if not, there may be others in jars that are not loaded
      * @param java whether to load Java code
      */
     private record Loading(Map<String, TypeRecord> types, boolean complete, boolean java, Problems problems) {}
@@ -158,7 +158,7 @@ public final class ModuleLoader {
         }
     }
 
-    /** Those of {@code names} that contain jars: with a module, with resource types for others, or with both. */
+    /** Returns the named modules that contain jars. A jar may provide a module, resource types, or both. */
     public Set<String> withJars(Collection<String> names) {
         Set<String> found = new LinkedHashSet<>();
         for (String name : names) {
@@ -173,7 +173,7 @@ public final class ModuleLoader {
         return homes.find(name, problems).map(ModuleFolder::of);
     }
 
-    /** The other modules that {@code names} require, directly or not. Their resource types can be used. */
+    /** The other modules that {@code names} require, directly or indirectly. Their resource types can be used. */
     private Set<String> required(Collection<String> names) {
         WorkspaceFiles files = new WorkspaceFiles(homes, List.of());
         Set<String> known = new LinkedHashSet<>(names);
@@ -191,7 +191,7 @@ public final class ModuleLoader {
         return known;
     }
 
-    /** Adds the resource types in the jars of a module: every module that is loaded with it can use them. */
+    /** Adds the resource types from a module's jars. All modules loaded with it can use them. */
     private void addTypes(ModuleFolder folder, Map<String, TypeRecord> all, Problems problems) {
         try {
             List<String> jars =
@@ -260,13 +260,13 @@ public final class ModuleLoader {
         }
     }
 
-    /** A problem for each link in the folder of a module that leads out of it, also in data and tests. */
+    /** Returns a problem for each link that points outside the module's folder, including links in data and tests. */
     public static List<Problem> leadingOut(ModuleHomes.Home home) throws IOException {
         ModuleFolder folder = ModuleFolder.of(home);
         return leadingOut(folder, folder.names("."));
     }
 
-    /** A link must not lead out of the module, because its target would become part of the module. */
+    /** A link must not point outside the module, because its target would become part of the module. */
     private static List<Problem> leadingOut(ModuleFolder folder, List<String> paths) throws IOException {
         String message = Messages.text("WorkspaceFiles.linkModuleMustPoint");
         return folder.leadingOut(paths).stream()
@@ -274,7 +274,7 @@ public final class ModuleLoader {
                 .toList();
     }
 
-    /** Requires a commit for Java code from a repository: a tag can move to other code, a commit cannot. */
+    /** Requires Java code from a repository to be pinned to a commit, because a tag can be moved. */
     private boolean check(ModuleFolder folder, List<String> java, Problems problems) {
         Optional<ModuleSource> unpinned = modules.all().entrySet().stream()
                 .filter(source -> ModulesFile.module(source.getKey()).equals(folder.name()))
@@ -321,7 +321,7 @@ public final class ModuleLoader {
         return problems.list().size() > before && !readable ? Optional.empty() : module;
     }
 
-    /** A module in Java whose code is not loaded. It is only checked against its schema, and declares nothing. */
+    /** A Java module whose code is not loaded. It is only checked against its schema, and declares nothing. */
     private record CheckedModule(String name, String digest, Configuration rules) implements LoadedModule {
 
         @Override

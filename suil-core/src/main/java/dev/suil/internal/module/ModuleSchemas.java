@@ -54,8 +54,8 @@ public final class ModuleSchemas {
     }
 
     /**
-     * {@code directory} with the types of JSON: a word such as {@code no} becomes a boolean if the schema of the module
-     * requires one. Only the schemas of modules that have such words are read.
+     * Returns the given {@link Directory} with JSON types: a word such as {@code no} becomes a boolean if the module's
+     * schema requires one. A schema is read only if its module's data has such words.
      */
     public static Directory typed(OpenWorkspace workspace, Directory directory) {
         Map<String, Optional<ConfigSchema>> schemas = new HashMap<>();

@@ -29,21 +29,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The names that strings, expressions and templates of a module can use: the keys of its configuration, {@code node},
- * {@code os}, {@code host} and {@code facts}, and in an {@code each} also {@code item} and {@code key}. These words win
- * over keys of the same name.
+ * {@code os}, {@code host} and {@code facts}, and in an {@code each} also {@code item} and {@code key}. These built-in
+ * names take precedence over keys of the same name.
  *
  * @param keys the keys that the configuration may have
  * @param schema the schema of the configuration; null for none
  */
 record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
 
-    /** The keywords of a schema whose schemas apply to the same value as the schema itself. */
+    /** The schema keywords whose subschemas apply to the same value as the parent schema. */
     private static final List<String> PARTS = List.of("allOf", "anyOf", "oneOf", "if", "then", "else");
 
-    /** How many references are followed. A limit is needed because a schema may refer to itself. */
+    /** The maximum number of references to follow. A limit is needed because a schema may refer to itself. */
     private static final int MOST_REFERENCES = 8;
 
-    /** The names that exist only inside of an {@code each}. */
+    /** The names that exist only inside an {@code each}. */
     static final List<String> OF_EACH = List.of("item", "key");
 
     static final String FACTS = "facts";
@@ -91,7 +91,7 @@ record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
         return described;
     }
 
-    /** The names that can be used with {@code configuration}, outside of an {@code each}. */
+    /** The names that can be used with {@code configuration}, outside an {@code each}. */
     VariableNames names(Mapping configuration) {
         Set<String> all = new LinkedHashSet<>(keys);
         all.addAll(configuration.entries().keys());

@@ -21,10 +21,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A variable under {@code vars} of a {@code module.yaml}.
+ * A variable under {@code vars} in a {@code module.yaml}.
  *
  * @param value the value, whose strings are rendered with {@code texts}
- * @param texts the compiled strings by place, since each scalar has its own place
+ * @param texts the compiled strings by location, since each scalar has its own location
  */
 record ModuleVariable(String name, Value value, Map<Origin, Text> texts) {
 

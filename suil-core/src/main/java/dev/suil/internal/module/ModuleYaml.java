@@ -65,7 +65,7 @@ record ModuleYaml(
      * Reads the file. If there are problems, it returns everything that could be read.
      *
      * @param types the resource types by name
-     * @param complete whether these are all types; if not, items of unknown types are left out
+     * @param complete whether {@code types} is complete; if not, items of unknown types are left out
      */
     static ModuleYaml read(
             byte[] bytes,
@@ -172,7 +172,7 @@ record ModuleYaml(
         return value instanceof Scalar scalar && scalar.isNull();
     }
 
-    /** Reads {@code facts} and {@code vars} of a {@code module.yaml}, whose names its items can use. */
+    /** Reads the {@code facts} and {@code vars} sections of a {@code module.yaml}, which define names for its items. */
     private record DefinitionReader(Templates templates, FieldReader fields, Problems problems) {
 
         private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*");

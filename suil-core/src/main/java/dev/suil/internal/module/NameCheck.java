@@ -24,7 +24,10 @@ final class NameCheck {
     private final ModuleFolder folder;
     private final Templates templates;
     private final ModuleYaml yaml;
-    /** The problems by the known names. Most nodes configure a module with the same keys, and share an entry. */
+    /**
+     * The problems, cached by the set of known names. Most nodes configure a module with the same keys, so they share
+     * an entry.
+     */
     private final Map<VariableNames, List<Problem>> found = new ConcurrentHashMap<>();
 
     NameCheck(ModuleFolder folder, Templates templates, ModuleYaml yaml) {
@@ -33,7 +36,7 @@ final class NameCheck {
         this.yaml = yaml;
     }
 
-    /** The problems if {@code known} are the names that can be used outside of an {@code each}. */
+    /** Returns the problems, given the {@code known} names that are available outside an {@code each}. */
     List<Problem> with(VariableNames known) {
         return found.computeIfAbsent(known, names -> new Search().all(names));
     }

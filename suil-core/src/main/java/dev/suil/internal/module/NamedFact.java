@@ -23,7 +23,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fact of the host that a {@code module.yaml} names under {@code facts}.
+ * A host fact declared under {@code facts} in a {@code module.yaml}.
  *
  * @param about the path, the name or the command; null for users
  * @param users the condition that selects users; null for all users, and for other kinds
@@ -37,7 +37,7 @@ record NamedFact(
         @Nullable Expression users,
         Origin place) {
 
-    /** What a fact can ask for. The names in lower case are the keys in {@code module.yaml}. */
+    /** The kinds of fact. Their lowercase names are the keys in {@code module.yaml}. */
     enum Kind {
         PATH,
         PACKAGE,
@@ -50,7 +50,7 @@ record NamedFact(
         }
     }
 
-    /** How the output of a command is read. */
+    /** How command output is parsed. */
     enum Output {
         TEXT,
         LINES,
@@ -65,7 +65,7 @@ record NamedFact(
         return KeyPath.of("facts", name);
     }
 
-    /** The question for the host; empty if it is invalid. */
+    /** Returns the host query, or empty if it is invalid. */
     Optional<HostQuery<?>> query(Variables variables, NodeContext node, Problems problems) {
         if (about == null) {
             return Optional.of(HostQuery.users());

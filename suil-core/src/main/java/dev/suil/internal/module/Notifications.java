@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The names that {@code notify} can use: {@code reload SERVICE}, {@code restart SERVICE}, {@code reboot}, a handler of
- * the module itself, and {@code module/handler} for a handler of another module.
+ * The names that {@code notify} can use: {@code reload SERVICE}, {@code restart SERVICE}, {@code reboot}, one of the
+ * module's own handlers, and {@code module/handler} for a handler in another module.
  *
  * @param own the names of the module's own handlers
  */
@@ -22,7 +22,7 @@ record Notifications(Set<String> own) {
         own = Set.copyOf(own);
     }
 
-    /** A hint if {@code name} is not valid. Handlers of other modules are unknown here, and not checked. */
+    /** Returns a hint if {@code name} is not valid. Handlers in other modules are unknown here, and not checked. */
     Optional<String> refuse(String name) {
         if (own.contains(name) || name.equals("reboot") || isOfService(name) || isOther(name)) {
             return Optional.empty();

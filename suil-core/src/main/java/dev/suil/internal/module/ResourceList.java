@@ -44,8 +44,8 @@ record ResourceList(
     /**
      * Adds the resources of an item.
      *
-     * @param place the item's place; null if it is not known
-     * @param about the value of the key that is the type's name
+     * @param place the item's location; null if it is not known
+     * @param about the value of the key that names the type
      * @param fields the other fields
      */
     void add(

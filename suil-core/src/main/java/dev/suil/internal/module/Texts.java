@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of a field of {@code module.yaml}: one string, or a list of strings.
+ * The value of a field in {@code module.yaml}: one string, or a list of strings.
  *
  * @param parts the compiled strings
  * @param list whether it is written as a list
@@ -44,7 +44,7 @@ record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) {
             texts = List.copyOf(texts);
         }
 
-        /** These strings as a data value with the place {@code place}. */
+        /** Converts these strings to a data value located at {@code place}. */
         Value value(Origin place) {
             List<Value> items =
                     texts.stream().<Value>map(text -> Scalar.text(text, place)).toList();
@@ -73,7 +73,10 @@ record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) {
         return Optional.of(new Rendered(texts, isList));
     }
 
-    /** The same strings as environment variables: each is {@code NAME=value}, or an expression for several. */
+    /**
+     * Returns a copy that treats the strings as environment variables. Each is {@code NAME=value}, or an expression
+     * that yields several variables.
+     */
     Texts asVariables() {
         return new Texts(parts.stream().<Text>map(Text.Assignments::new).toList(), list, place, path);
     }
@@ -89,7 +92,10 @@ record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) {
         }
     }
 
-    /** Adds the item's path to a problem in the same file, or its place to a problem in a template. */
+    /**
+     * Adds the item's path to a problem that is in the same file. For a problem in a template, adds the item's location
+     * instead.
+     */
     static Problem placed(Problem problem, Origin place, KeyPath path) {
         boolean here =
                 problem.place() != null && place.file().equals(problem.place().file());

@@ -17,11 +17,11 @@ sealed interface YamlItem {
     /**
      * The keys that every item can have. In a group they apply to every item of the group.
      *
-     * @param each the values to repeat the item for; null for once
-     * @param when the condition; null for always
+     * @param each the values to repeat the item for; null if it is not repeated
+     * @param when the condition; null if unconditional
      * @param notifies the handlers to run when it changes; null for none
      * @param as the user that its operations run as; null for root
-     * @param optional whether a failure is only a warning; null for no
+     * @param optional whether a failure is only a warning; null means false
      */
     record Common(
             @Nullable Each each,
@@ -30,19 +30,19 @@ sealed interface YamlItem {
             @Nullable Texts as,
             @Nullable Texts optional) {
 
-        /** Whether its condition uses {@code item} or {@code key} of its own {@code each}. */
+        /** Whether its condition uses {@code item} or {@code key} from its own {@code each}. */
         boolean asksOfEach() {
             return each != null && when != null && !Collections.disjoint(when.names(), ModuleScope.OF_EACH);
         }
     }
 
-    /** An expression whose value is a list or a mapping, with its place. */
+    /** An expression whose value is a list or a mapping, with its location. */
     record Each(Expression items, Origin place) {}
 
     /**
      * A resource, or several of one type.
      *
-     * @param place the place of the key that is the type's name
+     * @param place the location of the key that names the type
      * @param names the value of that key
      * @param fields the other fields by name, in order
      */

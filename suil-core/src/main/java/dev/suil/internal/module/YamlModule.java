@@ -78,7 +78,7 @@ record YamlModule(
 
     @Override
     public Set<Fact<?, ?>> probes(Mapping configuration, NodeContext node) {
-        return definitions.reads(configuration, node, new Problems()); // declaring reports the problems
+        return definitions.reads(configuration, node, new Problems()); // declare() reports the problems
     }
 
     @Override
@@ -170,7 +170,7 @@ record YamlModule(
     /**
      * The operation of a handler; empty if there are problems.
      *
-     * @param scope returns the variables, for a function that returns the string to use for a secret
+     * @param scope builds the variables, given a function that converts secrets to strings
      */
     private static Optional<Operation> operation(
             String name,

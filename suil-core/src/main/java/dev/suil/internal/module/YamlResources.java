@@ -43,11 +43,14 @@ record YamlResources(
 
     private static final KeyPath RESOURCES = KeyPath.of("resources");
 
-    /** The fields of resource types for files and folders. A database also has an owner, but no group. */
+    /**
+     * The fields that identify a resource type as a file or folder type. Both are needed, because a database has an
+     * owner but no group.
+     */
     private static final List<String> OWNER = List.of("owner", "group");
 
     /**
-     * The settings that an item gets from the groups around it.
+     * The settings that an item inherits from its enclosing groups.
      *
      * @param fields by name
      */
@@ -143,7 +146,10 @@ record YamlResources(
         return rounds;
     }
 
-    /** The entries of a mapping, or of a list by position; none for null, and null for any other value. */
+    /**
+     * Returns a mapping's entries, or a list's items keyed by index. Returns an empty map for null, and null for any
+     * other value.
+     */
     private static @Nullable Map<?, ?> entries(@Nullable Object value) {
         if (value instanceof Collection<?> list) {
             Map<Long, @Nullable Object> entries = new LinkedHashMap<>();
@@ -181,7 +187,7 @@ record YamlResources(
                         typed.names(),
                         Messages.text("JavaResources.empty", typed.type().name()));
             }
-            // A value in the path is empty. Without this check the item would change the folder above, such as /home.
+            // A value in the path is empty. Without this check the item would change the parent folder, such as /home.
             boolean written = typed.names().parts().stream().allMatch(Text.Literal.class::isInstance);
             rendered.texts().stream()
                     .filter(text -> !written && text.matches("/\\S*/"))
@@ -202,7 +208,7 @@ record YamlResources(
                         optional);
     }
 
-    /** The fields of the item. If it is a file or a folder, the fields of its groups are added. */
+    /** The item's fields. A file or folder also inherits the fields of its groups. */
     private Map<String, Value> fields(YamlItem.Typed item, Variables variables, Inherited inherited) {
         Map<String, Value> fields = fields(written(item, variables), variables);
         List<RecordField> known = item.type().fields();
@@ -214,7 +220,10 @@ record YamlResources(
         return fields;
     }
 
-    /** The fields that count: if the data decides that the item is {@code absent}, the others are for when it is not. */
+    /**
+     * The fields that apply. If the data makes the item {@code absent}, the fields that describe a present item are
+     * ignored.
+     */
     private Map<String, Texts> written(YamlItem.Typed item, Variables variables) {
         @Nullable Texts absent = item.fields().get("absent");
         if (absent == null

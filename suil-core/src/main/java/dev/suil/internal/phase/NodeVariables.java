@@ -15,8 +15,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The variables in the conditions and commands of phases: the keys of a node's merged data, {@code node} and
- * {@code os}. Keys with these two names are hidden.
+ * The variables available to phase conditions and commands: the keys of a node's merged data, {@code node} and
+ * {@code os}. The last two shadow data keys of the same name.
  */
 public final class NodeVariables {
 
@@ -32,7 +32,7 @@ public final class NodeVariables {
     }
 
     /**
-     * The variables of a node.
+     * A node's variables.
      *
      * @param used the top-level names that are needed; others are left out
      * @param reveal returns the string to use instead of a secret

@@ -17,12 +17,12 @@ import java.util.function.Predicate;
 /** The {@code when} of a phase, or the {@code on} of its commands. */
 public sealed interface PhaseCondition extends Predicate<NodeView> {
 
-    /** The top-level names that it reads from the data of a node. */
+    /** The top-level names that it reads from a node's data. */
     default List<String> names() {
         return List.of();
     }
 
-    /** The problems of the condition if nodes have no other names than {@code known}. */
+    /** Checks that the condition uses only {@code known} names. */
     default List<Problem> check(VariableNames known) {
         return List.of();
     }
@@ -124,7 +124,7 @@ public sealed interface PhaseCondition extends Predicate<NodeView> {
         }
     }
 
-    /** Converts a problem of an expression to a problem of the phases. */
+    /** Converts an expression problem to a {@code phase.bad} problem. */
     static Problem bad(Problem problem) {
         return Problem.of(ProblemCode.PHASE_BAD, problem.place(), problem.message())
                 .withPath(KeyPath.of("phases"))

@@ -37,7 +37,7 @@ public final class PhaseReader {
 
     private static final List<String> COMMAND_KEYS = List.of("on", "command");
 
-    /** The phases of a workspace that defines none. */
+    /** The default phases, used if a workspace defines none. */
     private static final List<PhaseRule> MAIN = List.of(new PhaseRule(
             "main", null, new PhaseRule.Amount(1, false), 0, null, null, Origin.file("data/common.yaml")));
 
@@ -53,7 +53,7 @@ public final class PhaseReader {
         this.problems = problems;
     }
 
-    /** Reads the {@code phases} of common.yaml. */
+    /** Reads the {@code phases} in common.yaml. */
     public static List<PhaseRule> read(@Nullable Written value, Problems problems) {
         return value == null || value instanceof Scalar scalar && scalar.isNull()
                 ? MAIN

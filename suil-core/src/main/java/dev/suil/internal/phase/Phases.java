@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the phase of a node, and checks the conditions of phases. */
+/** Finds a node's phase, and checks the phase conditions. */
 public final class Phases {
 
     private Phases() {}
@@ -24,12 +24,12 @@ public final class Phases {
         return phases.stream().filter(phase -> phase.when() == null).findFirst();
     }
 
-    /** The top-level names that the condition of {@code phase} reads from the data of a node. */
+    /** The top-level names that the condition of {@code phase} reads from a node's data. */
     public static List<String> names(PhaseRule phase) {
         return phase.when() instanceof PhaseCondition condition ? condition.names() : List.of();
     }
 
-    /** The problems of the conditions if the nodes and modules of the workspace have only these {@code keys}. */
+    /** Checks the conditions for unknown names, given all {@code keys} in the workspace's nodes and modules. */
     public static List<Problem> check(List<PhaseRule> phases, Collection<String> keys) {
         VariableNames known = NodeVariables.names(keys);
         return phases.stream()

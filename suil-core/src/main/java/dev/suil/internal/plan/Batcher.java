@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Joins the operations of consecutive resources into one operation if that is possible. */
+/** Joins the operations of consecutive resources into one operation if possible. */
 final class Batcher {
 
     private final List<PlannedResource> joined = new ArrayList<>();
@@ -18,8 +18,9 @@ final class Batcher {
     private Batcher() {}
 
     /**
-     * Returns the same resources in the same order. Resources are not joined across another one that changes in
-     * between: a later package may need what that one installs. An optional resource stays alone, since it may fail.
+     * Returns the same resources in the same order, with their operations batched. A batch never spans another resource
+     * that changes, because a later package may depend on that change. An optional resource is never batched, since it
+     * may fail.
      */
     static List<PlannedResource> join(List<PlannedResource> resources) {
         Batcher batcher = new Batcher();
@@ -52,7 +53,7 @@ final class Batcher {
         return before.isEmpty() ? last.and(one) : last.withBatch(before.get()).and(one);
     }
 
-    /** Ends the current group. Its one operation is made only now, when all members are known. */
+    /** Ends the current group. Its combined operation is created here, once all members are known. */
     private void end(Optional<Batch> batch) {
         if (batch.isEmpty()) {
             joined.addAll(together);
@@ -71,7 +72,7 @@ final class Batcher {
         return with(resource, operations, resource.with());
     }
 
-    /** The same resource without operations: those of {@code other} do its work. */
+    /** Returns a copy without operations, because the operations of {@code other} do its work. */
     private static PlannedResource doneWith(PlannedResource resource, ResourceId other) {
         return with(resource, List.of(), other);
     }

@@ -14,10 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the difference between two contents of a file for the user. */
+/** Formats the difference between two versions of a file for the user. */
 public final class ContentDiff {
 
-    /** Longer content is not compared: the effort is the number of lines times the number of differences. */
+    /** Longer content is not compared: the cost is the number of lines times the number of differences. */
     private static final int COMPARED_LINES = 8_000;
 
     private static final int COMPARED_BYTES = 1 << 20;
@@ -29,17 +29,17 @@ public final class ContentDiff {
     private ContentDiff() {}
 
     /**
-     * A unified diff without its two header lines. Each line ends with a newline. Long diffs are {@link #cut}. For
+     * A unified diff without its two header lines. Each line endings with a newline. Long diffs are {@link #cut}. For
      * binary and very large content, the diff shows only sizes and digests.
      *
      * @param from the current content; null if there is no file
-     * @param to the wanted content
+     * @param to the desired content
      */
     public static String unified(byte @Nullable [] from, byte[] to) {
         return cut(whole(from, to));
     }
 
-    /** Like {@link #unified}, but never cut. */
+    /** Like {@link #unified}, but never truncated. */
     public static String whole(byte @Nullable [] from, byte[] to) {
         byte[] before = from == null ? new byte[0] : from;
         @Nullable List<String> old = lines(before);
@@ -90,7 +90,10 @@ public final class ContentDiff {
                                 diff.substring(end).lines().count()) + "\n";
     }
 
-    /** The lines without newlines; null if binary. Only a last line that has no newline ends with one here. */
+    /**
+     * Splits content into lines without their newlines; null if it is binary. If the final newline is missing, the last
+     * line gets a newline as a marker.
+     */
     private static @Nullable List<String> lines(byte[] content) {
         String text;
         try {

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the declarations of all modules of a node together. */
+/** Checks the declarations from all of a node's modules together. */
 public final class DeclarationChecks {
 
     private DeclarationChecks() {}
 
-    /** The problems of all modules. These checks do not need the node. */
+    /** The problems found in all modules. These checks do not need to contact the node. */
     public static List<Problem> problems(List<Desired> modules) {
         List<Problem> problems = new ArrayList<>();
         Handlers handlers = new Handlers(modules);
@@ -38,7 +38,7 @@ public final class DeclarationChecks {
         return problems;
     }
 
-    /** Reports a resource that is declared twice, differently. Two modules may declare the same package. */
+    /** Reports conflicting declarations of one resource. Two modules may declare the same package. */
     private static void twice(
             Map<ResourceId, DeclaredResource> first, DeclaredResource declared, List<Problem> problems) {
         ResourceId id = declared.resource().id();

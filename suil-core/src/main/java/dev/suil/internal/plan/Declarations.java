@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * All that a module declares for one node.
+ * Everything that a module declares for one node.
  *
  * @param resources in order
- * @param handlers the module's own handlers by name, in the order of their definition; {@code reload X},
- *     {@code restart X} and {@code reboot} are built in
+ * @param handlers the module's own handlers by name, in definition order; {@code reload X}, {@code restart X} and
+ *     {@code reboot} are built in
  */
 public record Declarations(List<DeclaredResource> resources, Map<String, Operation> handlers) {
     public Declarations {
@@ -32,7 +32,7 @@ public record Declarations(List<DeclaredResource> resources, Map<String, Operati
         handlers = Collections.unmodifiableMap(all);
     }
 
-    /** These declarations after {@code change} has completed their NixOS system, if they have one. */
+    /** Returns a copy with {@code change} applied to the NixOS system resource, if there is one. */
     public Declarations withSystem(UnaryOperator<NixosResource> change) {
         List<DeclaredResource> all = new ArrayList<>();
         for (DeclaredResource declared : resources) {

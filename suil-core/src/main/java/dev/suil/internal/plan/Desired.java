@@ -21,11 +21,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one module declares for a node, in two renderings. The public one is shown and has a digest in place of each
- * secret. The private one is applied and has the plain secrets.
+ * One module's desired state for a node, in two renderings. The public one is shown and has a digest in place of each
+ * secret. The private one is applied and has the decrypted secrets.
  *
  * @param module the module's name
- * @param handlers the module's own handlers by name, in the order of their definition
+ * @param handlers the module's own handlers by name, in definition order
  * @param touched true if the module is planned; other modules can notify its handlers even if not
  * @param force true to plan operations as if the state were unknown
  */
@@ -124,12 +124,12 @@ public record Desired(
                 .withHint(Messages.text("Desired.useSecretsOnlyContent"));
     }
 
-    /** A copy with other values of {@code touched} and {@code force}. */
+    /** Returns a copy with the given {@code touched} and {@code force} values. */
     public Desired with(boolean touched, boolean force) {
         return new Desired(module, resources, handlers, touched, force);
     }
 
-    /** A copy in which the private rendering is the public one, with a digest in place of each secret. */
+    /** Returns a copy that uses the public rendering as the private one too, so each secret is a digest. */
     Desired publicly() {
         Map<String, Handler> open = new LinkedHashMap<>();
         handlers.forEach((name, handler) -> open.put(name, new Handler(handler.shown(), handler.shown())));

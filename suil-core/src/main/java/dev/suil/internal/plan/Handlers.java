@@ -27,7 +27,9 @@ final class Handlers {
         desired.forEach(module -> modules.put(module.module(), module));
     }
 
-    /** The handler that {@code notify} means in {@code module}: its own, a built-in one, or {@code MODULE/HANDLER}. */
+    /**
+     * The handler that {@code notify} refers to in {@code module}: its own, a built-in one, or {@code MODULE/HANDLER}.
+     */
     Optional<HandlerRef> find(String module, String notify) {
         HandlerRef own = new HandlerRef(module, notify);
         if (operation(own).isPresent()) {
@@ -90,7 +92,7 @@ final class Handlers {
     }
 
     /**
-     * Sorts handlers. Those that modules define follow the order of their definition, and a reboot and its check come last.
+     * Sorts handlers. Module-defined handlers run in definition order. A reboot and its check come last.
      *
      * @param named in the order in which resources name them
      */

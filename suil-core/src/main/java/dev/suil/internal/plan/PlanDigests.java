@@ -34,7 +34,7 @@ public final class PlanDigests {
             for (ModulePlan module :
                     Planner.plan(open, facts, pending).orThrow().modules()) {
                 for (PlannedResource resource : module.resources()) {
-                    // Resources that change together share the digest of their one operation.
+                    // Resources that change together share the digest of their combined operation.
                     String digest = resource.with() == null
                             ? digest(resource.operations())
                             : digests.getOrDefault(resource.with().toString(), "");
@@ -45,7 +45,8 @@ public final class PlanDigests {
                                 digests.put("handler " + handler.handler(), digest(List.of(handler.operation()))));
             }
         } catch (SuilException e) {
-            // A digest may not be valid in a place where the secret is. Then plans are compared only by what they show.
+            // A digest may be invalid where the secret itself is valid. Plans are then compared only by their visible
+            // content.
             digests.clear();
         }
         return digests;

@@ -36,7 +36,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the resources that differ, their operations, and the handlers to run. Use an instance only once. */
+/**
+ * Finds the resources that differ from the desired state, their operations, and the handlers to run. Use an instance
+ * only once.
+ */
 public final class Planner {
 
     private final List<Desired> desired;
@@ -50,7 +53,7 @@ public final class Planner {
 
     /** The facts that the resources of all modules read. */
     private final Set<Fact<?, ?>> asked = new HashSet<>();
-    /** The facts of {@link #asked} that any operation may change. */
+    /** The facts in {@link #asked} that any operation may change. */
     private final Set<Fact<?, ?>> dependent;
 
     private final Set<HandlerRef> pending;
@@ -58,13 +61,19 @@ public final class Planner {
     private final @Nullable Set<ResourceId> only;
 
     private final Set<ResourceId> planned = new HashSet<>();
-    /** The node after the operations planned so far. What only the node can know then keeps its present value. */
+    /**
+     * The node's predicted state after the operations planned so far. Facts that cannot be predicted keep their current
+     * values.
+     */
     private Facts known;
-    /** Like {@link #known}, but with unknown values for the facts that only the node can know then. */
+    /** Like {@link #known}, but facts that cannot be predicted are marked as unknown. */
     private Facts open;
     /** The facts that the operations planned so far change. */
     private final Set<Fact<?, ?>> changed = new HashSet<>();
-    /** True if one of them may install anything, as packages and handlers can: what is missing may exist then. */
+    /**
+     * True if a planned operation may install arbitrary things, as packages and handlers can. Anything missing now may
+     * exist afterwards.
+     */
     private boolean unforeseen;
 
     /** Resources of a touched module up to the point where its handlers run. */
@@ -91,7 +100,7 @@ public final class Planner {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The facts to read before planning: the node's state, and what operations need. */
+    /** The facts to read before planning: the node's state, and the prerequisites of operations. */
     public static Set<Fact<?, ?>> reads(List<Desired> desired) {
         Set<Fact<?, ?>> reads = new LinkedHashSet<>();
         desired.stream().filter(Desired::touched).forEach(module -> {
@@ -125,7 +134,7 @@ public final class Planner {
     /**
      * Plans some resources again, with facts that were read since the first plan.
      *
-     * @param only resources of one part of a module
+     * @param only resources from one part of a module
      * @throws SuilException if resources cannot be planned, with all their problems
      */
     public static List<PlannedResource> again(List<Desired> desired, Facts facts, Set<ResourceId> only) {
@@ -167,7 +176,7 @@ public final class Planner {
         return new NodePlan(plans, forgotten, problems, warnings);
     }
 
-    /** Collects handlers. A resource of two modules is changed once, and notifies the handlers of both. */
+    /** Collects handlers. A resource declared by two modules is changed once, and notifies the handlers of both. */
     private void collectNotifies() {
         for (Desired module : desired) {
             if (module.touched()) {
@@ -261,7 +270,7 @@ public final class Planner {
         return Optional.of(new PlannedResource(shown, changes, plan.operations(), null, needs, undecided, unsettles));
     }
 
-    /** Fails if a path was not read because another user can change a link on the way. Writing would fail too. */
+    /** Fails if a path was not read because another user can change a link in that path. Writing would fail too. */
     private void refuse(Set<Fact<?, ?>> facts) {
         for (Fact<?, ?> fact : facts) {
             if (open.has(fact) && open.get(fact) instanceof FileState file && file.refusal() != null) {
@@ -270,7 +279,10 @@ public final class Planner {
         }
     }
 
-    /** The plan if earlier operations do not change what the resource reads; {@code other} if that plan fails. */
+    /**
+     * Plans the resource, assuming that earlier operations do not change its facts. Returns {@code other} if planning
+     * fails.
+     */
     private Plan planAsItIs(Resource resource, boolean force, Plan other) {
         try {
             return resource.plan(known, force);
@@ -303,8 +315,8 @@ public final class Planner {
     /**
      * Records what the operations change.
      *
-     * @param fails true if the operations would fail. Then later resources still find the declared state, so that one
-     *     mistake is reported once, but no changes that are only possible
+     * @param fails true if the operations would fail. Later resources then still see the declared state, so each
+     *     mistake is reported once. They do not see uncertain changes
      */
     private void foresee(Plan plan, boolean fails) {
         Facts then = open.with(plan.predicted());

@@ -4,12 +4,13 @@ import java.util.regex.Pattern;
 
 /**
  * Makes text that may come from a host safe to show: it cannot control a terminal, and a CI system finds no commands in
- * it. All output of suil uses this class.
+ * it. All suil output uses this class.
  */
 public final class Harmless {
 
     /**
-     * Characters that control a terminal, change the direction of text or are invisible. Words may need the joiners.
+     * Characters that control a terminal, change the direction of text or are invisible. Zero-width joiners and
+     * non-joiners are allowed, because some words need them.
      */
     private static final Pattern CONTROL =
             Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}&&[^\\n\\t\\u200c\\u200d]]");
@@ -18,28 +19,29 @@ public final class Harmless {
 
     private static final Pattern LAST_RETURN = Pattern.compile("\\r(?=\\n|\\z)");
 
-    /** The first colon of {@code ::error::}, a command for GitHub at the start of a line. */
+    /** The first colon of {@code ::error::}, which GitHub treats as a command at the start of a line. */
     private static final Pattern COMMAND_AT_START = Pattern.compile("(?m)^[\\p{Zs}\\t]*+:(?=:)");
 
     /**
-     * The first character of {@code ##[group]} or {@code ##vso[task.x]}, commands for GitHub and Azure in any position.
+     * The first character of {@code ##[group]} or {@code ##vso[task.x]}, which GitHub and Azure treat as commands
+     * anywhere in a line.
      */
     private static final Pattern COMMAND = Pattern.compile("#(?=#\\p{L}*+\\[)");
 
     private Harmless() {}
 
-    /** Makes text with several lines safe. A progress bar that overwrites its line becomes several lines. */
+    /** Makes multiline text safe. A progress bar that overwrites its line becomes several lines. */
     public static String of(String text) {
         String lines = LAST_RETURN.matcher(text).replaceAll("").replace('\r', '\n');
         return split(COMMAND, split(COMMAND_AT_START, onTerminal(lines)));
     }
 
-    /** Makes text safe, and puts it on one line, to show it after other text. */
+    /** Makes text safe and joins it into one line, so that it can follow other text. */
     public static String inLine(String text) {
         return split(COMMAND, onTerminal(WHITE_SPACE.matcher(text).replaceAll(" ")));
     }
 
-    /** Removes control characters only, for text on a terminal. */
+    /** Replaces control characters only, for text on a terminal. */
     public static String onTerminal(String text) {
         return CONTROL.matcher(text).replaceAll("\uFFFD");
     }

@@ -12,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the problems of a run, and joins equal ones. So one wrong line is one problem, with the first node by name
- * and the number of other nodes.
+ * Collects a run's problems and merges duplicates. An invalid line is reported once, with the alphabetically first node
+ * and a count of the other nodes.
  */
 public final class ProblemCollector {
 
@@ -36,7 +36,7 @@ public final class ProblemCollector {
         }
     }
 
-    /** Equal problems of several nodes. */
+    /** The same problem on several nodes. */
     private static final class Duplicates {
         private final Set<String> nodes = new HashSet<>();
         private Problem first;
@@ -58,7 +58,7 @@ public final class ProblemCollector {
             others = Math.max(problem.others(), others);
         }
 
-        /** Returns the joined problem. A problem without a node concerns all nodes. */
+        /** Returns the merged problem. A problem without a node concerns all nodes. */
         Problem problem() {
             return first.node() == null ? first : first.withNodes(first.node(), Math.max(nodes.size() - 1, others));
         }

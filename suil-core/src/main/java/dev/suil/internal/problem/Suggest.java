@@ -9,17 +9,17 @@ import java.util.Optional;
 /** Suggests the known word that is most similar to an unknown one: "did you mean". */
 public final class Suggest {
 
-    /** A longer word is not a typing mistake, and a comparison needs memory for the square of the length. */
+    /** Longer words are not treated as typos, because comparing them needs quadratic memory. */
     private static final int LONGEST = 200;
 
-    /** A longer list does not help. No file format has more keys. */
+    /** The maximum number of words to list. A longer list does not help, and no file format has more keys. */
     private static final int MOST = 24;
 
     private static final int SOME = 8;
 
     private Suggest() {}
 
-    /** The most similar word of {@code known}, if it is similar enough. */
+    /** The most similar word in {@code known}, if it is similar enough. */
     public static Optional<String> nearest(String word, Collection<String> known) {
         if (word.length() > LONGEST) {
             return Optional.empty();
@@ -42,7 +42,10 @@ public final class Suggest {
                 : known.stream().filter(name -> isFormOf(word, name)).findFirst();
     }
 
-    /** Whether {@code word} is the name in another case, without its domain, with a folder, or with Jinja's ending. */
+    /**
+     * Whether {@code word} is the name with different capitalization, without its domain, with a folder, or with a
+     * {@code .j2} extension.
+     */
     private static boolean isFormOf(String word, String name) {
         String file = word.substring(word.lastIndexOf('/') + 1);
         return file.equalsIgnoreCase(name) || name.startsWith(file + ".") || file.equals(name + ".j2");

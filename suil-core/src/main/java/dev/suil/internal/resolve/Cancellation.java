@@ -4,8 +4,8 @@ import dev.suil.CancelledException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops all threads that work for a call when the calling thread is interrupted. They must call {@link #check} often,
- * because nothing else can stop them. After the call, this object no longer refers to the thread.
+ * Stops a call's worker threads when the calling thread is interrupted. They must call {@link #check} often, because
+ * nothing else can stop them. After the call, this object no longer refers to the thread.
  */
 final class Cancellation implements AutoCloseable {
 

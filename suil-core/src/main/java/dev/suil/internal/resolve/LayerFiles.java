@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** The layers of a workspace. Each file is read once. Thread-safe. */
 public final class LayerFiles {
 
-    /** The keys that are only allowed in the file of a node or a role. */
+    /** The keys that are only allowed in a node or role file. */
     static final Set<String> OWN = Set.of("role", "modules", "labels");
 
     private static final String DEPLOYMENT = "deployment";
@@ -57,9 +57,9 @@ public final class LayerFiles {
     }
 
     /**
-     * Returns the same layers, read from {@code files}.
+     * Returns a copy that reads its layers from {@code files}.
      *
-     * @param changed the paths that are different there; other data from {@code data/} and {@code facts/} is kept
+     * @param changed the paths that have changed; other data from {@code data/} and {@code facts/} is kept
      */
     LayerFiles with(WorkspaceFiles files, Set<String> changed) {
         LayerFiles fresh = new LayerFiles(files);
@@ -82,7 +82,7 @@ public final class LayerFiles {
         return fresh;
     }
 
-    /** The data of modules is never kept, because it may come from another checkout now. */
+    /** Module data is never kept, because it may come from another checkout now. */
     private static boolean isKept(String path, Set<String> changed) {
         return !path.startsWith("modules/") && !changed.contains(path);
     }
@@ -91,24 +91,24 @@ public final class LayerFiles {
         return files;
     }
 
-    /** The file of a node or a role; null if it does not exist. */
+    /** A node or role file; null if it does not exist. */
     public @Nullable OwnFile own(String path) {
         return once(own, path, p -> Optional.ofNullable(readOwn(p))).orElse(null);
     }
 
-    /** A layer of the hierarchy that is not the file of a node or a role; null if it does not exist. */
+    /** A layer of the hierarchy that is not a node or role file; null if it does not exist. */
     @Nullable
     Layer site(String path) {
         return once(layers, path, p -> Optional.ofNullable(readLayer(p, false))).orElse(null);
     }
 
-    /** A layer from the data of a module; null if it does not exist. */
+    /** A layer from a module's data; null if it does not exist. */
     @Nullable
     Layer ofModule(String path) {
         return once(layers, path, p -> Optional.ofNullable(readLayer(p, true))).orElse(null);
     }
 
-    /** All layers below {@code data/}, each read like the file of a role or a node. */
+    /** All layers under {@code data/}, each read like a node or role file. */
     List<OwnFile> all() {
         return DataFiles.of(files).layers().stream()
                 .map(path -> "data/" + path)
@@ -148,7 +148,7 @@ public final class LayerFiles {
         });
     }
 
-    /** Looks without a lock first, because another node has usually read the value before. */
+    /** Checks the cache without locking first, because the value has usually been read for another node. */
     private static <K, T> T once(Map<K, T> known, K key, Function<K, T> read) {
         T value = known.get(key);
         return value != null ? value : known.computeIfAbsent(key, read);
@@ -206,7 +206,7 @@ public final class LayerFiles {
         return null;
     }
 
-    /** The problem for a key of {@link #OWN} in a layer that is not the file of a node or a role. */
+    /** The problem for a key in {@link #OWN} in a layer that is not a node or role file. */
     static Problem notOwn(String key, Origin place) {
         return Problem.of(ProblemCode.WORKSPACE_UNKNOWN_KEY, place, Messages.text("LayerFiles.worksOnlyFileNode", key))
                 .withPath(KeyPath.of(key))

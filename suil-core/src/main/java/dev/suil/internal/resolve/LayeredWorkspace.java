@@ -51,7 +51,7 @@ import java.util.TreeSet;
 /** The implementation of {@link OpenWorkspace}: resolves runs from the layers of a workspace. */
 public final class LayeredWorkspace implements OpenWorkspace {
 
-    /** The name that problems show instead of a file for values from {@code --set}. */
+    /** The file name shown in messages for values from {@code --set}. */
     private static final String SET = "--set";
 
     private final WorkspaceData data;
@@ -59,7 +59,7 @@ public final class LayeredWorkspace implements OpenWorkspace {
     /**
      * @param cache the folder that contains the modules from Git repositories
      * @param sources provide layers in addition to the files
-     * @throws SuilException if {@code data/common.yaml} is missing or wrong
+     * @throws SuilException if {@code data/common.yaml} is missing or invalid
      */
     public LayeredWorkspace(Path root, Path cache, List<LayerSource> sources) {
         this(new WorkspaceData(ModuleHomes.read(root, cache), List.copyOf(sources)));
@@ -69,7 +69,7 @@ public final class LayeredWorkspace implements OpenWorkspace {
         this.data = data;
     }
 
-    /** Casts {@code workspace}: this is the only implementation. */
+    /** Casts {@code workspace} to this class, its only implementation. */
     public static LayeredWorkspace of(OpenWorkspace workspace) {
         return (LayeredWorkspace) workspace;
     }
@@ -83,7 +83,7 @@ public final class LayeredWorkspace implements OpenWorkspace {
         return data.modules().homes();
     }
 
-    /** Whether the configuration of {@code module} may depend on the OS of a node. */
+    /** Whether the configuration of {@code module} may depend on a node's OS. */
     public boolean dependsOnOs(String module) {
         return data.osLayers().have(KeyPath.of(module));
     }
@@ -134,7 +134,7 @@ public final class LayeredWorkspace implements OpenWorkspace {
     /** A resolved run, with the layers and lookups that it was resolved from. */
     private record Resolved(ResolvedRun directory, Selection.Nodes nodes, List<Layer> overrides) {}
 
-    /** @throws SuilException if an assignment is wrong */
+    /** @throws SuilException if an assignment is invalid */
     private Resolved resolve(Run run, Map<String, OsFacts> probed, Tolerance tolerance) {
         Problems wrong = new Problems();
         List<Layer> overrides = overrides(run.overrides(), wrong);
@@ -175,8 +175,8 @@ public final class LayeredWorkspace implements OpenWorkspace {
     }
 
     /**
-     * Finds names in the conditions of phases that no node and no module has. Reads other nodes only if the nodes of
-     * this run do not have all names.
+     * Finds names in the phase conditions that no node and no module has. Reads other nodes only if the nodes of this
+     * run do not have all names.
      */
     private List<Problem> unknownNames(List<PhaseRule> rules, Collection<List<ResolvedNode>> nodes) {
         if (Phases.check(rules, Set.of()).isEmpty()) {
@@ -245,7 +245,7 @@ public final class LayeredWorkspace implements OpenWorkspace {
         return names;
     }
 
-    /** The modules in the lists of common.yaml, the roles and the nodes, in that order. */
+    /** The modules listed in common.yaml, the roles and the nodes, in that order. */
     private Set<String> listedModules() {
         Set<String> names = new LinkedHashSet<>(data.common().modules().names().keySet());
         List<String> files = new ArrayList<>();
@@ -290,7 +290,7 @@ public final class LayeredWorkspace implements OpenWorkspace {
     /**
      * All nodes of the workspace, each with its layers, lowest first.
      *
-     * @throws SuilException if the data of a node is wrong
+     * @throws SuilException if a node's data is invalid
      * @throws CancelledException if this thread is interrupted meanwhile
      */
     public Map<LoadedNode, List<Layer>> layers() {
@@ -374,7 +374,7 @@ public final class LayeredWorkspace implements OpenWorkspace {
         private final ModuleSet modules;
         private final NodeLayers nodeLayers;
         private final Lazy<UsedKeys> used;
-        /** The suggestion for each unused key, by the modules of the node. */
+        /** The suggestion for each unused key, cached by the node's module list. */
         private final Map<List<String>, Map<String, Optional<String>>> meant = new HashMap<>();
 
         RunWarnings(WorkspaceData data) {
@@ -422,7 +422,7 @@ public final class LayeredWorkspace implements OpenWorkspace {
                             .filter(near -> !near.equals(key) && !used.get().has(key));
         }
 
-        /** Reads the keys that shared layers use. Skips the files of nodes, which hardly ever contain lookups. */
+        /** Reads the keys that shared layers use. Skips node files, which hardly ever contain lookups. */
         private UsedKeys readUsed() {
             Set<String> names = new HashSet<>(modules.names());
             names.addAll(common.modules().names().keySet());

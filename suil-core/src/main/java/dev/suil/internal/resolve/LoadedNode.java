@@ -26,8 +26,8 @@ public final class LoadedNode implements SeenNode {
     private volatile @Nullable Merged merged;
 
     /**
-     * @param problems the problems of its files, its OS and its modules
-     * @param merging merges its layers; null if its files cannot be read well enough
+     * @param problems the problems found in its files, its OS and its modules
+     * @param merging merges its layers; null if its files have errors that prevent merging
      */
     LoadedNode(NodeFiles files, List<Problem> problems, @Nullable Supplier<Merged> merging) {
         this.files = files;
@@ -58,19 +58,19 @@ public final class LoadedNode implements SeenNode {
         return files.os();
     }
 
-    /** In run order. */
+    /** The node's modules, in run order. */
     public List<NodeModule> modules() {
         return files.modules();
     }
 
-    /** All its problems, except for those of its lookups. */
+    /** All of the node's problems, except lookup problems. */
     public List<Problem> problems() {
         List<Problem> all = new ArrayList<>(problems);
         merged().problems().forEach(problem -> all.add(isOfMerging(problem) ? problem.withNode(name()) : problem));
         return all;
     }
 
-    /** Other problems belong to a file, and are the same for every node. */
+    /** Whether merging caused the problem. Other problems belong to a file, and are the same for every node. */
     private static boolean isOfMerging(Problem problem) {
         return problem.code().id().startsWith("merge.");
     }

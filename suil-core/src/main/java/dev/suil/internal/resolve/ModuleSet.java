@@ -38,14 +38,20 @@ final class ModuleSet {
 
     private final LayerFiles layers;
     private final ModuleHomes homes;
-    /** The source of each module, by name: a folder of the workspace, or a Git address. */
+    /** The source of each module, by name: a workspace folder, or a Git address. */
     private final Map<String, String> sources = new LinkedHashMap<>();
 
     private final Set<String> names;
-    /** The modules of nodes in run order. Lists with problems are not stored: a problem has the places of one node. */
+    /**
+     * A cache of module lists in run order. Lists with problems are not cached, because problem locations are specific
+     * to one node.
+     */
     private final Map<Listed, List<NodeModule>> ordered = new ConcurrentHashMap<>();
 
-    /** The modules in the lists of a node, its OS, and the code of modules with versions that depend on the node. */
+    /**
+     * A cache key: a node's listed modules, its OS, and the code selected for modules whose version depends on the
+     * node.
+     */
     private record Listed(List<String> names, @Nullable OsFacts os, Map<String, String> code) {
         @Override
         public boolean equals(@Nullable Object other) {
@@ -88,7 +94,7 @@ final class ModuleSet {
                 : source instanceof ModuleSource.Builtin ? "suil" : "modules/" + name;
     }
 
-    /** The problems of modules.yaml, and its missing modules. */
+    /** The problems found in modules.yaml, and its missing modules. */
     List<Problem> problems() {
         return homes.check().list();
     }
@@ -110,17 +116,17 @@ final class ModuleSet {
         return homes.modules().present();
     }
 
-    /** Whether {@code module} comes from a Git repository or with suil. */
+    /** Whether {@code module} comes from a Git repository or is bundled with suil. */
     boolean isFromElsewhere(String module) {
         return !sources.getOrDefault(module, "modules/").startsWith("modules/");
     }
 
     /**
-     * The modules of a node in run order.
+     * A node's modules in run order.
      *
-     * @param listed the modules in the lists of the node, with their places
-     * @param labels the labels of the node
-     * @param problems receives the problems of the modules
+     * @param listed the modules listed for the node, with their locations
+     * @param labels the node's labels
+     * @param problems receives the problems found in the modules
      */
     List<NodeModule> order(
             Map<String, Origin> listed,
@@ -176,8 +182,8 @@ final class ModuleSet {
     /**
      * All modules in run order, each after the modules that it requires on any OS.
      *
-     * @param listed the modules in the lists of common.yaml, the roles and the nodes
-     * @throws SuilException if the required modules are wrong on any OS
+     * @param listed the modules listed in common.yaml, the roles and the nodes
+     * @throws SuilException if the required modules are invalid on any OS
      */
     List<ModuleName> all(Set<String> listed) {
         Set<String> all = new LinkedHashSet<>(listed);
@@ -212,7 +218,7 @@ final class ModuleSet {
         private final Set<String> refused = new LinkedHashSet<>();
 
         /**
-         * @param requires returns the modules that a module requires, with their places
+         * @param requires returns the modules that a module requires, with their locations
          * @param known whether the workspace has a module
          * @param names the modules of the workspace, for suggestions
          */
@@ -228,7 +234,8 @@ final class ModuleSet {
         }
 
         /**
-         * Returns {@code listed} and all required modules, each with the module that requires it, or null if listed.
+         * Returns {@code listed} and all required modules, each with the module that requires it, or with null if it is
+         * listed directly.
          */
         public Map<String, @Nullable String> order(Collection<String> listed) {
             for (String module : listed) {

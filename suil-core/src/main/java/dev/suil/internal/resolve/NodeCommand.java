@@ -7,9 +7,9 @@ import java.util.List;
 /**
  * A command that runs on other nodes before or after one node is changed. It is defined in a phase.
  *
- * @param command a line of shell, rendered with the data of the changed node
+ * @param command a shell command line, rendered with the data of the changed node
  * @param on the nodes on which it runs, by name; at least one
- * @param place the place of the definition
+ * @param place the location of the definition
  */
 public record NodeCommand(String command, List<Node> on, Origin place) {
     public NodeCommand {

@@ -21,7 +21,7 @@ public record NodeFiles(
         @Nullable OsFacts os,
         List<NodeModule> modules) {
 
-    /** The value of {@code placeholder} in the paths of layers; null if the node has none. */
+    /** The value of {@code placeholder} in layer paths; null if the node has none. */
     @Nullable
     String value(String placeholder, @Nullable String module) {
         return switch (placeholder) {

@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Defines the order of layers. The same code finds the layers of a node, lowest first, to merge them and to explain
- * them. Nodes with the same role, OS, modules and labels share all layers below the first one with the name of the
- * node. These are merged only once. Thread-safe.
+ * Defines the order of layers. The same code finds a node's layers, lowest first, to merge them and to explain them.
+ * Nodes with the same role, OS, modules and labels share all layers below the first one whose path contains the node
+ * name. These are merged only once. Thread-safe.
  */
 final class NodeLayers {
 
@@ -55,12 +55,12 @@ final class NodeLayers {
         }
     }
 
-    /** Receives the layers of a node, lowest first. */
+    /** Receives a node's layers, lowest first. */
     private interface Visitor {
         /**
          * A layer that the node has if the file exists.
          *
-         * @param pattern the pattern of the hierarchy that produced the path; null for a module's own data and
+         * @param pattern the hierarchy pattern that produced the path; null for a module's own data and
          *     {@code common.yaml}
          * @param module the module that it belongs to; null for none
          * @param layer null if the file does not exist
@@ -70,7 +70,7 @@ final class NodeLayers {
         /** A layer that the node does not have, because a placeholder in its path has no value. */
         default void leftOut(LayerPattern pattern, @Nullable String module) {}
 
-        /** The data of a module for an OS, left out because the OS of the node is unknown. */
+        /** A module's OS-specific data, skipped because the node's OS is unknown. */
         default void withoutOs(String module) {}
     }
 

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the files of nodes for one call: the file of the node, its role, its OS and its modules. Thread-safe. */
+/** Loads nodes for one call, reading each node's file, role, OS and modules. Thread-safe. */
 final class NodeLoader {
 
     private final WorkspaceData data;
@@ -31,7 +31,7 @@ final class NodeLoader {
     private final Cancellation cancellation;
 
     /**
-     * @param probed the OS of nodes, just read from their hosts; used instead of the cached OS
+     * @param probed each node's OS, as just detected on its host; used instead of the cached OS
      * @param overrides the layers above all others
      */
     NodeLoader(WorkspaceData data, Map<String, OsFacts> probed, List<Layer> overrides, Cancellation cancellation) {

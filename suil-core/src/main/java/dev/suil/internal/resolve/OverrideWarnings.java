@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds typos in the paths of {@code --set}. A module may read a key that no layer has, so a new key below a module is
- * only reported if it is similar to an existing one.
+ * Finds typos in {@code --set} paths. A module may read a key that no layer has, so a new key under a module is only
+ * reported if it is similar to an existing one.
  */
 final class OverrideWarnings {
 
@@ -64,7 +64,7 @@ final class OverrideWarnings {
             String key = set.key(i);
             if (known.contains(key)) {
                 compare(path + "." + key, set.value(i), below(existing, key));
-            } else if (key.length() > 2) { // all shorter keys are similar
+            } else if (key.length() > 2) { // very short keys all look similar
                 Problem added = Problem.of(
                         ProblemCode.WORKSPACE_UNUSED_KEY,
                         set.keyOrigin(i),

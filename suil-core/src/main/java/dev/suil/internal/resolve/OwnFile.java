@@ -10,12 +10,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file of a node or a role: a layer, and the keys that are only allowed there.
+ * A node or role file: a layer, and the keys that are only allowed there.
  *
- * @param role the role of the node; null if the file has none
+ * @param role the node's role; null if the file has none
  * @param layer the data without {@code role}, {@code modules} and {@code labels}
  * @param readable whether the file contains data
- * @param problems the problems of the file
+ * @param problems the problems found in the file
  */
 public record OwnFile(
         String path,

@@ -80,7 +80,7 @@ final class Resolution {
                     true);
         }
 
-        /** Ignores the problems that this or {@code other} ignores. */
+        /** Ignores the problems that this tolerance or {@code other} ignores. */
         Tolerance and(Tolerance other) {
             return new Tolerance(
                     problem -> ignores.test(problem) || other.ignores.test(problem), phases || other.phases);
@@ -232,7 +232,7 @@ final class Resolution {
                 Contents.items(value).stream().map(Resolution::unexpanded).toList(), value.origin());
     }
 
-    /** The phase of a node whose phase is still unknown; null if this is a problem. */
+    /** The placeholder for a phase that is not known yet; null if an unknown phase must be reported. */
     private @Nullable PhaseRule standIn() {
         return tolerance.phases() && !rules.isEmpty() ? rules.get(0) : null;
     }

@@ -46,7 +46,7 @@ public record ResolvedNode(
 
     private static final String DEPLOYMENT = "deployment";
 
-    /** Casts {@code node}: this is the only implementation. */
+    /** Casts {@code node} to this class, its only implementation. */
     public static ResolvedNode of(Node node) {
         return (ResolvedNode) node;
     }
@@ -75,7 +75,7 @@ public record ResolvedNode(
                 : at(data, path);
     }
 
-    /** The value at {@code path} below {@code root}. A number is the position of a list item. */
+    /** The value at {@code path} under {@code root}. A number is the position of a list item. */
     public static Optional<Value> at(Value root, KeyPath path) {
         @Nullable Value here = root;
         for (String segment : path.segments()) {
@@ -114,7 +114,7 @@ public record ResolvedNode(
         return new Mapping(whole.build(), data.origin());
     }
 
-    /** Whether lookups below {@code key} are expanded. */
+    /** Whether lookups under {@code key} are expanded. */
     boolean isExpanded(String key) {
         return key.equals(DEPLOYMENT)
                 || modules.stream().anyMatch(module -> module.name().equals(key));
@@ -184,7 +184,7 @@ public record ResolvedNode(
         return get(path).filter(value -> !(value instanceof Scalar scalar && scalar.isNull()));
     }
 
-    /** Reports a missing value, at the place of the innermost mapping or list that exists. */
+    /** Reports a missing value, at the location of the innermost mapping or list that exists. */
     private Problem missing(KeyPath path) {
         List<String> segments = path.segments();
         int known = segments.size() - 1;
@@ -229,7 +229,7 @@ public record ResolvedNode(
                 .orElseThrow(() -> new IllegalArgumentException("'" + path + "' is not a dotted path of keys"));
     }
 
-    /** Returns this node with changed configurations. {@code change} gets the name and configuration of each module. */
+    /** Returns a copy with changed configurations. {@code change} gets the name and configuration of each module. */
     public ResolvedNode with(BiFunction<String, Mapping, Mapping> change) {
         return new ResolvedNode(
                 name,
@@ -257,12 +257,12 @@ public record ResolvedNode(
         return new Mapping(changed.build(), configs.origin());
     }
 
-    /** The same node in another phase. */
+    /** Returns a copy assigned to {@code phase}. */
     ResolvedNode in(String phase) {
         return new ResolvedNode(name, role, phase, labels, os, modules, deployment, config, data, lookups);
     }
 
-    /** Returns this node with another OS. Only correct if no layer depends on the OS. */
+    /** Returns a copy with the given OS. Only correct if no layer depends on the OS. */
     public ResolvedNode on(OsFacts os) {
         return new ResolvedNode(name, role, phase, labels, os, modules, deployment, config, data, lookups);
     }

@@ -41,16 +41,16 @@ public final class ResolvedRun implements Directory {
     private final Map<String, Node> byName = new HashMap<>();
     private final @Nullable RunData data;
 
-    /** Casts {@code directory}: this is the only implementation. */
+    /** Casts {@code directory} to this class, its only implementation. */
     public static ResolvedRun of(Directory directory) {
         return (ResolvedRun) directory;
     }
 
     /**
-     * A directory without a workspace, for nodes whose data does not depend on the OS.
+     * Creates a {@link Directory} without a workspace, for nodes whose data does not depend on the OS.
      *
      * @param phases in order, including empty ones
-     * @param nodes in the order of the run: by phase, then by name
+     * @param nodes in run order: by phase, then by name
      * @param seen the names of all nodes that lookups searched, sorted
      */
     public ResolvedRun(
@@ -138,12 +138,12 @@ public final class ResolvedRun implements Directory {
 
     /**
      * Finds values that an apply of {@code node} would remove from the host, because the lookups of this run search
-     * fewer nodes than the run that wrote them: {@code lookup.narrowed}. Empty if the run has the scope
-     * {@linkplain Run.Scope#RUN RUN}, which allows this. Nodes that have left the workspace, or no longer have a value,
-     * do not count.
+     * fewer nodes than the run that wrote them. These are reported as {@code lookup.narrowed}. Empty if the run has the
+     * scope {@linkplain Run.Scope#RUN RUN}, which allows this. Nodes that have left the workspace, or no longer have a
+     * value, do not count.
      *
-     * @param node a node of this directory
-     * @param before the names of the nodes from which the last values on the host came, by the path of the lookup
+     * @param node a node in this run
+     * @param before for each lookup path, the nodes that supplied the host's current values
      */
     public List<Problem> narrowed(Node node, Map<String, Set<String>> before) {
         return data == null || run.scope() == Run.Scope.RUN
@@ -152,8 +152,8 @@ public final class ResolvedRun implements Directory {
     }
 
     /**
-     * The command that runs on other nodes before {@code node} is changed. Empty if its phase has none, or the OS of
-     * the node is unknown.
+     * The command that runs on other nodes before {@code node} is changed. Empty if its phase has none, or the node's
+     * OS is unknown.
      *
      * @throws SuilException if the command selects no node, or cannot be rendered for this one
      */
@@ -167,10 +167,10 @@ public final class ResolvedRun implements Directory {
     }
 
     /**
-     * The same run with changed nodes.
+     * Returns a copy with the given nodes.
      *
-     * @param nodes nodes of this directory, in its order; the others are left out
-     * @param problems the problems of the nodes that are left out
+     * @param nodes nodes from this run, in run order; the others are left out
+     * @param problems the problems found in the nodes that are left out
      */
     public ResolvedRun with(List<? extends Node> nodes, List<Problem> problems) {
         Set<String> names = nodes.stream().map(Node::name).collect(Collectors.toSet());
@@ -184,7 +184,7 @@ public final class ResolvedRun implements Directory {
         return new ResolvedRun(run, these, nodes, seen, warnings, problems, data);
     }
 
-    /** The same run with {@code nodes} nodes at the same time in every phase. */
+    /** Returns a copy with each phase's parallelism set to {@code nodes}. */
     public ResolvedRun inParallel(int nodes) {
         List<Phase> these = phases.stream()
                 .map(phase -> new Phase(phase.name(), nodes, phase.maxFailures(), phase.nodes()))
@@ -218,7 +218,7 @@ public final class ResolvedRun implements Directory {
      *
      * @param lookups the lookups of the run
      * @param searched the names of the nodes that they search
-     * @param before the names of the nodes from which the last values on the host came, by the path of the lookup
+     * @param before for each lookup path, the nodes that supplied the host's current values
      */
     private static List<Problem> narrowed(
             ResolvedNode node, Lookups lookups, Set<String> searched, Map<String, Set<String>> before) {

@@ -46,7 +46,7 @@ record RunData(
     /**
      * Resolves one node again, now that its OS is known. Reuses the data of the other nodes.
      *
-     * @throws SuilException if the data of the node is wrong on {@code os}
+     * @throws SuilException if the node's data is invalid on {@code os}
      */
     Node probed(String name, OsFacts os) {
         try (Cancellation cancellation = new Cancellation()) {
@@ -62,7 +62,7 @@ record RunData(
         }
     }
 
-    /** Finds the nodes on which the commands of phases run, also outside the run, and renders commands. Thread-safe. */
+    /** Renders phase commands and finds their target nodes, including nodes outside the run. Thread-safe. */
     static final class PhaseCommands {
 
         private static final KeyPath PATH = KeyPath.of("phases");
@@ -82,8 +82,8 @@ record RunData(
         }
 
         /**
-         * The command that {@code which} selects from the phase of {@code node}. Empty if there is none, or the OS of
-         * the node is unknown.
+         * The command that {@code which} selects from the phase of {@code node}. Empty if there is none, or the node's
+         * OS is unknown.
          *
          * @throws SuilException if the command selects no node, or cannot be rendered
          */

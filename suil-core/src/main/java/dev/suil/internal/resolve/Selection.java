@@ -46,7 +46,7 @@ final class Selection {
 
     /** Finds the nodes of {@code run}. Reports nodes that cannot be read, because they may belong to the run. */
     Nodes of(Run run) {
-        // A run of one node needs the others only if it has a lookup.
+        // A single-node run needs the others only if it has a lookup.
         List<LoadedNode> all = run.kind() == Run.Kind.NODE ? List.of() : load(names());
         List<LoadedNode> ofRun = switch (run.kind()) {
             case NODE -> one(run.name());
@@ -66,7 +66,7 @@ final class Selection {
                 wide ? ofWorkspace : ofWorkspace.ofRun(ofRun));
     }
 
-    /** Removes the nodes of all other phases; none if {@code phase} is null. */
+    /** Keeps only the nodes in {@code phase}. Keeps all nodes if {@code phase} is null. */
     Map<PhaseRule, List<ResolvedNode>> inPhase(@Nullable String phase, Map<PhaseRule, List<ResolvedNode>> byPhase) {
         if (phase == null) {
             return byPhase;
@@ -168,7 +168,7 @@ final class Selection {
         return stream.map(work).toList();
     }
 
-    /** The valid names of nodes. Reports files with invalid names. */
+    /** The valid node names. Reports files with invalid names. */
     List<String> names() {
         List<String> good = new ArrayList<>();
         for (String name : data.nodeNames()) {

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The top-level keys of data that are used by a module, a lookup, a phase or an export. */
+/** The top-level data keys that are used by a module, a lookup, a phase or an export. */
 public final class UsedKeys {
 
     private static final String DEPLOYMENT = "deployment";
@@ -57,8 +57,8 @@ public final class UsedKeys {
     }
 
     /**
-     * Whether the key is in a module that is not part of the workspace. Such a module may have data for others, which
-     * only some workspaces use.
+     * Whether the key is in a module that is not part of the workspace. Such a module may have data for other modules,
+     * which only some workspaces use.
      */
     public static boolean isForOthers(Origin key) {
         return key.file().startsWith("/");
@@ -91,7 +91,7 @@ public final class UsedKeys {
         known.addAll(LayerFiles.OWN);
         known.add(DEPLOYMENT);
         if (key.equals("roles") || key.equals("classes")) {
-            return Optional.of("modules"); // the words of Ansible and Puppet
+            return Optional.of("modules"); // Ansible and Puppet terms
         }
         int colons = key.indexOf("::");
         if (colons > 0) {
@@ -100,12 +100,14 @@ public final class UsedKeys {
         return setting(key).isPresent() ? Optional.of(DEPLOYMENT) : Suggest.nearest(key, known);
     }
 
-    /** The connection setting that {@code key} is meant to be. Outside {@code deployment}, it has no effect. */
+    /**
+     * The connection setting that {@code key} was probably meant to set. Outside {@code deployment}, it has no effect.
+     */
     private static Optional<DeploymentKey> setting(String key) {
         return key.startsWith("ssh_") ? DeploymentKey.of(key) : DeploymentKey.ofAnsible(key);
     }
 
-    /** How to write a class parameter of Puppet, such as {@code app::port}. */
+    /** The suil equivalent of a Puppet class parameter, such as {@code app::port}. */
     private static Optional<String> nested(String key) {
         int depth = key.split("::", -1).length - 1;
         return depth == 0

@@ -45,7 +45,7 @@ public final class WorkspaceData {
     private final DataOnlyModules dataOnly;
     private volatile @Nullable List<String> nodeNames;
 
-    /** @throws SuilException if {@code data/common.yaml} is missing or wrong */
+    /** @throws SuilException if {@code data/common.yaml} is missing or invalid */
     WorkspaceData(ModuleHomes homes, List<LayerSource> sources) {
         this(homes, sources, new LayerFiles(new WorkspaceFiles(homes, sources)));
     }
@@ -65,7 +65,7 @@ public final class WorkspaceData {
         dataOnly = new DataOnlyModules(layers, osLayers, modules);
     }
 
-    /** The same layers, with other code for modules. */
+    /** Returns a copy with the same layers that takes module code from {@code homes}. */
     WorkspaceData with(ModuleHomes homes) {
         return new WorkspaceData(homes, sources, layers);
     }
@@ -73,7 +73,7 @@ public final class WorkspaceData {
     /**
      * Returns the current data of the workspace: this object if no file that was read has changed.
      *
-     * @throws SuilException if {@code data/common.yaml} is missing or wrong now
+     * @throws SuilException if {@code data/common.yaml} is missing or invalid now
      */
     WorkspaceData refreshed() {
         ModuleHomes before = modules.homes();
@@ -129,19 +129,19 @@ public final class WorkspaceData {
                 .toList();
     }
 
-    /** The path of the file of a node. */
+    /** The path to a node's file. */
     public String nodeFile(String node) {
         return "data/" + common.hierarchy().nodes().path(placeholder -> node);
     }
 
-    /** The path of the file of a role. */
+    /** The path to a role's file. */
     public String roleFile(String role) {
         return "data/" + common.hierarchy().roles().path(placeholder -> role);
     }
 
     /**
-     * Finds mistakes in the names of modules. A module without a folder and without an entry in modules.yaml may still
-     * be correct, because a module can consist of data only. Thread-safe.
+     * Finds mistakes in module names. A module without a folder and without an entry in modules.yaml may still be
+     * correct, because a module can consist of data only. Thread-safe.
      */
     static final class DataOnlyModules {
 
@@ -160,10 +160,10 @@ public final class WorkspaceData {
         }
 
         /**
-         * Finds the mistakes in the modules of a node.
+         * Finds the mistakes in a node's modules.
          *
-         * @param listed the modules in the lists of the node, with their places
-         * @param merged the data of the node
+         * @param listed the modules listed for the node, with their locations
+         * @param merged the node's data
          */
         List<Problem> check(String node, Map<String, Origin> listed, Entries<Written> merged) {
             List<Problem> problems = new ArrayList<>();
@@ -230,7 +230,7 @@ public final class WorkspaceData {
         }
     }
 
-    /** Finds the values of a placeholder in the paths of files: the names of all nodes or roles that have a file. */
+    /** Finds the values of a placeholder in file paths: the names of all nodes or roles that have a file. */
     private static final class PatternSearch {
 
         private final WorkspaceFiles files;
@@ -244,7 +244,10 @@ public final class WorkspaceData {
             this.placeholder = "{" + placeholder + "}";
         }
 
-        /** Returns the values of {@code placeholder}, the only one in {@code pattern}, sorted. They may be invalid. */
+        /**
+         * Returns the values of {@code placeholder}, the only placeholder in {@code pattern}, sorted. They may be
+         * invalid.
+         */
         public static List<String> find(WorkspaceFiles files, LayerPattern pattern, String placeholder) {
             PatternSearch search = new PatternSearch(files, pattern, placeholder);
             search.descend("data", 0, null);

@@ -30,7 +30,7 @@ public final class EditorSchemas {
             "modules",
             "modules.yaml");
 
-    /** The names of the schemas, in the order of the help. */
+    /** The names of the schemas, in the order that the help lists them. */
     public static final List<String> NAMES =
             List.of("common", "node", "role", "layer", "defaults", "module", "requires", "modules");
 

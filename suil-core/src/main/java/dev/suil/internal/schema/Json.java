@@ -47,7 +47,7 @@ final class Json {
         return node;
     }
 
-    /** An object made of {@code pairs}: a key, its value, and so on. */
+    /** Creates an object from alternating keys and values. */
     static ObjectNode object(Object... pairs) {
         ObjectNode object = NODES.objectNode();
         for (int i = 0; i < pairs.length; i += 2) {

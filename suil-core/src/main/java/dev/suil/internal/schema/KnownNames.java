@@ -10,11 +10,11 @@ import java.util.Map;
  * @param roles the names of its roles
  * @param modules the names of its modules, including those that have only data
  * @param schemas the JSON Schemas of configurations, by module
- * @param complete whether a layer cannot have other keys than these modules
+ * @param complete whether these modules are the only keys that a layer may have
  */
 public record KnownNames(List<String> roles, List<String> modules, Map<String, JsonNode> schemas, boolean complete) {
 
-    /** For schemas without a workspace, which fit the files of any workspace. */
+    /** Used without a workspace. The resulting schemas work for any workspace. */
     public static final KnownNames NONE = new KnownNames(List.of(), List.of(), Map.of(), false);
 
     public KnownNames {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The schema of data files: files of nodes and roles, other layers, and a module's own defaults. */
+/** The schema for data files: node and role files, other layers, and a module's own defaults. */
 final class LayerSchema {
 
     private LayerSchema() {}
@@ -20,7 +20,7 @@ final class LayerSchema {
     /**
      * The schema of a layer.
      *
-     * @param own the keys of {@link Names#RESERVED} that it can have
+     * @param own the keys in {@link Names#RESERVED} that it can have
      * @param required the keys that it must have
      */
     static ObjectNode of(List<String> own, List<String> required, KnownNames known) {
@@ -79,9 +79,9 @@ final class LayerSchema {
     }
 
     /**
-     * Converts the schema of a whole configuration to one for the part in a single layer. Required keys and more items
-     * of a list may be in another layer, and each value may be null, a lookup or a secret. The new schema never rejects
-     * a layer if the merged configuration could be valid.
+     * Converts the schema of a whole configuration to one for the part in a single layer. Required keys and further
+     * list items may be in another layer, and each value may be null, a lookup or a secret. The new schema never
+     * rejects a layer if the merged configuration could be valid.
      *
      * @param whole the schema
      * @param home the position of the new schema in its document, as a JSON pointer that starts with {@code #}
@@ -121,7 +121,7 @@ final class LayerSchema {
                 } else if (LISTS.contains(name)) {
                     body.set(name, all(value));
                 } else if (name.equals("oneOf") && !object.has("anyOf")) {
-                    // A new alternative is less strict, so that more than one can fit.
+                    // The converted alternatives are less strict, so more than one can match.
                     body.set("anyOf", all(value));
                 } else if (name.equals("items") && !object.has("prefixItems") || ONE.contains(name)) {
                     body.set(name, subschema(value));
@@ -147,7 +147,7 @@ final class LayerSchema {
             return all;
         }
 
-        /** If a boolean is required, suil also accepts words. */
+        /** If a boolean is required, suil also accepts words such as {@code yes} and {@code no}. */
         private static void type(JsonNode type, ObjectNode body) {
             if (!isBoolean(type)) {
                 body.set("type", type);

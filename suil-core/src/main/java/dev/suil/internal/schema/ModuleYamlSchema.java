@@ -11,7 +11,7 @@ import dev.suil.resource.Mode;
 import java.util.List;
 import java.util.Map;
 
-/** The schema of a {@code module.yaml}, with the resource types that exist. */
+/** The schema for a {@code module.yaml}, covering the available resource types. */
 final class ModuleYamlSchema {
 
     /** Finds a template in a string. Such a string is valid, because its value is known only after rendering. */
@@ -77,7 +77,10 @@ final class ModuleYamlSchema {
         return Json.object("type", "object", "properties", names, "allOf", each);
     }
 
-    /** Fits items of {@code type}. Its key can also be a field of another type: a directory has a {@code group}. */
+    /**
+     * Matches items of {@code type}. Its key can also be a field of another type. For example, a {@code directory}
+     * resource has a {@code group} field.
+     */
     private static ObjectNode isOf(TypeRecord type, List<TypeRecord> types) {
         ObjectNode is = Json.object("required", List.of(type.name()));
         ArrayNode others = Json.array();

@@ -16,7 +16,7 @@ import java.util.Locale;
 /** Parts that more than one schema uses. */
 final class SchemaParts {
 
-    /** How the base64 of an age file starts. */
+    /** The prefix of a base64-encoded age file. */
     private static final String AGE = "^YWdlLWVuY3J5cHRpb24ub3Jn";
 
     private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]*";
@@ -72,12 +72,12 @@ final class SchemaParts {
                         .toList());
     }
 
-    /** A single value of any type, because suil reads it as a string. */
+    /** A scalar of any type, because suil reads it as a string. */
     static ObjectNode scalar() {
         return Json.of("{'type': ['string', 'number', 'boolean']}");
     }
 
-    /** A single value, or a list of single values. */
+    /** A scalar or a list of scalars. */
     static ObjectNode scalars() {
         return Json.of("{'type': ['string', 'number', 'boolean', 'array'], 'items': '?'}", scalar());
     }

@@ -9,7 +9,9 @@ public final class AgeHeader {
 
     private static final byte[] VERSION = ascii("age-encryption.org/v1\n");
     private static final byte[] STANZA = ascii("-> ");
-    /** The end of stanza types that are not recipients: they only test that readers ignore unknown types. */
+    /**
+     * The suffix of stanza types that are not recipients. These stanzas only test that readers ignore unknown types.
+     */
     private static final byte[] GREASE = ascii("-grease");
 
     private static final byte[] MAC = ascii("--- ");
@@ -20,7 +22,7 @@ public final class AgeHeader {
 
     private AgeHeader() {}
 
-    /** Why {@code bytes} is not a binary age file, as a part of a sentence; empty if no error was found. */
+    /** Why {@code bytes} is not a binary age file, as a sentence fragment; empty if no error was found. */
     public static Optional<String> flaw(byte[] bytes) {
         if (startsWith(bytes, 0, ARMOR)) {
             return Optional.of(Messages.text("AgeHeader.armored"));
@@ -54,7 +56,7 @@ public final class AgeHeader {
         return recipients;
     }
 
-    /** The position of the last letters of the type of the stanza whose line starts at {@code line}. */
+    /** The position of the type suffix in the stanza that starts at {@code line}. */
     private static int lastLetters(byte[] bytes, int line) {
         int end = line + STANZA.length;
         while (end < bytes.length && bytes[end] != ' ' && bytes[end] != '\n') {

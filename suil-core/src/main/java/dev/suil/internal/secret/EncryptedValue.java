@@ -11,12 +11,12 @@ public final class EncryptedValue {
 
     private EncryptedValue() {}
 
-    /** {@code ciphertext} in this form. */
+    /** Formats {@code ciphertext} as {@code !ENC[...]}. */
     public static String write(byte[] ciphertext) {
         return START + Base64.getEncoder().encodeToString(ciphertext) + END;
     }
 
-    /** Reads {@code !ENC[payload]} or a payload, without white space around it; empty if it is not base64. */
+    /** Reads {@code !ENC[payload]} or a bare payload, ignoring surrounding whitespace; empty if it is not base64. */
     public static Optional<byte[]> read(String text) {
         String payload = text.strip();
         if (payload.startsWith(START) && payload.endsWith(END)) {

@@ -42,9 +42,9 @@ public final class Identities {
     }
 
     /**
-     * Reads keys that are separated by spaces, commas or line ends. {@code #} starts a comment, as in age's files.
+     * Reads keys that are separated by spaces, commas or line endings. {@code #} starts a comment, as in age's files.
      *
-     * @throws SecretException {@link Kind#BAD_KEY} if a key is wrong
+     * @throws SecretException {@link Kind#BAD_KEY} if a key is invalid
      */
     public static Identities parse(String text) {
         List<RecipientStanzaReader> readers = new ArrayList<>();
@@ -62,7 +62,7 @@ public final class Identities {
     /**
      * Reads the keys that the user set.
      *
-     * @throws SuilException if a key is wrong
+     * @throws SuilException if a key is invalid
      */
     public static Identities of(List<String> keys) {
         try {
@@ -74,7 +74,7 @@ public final class Identities {
         }
     }
 
-    /** These keys and the keys of {@code others}. */
+    /** Returns these keys combined with {@code others}. */
     public Identities and(Identities others) {
         List<RecipientStanzaReader> both = new ArrayList<>(readers);
         both.addAll(others.readers);

@@ -34,9 +34,9 @@ public final class Recipients {
     }
 
     /**
-     * Reads recipients that are separated by spaces, commas or line ends.
+     * Reads recipients that are separated by spaces, commas or line endings.
      *
-     * @throws SecretException {@link Kind#BAD_RECIPIENT} if there is none or one is wrong
+     * @throws SecretException {@link Kind#BAD_RECIPIENT} if there is none or one is invalid
      */
     public static Recipients parse(String text) {
         List<RecipientStanzaWriter> writers = new ArrayList<>();
@@ -95,7 +95,7 @@ public final class Recipients {
         }
     }
 
-    /** These recipients and {@code others}. */
+    /** Returns these recipients combined with {@code others}. */
     public Recipients and(Recipients others) {
         return parse(this + " " + others);
     }
@@ -114,7 +114,7 @@ public final class Recipients {
         return String.join(" ", texts);
     }
 
-    /** The message for a wrong recipient. It shows the word only if that cannot be a misplaced secret key. */
+    /** The message for an invalid recipient. It shows the word only if the word cannot be a misplaced secret key. */
     private static String wrong(String word, String subject) {
         String lower = word.toLowerCase(Locale.ROOT);
         if (lower.startsWith("age-secret-key-")) {
@@ -125,7 +125,7 @@ public final class Recipients {
         return Messages.text("Recipients.notAgePublicKey", subject);
     }
 
-    /** The words between white space and commas, without comments from {@code #} to the end of the line. */
+    /** Splits {@code text} at whitespace and commas, ignoring comments from {@code #} to the end of the line. */
     static List<String> words(String text) {
         List<String> words = new ArrayList<>();
         text.lines().forEach(line -> {

@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Removes secrets from strings before they are shown or recorded: every occurrence of a plain text becomes {@code ***}.
+ * Removes secrets from strings before they are shown or recorded: every occurrence of a secret's plain text becomes
+ * {@code ***}.
  *
  * <p>It finds the plain text itself, and its forms in base64 (also inside a longer base64 string), URLs, shells, JSON
- * and YAML. If a secret has several lines, it also finds each line of at least four characters. Shorter lines, such as
- * a brace or {@code ---}, are in every output: replacing them all would hide the output and not the secret. For the
- * same reason, a secret of one to three characters is replaced only if there is no letter or digit next to it. An empty
+ * and YAML. For a multiline secret, it also finds each line of at least four characters. Shorter lines, such as a brace
+ * or {@code ---}, are in every output: replacing them all would hide the output and not the secret. For the same
+ * reason, a secret of one to three characters is replaced only if there is no letter or digit next to it. An empty
  * string is not a secret.
  *
  * <p>It does not find a secret that was hashed, compressed, encrypted or encoded twice, or that is inside a longer
@@ -23,7 +24,7 @@ public final class Redactor {
     /** The replacement for a secret. */
     public static final String MARK = "***";
 
-    /** The shortest start of a secret to replace at the end of a cut string; shorter ones match by chance. */
+    /** The shortest secret prefix to redact at the end of a truncated string. Shorter prefixes match by chance. */
     private static final int BEGUN = 8;
 
     private final Set<String> texts;
@@ -48,7 +49,7 @@ public final class Redactor {
         return of(List.of());
     }
 
-    /** Redacts {@code more} as well. */
+    /** Returns a redactor that also redacts {@code more}. */
     public Redactor plus(Collection<String> more) {
         if (texts.containsAll(more)) {
             return this;
@@ -58,14 +59,14 @@ public final class Redactor {
         return new Redactor(both);
     }
 
-    /** {@code text} without secrets. If two of them overlap, one mark replaces both. */
+    /** Returns {@code text} with secrets redacted. Overlapping secrets are replaced by a single mark. */
     public String redact(String text) {
         return marked(text, patterns.find(text));
     }
 
     /**
      * Like {@link #redact}, for a string that may end in the middle of a secret, such as the output of a command that
-     * was stopped. If it ends with at least eight characters of the start of a secret, these are replaced too.
+     * was stopped. If it ends with the first eight or more characters of a secret, these are replaced too.
      */
     public String redactCut(String text) {
         return marked(text, patterns.findCut(text, BEGUN));

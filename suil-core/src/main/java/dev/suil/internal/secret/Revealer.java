@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Decrypts secrets, and remembers their plain texts, so that they can be redacted. Each node of an apply has its own,
- * which is discarded after the node, so that no plain text is kept longer. Thread-safe.
+ * Decrypts secrets, and remembers their plaintext values, so that they can be redacted. An apply uses one instance per
+ * node and discards it when the node is done, so plain text is kept no longer than needed. Thread-safe.
  */
 public final class Revealer implements Function<Secret, String> {
 
@@ -28,7 +28,7 @@ public final class Revealer implements Function<Secret, String> {
     /**
      * The plain text of {@code secret}. If it has several parts, they are joined.
      *
-     * @throws SecretException if a part cannot be decrypted, or is not text in UTF-8
+     * @throws SecretException if a part cannot be decrypted, or is not valid UTF-8
      */
     @Override
     public String apply(Secret secret) {
@@ -43,7 +43,7 @@ public final class Revealer implements Function<Secret, String> {
         return text.toString();
     }
 
-    /** The plain texts that were decrypted so far, for a {@link Redactor}. */
+    /** The plaintext values that were decrypted so far, for a {@link Redactor}. */
     public Collection<String> texts() {
         return List.copyOf(revealed.values());
     }
@@ -53,7 +53,7 @@ public final class Revealer implements Function<Secret, String> {
         return revealed.size();
     }
 
-    /** Shows how many secrets were decrypted, never their plain texts. */
+    /** Shows how many secrets were decrypted, never their plaintext values. */
     @Override
     public String toString() {
         return revealed.size() + " revealed";

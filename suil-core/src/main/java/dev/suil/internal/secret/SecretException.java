@@ -4,8 +4,8 @@ import dev.suil.problem.ProblemCode;
 import java.util.Optional;
 
 /**
- * A secret, a key or a recipient cannot be used. The message never contains a key or a plain text. There is no cause,
- * because the messages of the age library may contain either.
+ * Thrown if a secret, a key or a recipient cannot be used. The message never contains a key or plain text. No cause is
+ * attached, because messages from the age library may contain either.
  */
 public final class SecretException extends RuntimeException {
 

@@ -14,7 +14,7 @@ record SecretPattern(String text, int before, int after, boolean alone) {
         return new SecretPattern(text, 0, 0, false);
     }
 
-    /** Never contains the string, which is secret. */
+    /** Omits the string, which is secret. */
     @Override
     public String toString() {
         return "pattern of " + text.length();

@@ -54,7 +54,10 @@ final class SecretPatterns {
         return united(whole(text));
     }
 
-    /** The same, and patterns that the end of the string cuts off after at least {@code least} characters. */
+    /**
+     * Like {@link #find}, but also finds a truncated pattern at the end of the string if at least {@code least}
+     * characters remain.
+     */
     List<int[]> findCut(String text, int least) {
         List<int[]> found = whole(text);
         for (@Nullable List<SecretPattern> bucket : buckets) {

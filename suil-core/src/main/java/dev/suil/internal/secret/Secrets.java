@@ -58,16 +58,17 @@ public final class Secrets {
     }
 
     /**
-     * The problems of secrets that cannot be decrypted, each place once, with its first use. Reads only headers.
+     * Checks that secrets can be decrypted, reading only their headers. Each location is reported once, with its first
+     * use.
      *
-     * @return problems of {@link ProblemCode#SECRET_NO_KEY}, {@link ProblemCode#SECRET_WRONG_KEY} and
+     * @return problems with the codes {@link ProblemCode#SECRET_NO_KEY}, {@link ProblemCode#SECRET_WRONG_KEY} and
      *     {@link ProblemCode#SECRET_MALFORMED}
      */
     public static List<Problem> check(Collection<Use> uses, Identities identities) {
         return check(uses, identities, false);
     }
 
-    /** The same, but decrypts the secrets completely. Their plain texts are not kept. */
+    /** Like {@link #check}, but fully decrypts the secrets. The plain text is discarded. */
     public static List<Problem> checkWhole(Collection<Use> uses, Identities identities) {
         return check(uses, identities, true);
     }

@@ -11,13 +11,16 @@ import java.util.Set;
 final class Spellings {
 
     private static final int SHORTEST_BASE64 = 4;
-    /** The line lengths of tools that break base64 into lines. */
+    /** The line widths at which tools wrap base64. */
     private static final int[] WIDTHS = {76, 64};
 
     /** The characters besides letters and digits that no URL encoder escapes. */
     private static final String UNRESERVED = "-._";
 
-    /** Shorter lines are not searched, and shorter secrets only as whole words: they appear in every output. */
+    /**
+     * The minimum length to search for, because shorter strings appear in any output. Shorter lines are ignored, and
+     * shorter secrets match only as whole words.
+     */
     private static final int SHORTEST = 4;
 
     private Spellings() {}
@@ -98,8 +101,8 @@ final class Spellings {
     }
 
     /**
-     * JSON, and double-quoted YAML. The characters in {@code numbered} are written as code units; with {@code ascii},
-     * all characters beyond ASCII too.
+     * Escapes text for JSON and double-quoted YAML. The characters in {@code numbered} are written as code units; with
+     * {@code ascii}, so are all non-ASCII characters.
      */
     private static String json(String text, String numbered, boolean ascii, boolean upper) {
         StringBuilder out = new StringBuilder(text.length() + 8);
@@ -125,7 +128,10 @@ final class Spellings {
         return out.toString();
     }
 
-    /** Double-quoted YAML in ASCII, and Python: other characters as code points, with the digits that they need. */
+    /**
+     * Escapes text for Python and ASCII-only double-quoted YAML. Non-ASCII characters become code point escapes of the
+     * required width.
+     */
     private static String points(String text, boolean upper) {
         StringBuilder out = new StringBuilder(text.length() + 8);
         json(text, "", false, upper).codePoints().forEach(point -> {

@@ -48,7 +48,7 @@ final class Comparison {
     /**
      * Compares like {@code compareTo}.
      *
-     * @throws IllegalArgumentException if they cannot be compared; the message has their kinds, but no value
+     * @throws IllegalArgumentException if they cannot be compared; the message names their types, but not their values
      */
     static int compare(Object a, Object b) {
         if (a instanceof Number && b instanceof Number) {
@@ -80,7 +80,10 @@ final class Comparison {
         throw new IllegalArgumentException(Messages.text("Comparison.notContainer", PlainValues.kind(container)));
     }
 
-    /** {@code 1.9}, {@code 1.10~rc1}, {@code 1.10} (equal to {@code 1.10.0}) and {@code 2:1.11-3} are in order. */
+    /**
+     * Compares versions. For example, in ascending order: {@code 1.9}, {@code 1.10~rc1}, {@code 1.10} (equal to
+     * {@code 1.10.0}), {@code 2:1.11-3}.
+     */
     static int versions(String a, String b) {
         boolean epochs = EPOCH.matcher(a).lookingAt() && EPOCH.matcher(b).lookingAt();
         Matcher left = PART.matcher(significant(a, epochs));
@@ -107,7 +110,10 @@ final class Comparison {
         return ZEROS.matcher(rest).replaceFirst("");
     }
 
-    /** {@code ~} comes before the end of a version, all else after it. Letters come before other characters. */
+    /**
+     * {@code ~} sorts before the end of a version, and everything else sorts after it. Letters sort before other
+     * characters.
+     */
     private static int words(String a, String b) {
         for (int i = 0; i < Math.max(a.length(), b.length()); i++) {
             int order = Integer.compare(weight(a, i), weight(b, i));

@@ -32,7 +32,7 @@ record Condition(Expression<?> operand) implements Expression<Boolean> {
         operand.accept(visitor);
     }
 
-    /** The same context, but a path without a value is not an error. */
+    /** A context wrapper in which a path without a value is not an error. */
     private static final class Lenient extends EvaluationContextImpl {
         private final EvaluationContextImpl strict;
 
@@ -86,7 +86,7 @@ record Condition(Expression<?> operand) implements Expression<Boolean> {
         }
     }
 
-    /** The condition {@code a} of {@code a ? b : c}. {@link TemplateTokens} adds this operator before the {@code ?}. */
+    /** The condition {@code a} in {@code a ? b : c}. {@link TemplateTokens} adds this operator before the {@code ?}. */
     static final class Choice extends BinaryExpression<Boolean> {
         @Override
         public Boolean evaluate(PebbleTemplateImpl self, EvaluationContextImpl context) {

@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what follows a dot or is in brackets in a template: only keys of a mapping and positions of a list. Java
- * methods and fields cannot be reached, so that {@code item.size} always means the key {@code size}.
+ * Resolves dot and bracket access in templates, for mapping keys and list indexes only. Java methods and fields cannot
+ * be reached, so that {@code item.size} always means the key {@code size}.
  */
 final class DataAttributes implements AttributeResolver {
 
@@ -55,7 +55,7 @@ final class DataAttributes implements AttributeResolver {
         throw new UnknownPart(key, args == null ? keys(instance) : Set.of(), line, file);
     }
 
-    /** The keys of a mapping, or the positions of a list. */
+    /** The keys of a mapping, or the indexes of a list. */
     static Set<String> keys(@Nullable Object value) {
         Set<String> keys = new TreeSet<>();
         if (value instanceof List<?> list) {
@@ -65,7 +65,7 @@ final class DataAttributes implements AttributeResolver {
         return keys;
     }
 
-    /** The value of a key of a mapping, or at a position of a list; null if there is none. */
+    /** The value at a mapping key or list index; null if there is none. */
     static @Nullable Object child(@Nullable Object value, String key) {
         return value instanceof List<?> list
                 ? isPosition(key, list.size()) ? list.get(Integer.parseInt(key)) : null
@@ -99,7 +99,7 @@ final class DataAttributes implements AttributeResolver {
                 && Integer.parseInt(text) < size;
     }
 
-    /** A path has no value. {@code default} and {@code is defined} catch this. */
+    /** Thrown if a path has no value. {@code default} and {@code is defined} catch this. */
     static final class UnknownPart extends AttributeNotFoundException {
         private static final long serialVersionUID = 1L;
 
@@ -110,7 +110,7 @@ final class DataAttributes implements AttributeResolver {
             this.known = known;
         }
 
-        /** The names that exist there. */
+        /** The names that are valid at that point in the path. */
         Set<String> known() {
             return known;
         }

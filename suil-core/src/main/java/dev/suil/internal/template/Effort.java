@@ -7,20 +7,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits a rendering, so that it always ends. Each round of a loop, call of a macro and included file counts like some
- * printed characters, whose number is limited. The time is limited too, because one round can take long.
+ * Limits rendering so that it always terminates. Each loop iteration, macro call and include counts as a few characters
+ * toward the output size limit. There is also a time limit, because a single iteration can be slow.
  */
 final class Effort {
 
     private static final int CHARACTERS = 16;
     private static final long SECONDS = 10;
 
-    /** The time when the rendering of this thread must have ended. */
+    /** The rendering deadline for this thread. */
     private static final ThreadLocal<@Nullable Long> END = new ThreadLocal<>();
 
     private Effort() {}
 
-    /** Runs {@code rendering} with a time limit. A rendering inside of another one shares the limit of that. */
+    /** Runs {@code rendering} with a time limit. A nested rendering shares the outer limit. */
     static <T> T limited(Supplier<T> rendering) {
         if (END.get() != null) {
             return rendering.get();
@@ -33,7 +33,7 @@ final class Effort {
         }
     }
 
-    /** Counts a round, a call or a file, and ends the rendering if there were too many. */
+    /** Counts a loop iteration, macro call or include, and aborts rendering if there are too many. */
     static void count(EvaluationContextImpl context, String what, int line, String file) {
         if (context.addAndGet(CHARACTERS) > context.getMaxRenderedSize()) {
             throw new MistakeException(Messages.text("Effort.notEnd", what), line, file);
@@ -41,7 +41,7 @@ final class Effort {
         checkTime(line, file);
     }
 
-    /** Ends the rendering if it takes too long. */
+    /** Aborts rendering if it has timed out. */
     static void checkTime(int line, String file) {
         @Nullable Long end = END.get();
         if (end != null && System.nanoTime() - end > 0) {

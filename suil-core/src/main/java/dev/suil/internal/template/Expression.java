@@ -12,7 +12,7 @@ import java.util.Optional;
 public interface Expression {
 
     /**
-     * Its value.
+     * Evaluates the expression.
      *
      * @throws TemplateException if a name has no value, or if an operator or a filter does not accept a value
      */
@@ -21,7 +21,7 @@ public interface Expression {
     /** Whether it is true. A missing value counts as empty, and a secret as its digest. */
     boolean isTrue(Variables variables);
 
-    /** The problems with unknown names, if {@code known} are the known ones. */
+    /** Returns a problem for each name that is not in {@code known}. */
     List<Problem> check(VariableNames known);
 
     /** The variables that it uses: {@code os} for {@code os.family}. */

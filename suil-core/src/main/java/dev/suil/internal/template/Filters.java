@@ -30,12 +30,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The filters of templates, which follow a {@code |}. */
+/** The template filters, which follow a {@code |}. */
 final class Filters {
 
     private static final Pattern JSON_NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
 
-    /** The placeholders in the format of {@code lines}. */
+    /** The placeholders in the format string of the {@code lines} filter. */
     private static final Pattern PLACE = Pattern.compile("\\{(key|value)}");
 
     private final Map<String, Filter> filters = new LinkedHashMap<>();
@@ -116,7 +116,7 @@ final class Filters {
         return ALL.filters;
     }
 
-    /** The descriptions, by how a filter is written: {@code join(separator)}. */
+    /** The filter descriptions, keyed by signature, such as {@code join(separator)}. */
     static Map<String, String> described() {
         return ALL.descriptions;
     }
@@ -168,7 +168,7 @@ final class Filters {
         }
     }
 
-    /** Calls a filter. The result for null is null, except for the filters that have a result for it. */
+    /** Calls a filter. A null input gives null, unless the filter handles null itself. */
     private record Applied(String name, List<String> arguments, Rule rule) implements Filter {
         @Override
         public List<String> getArgumentNames() {
@@ -290,7 +290,7 @@ final class Filters {
         return String.join("\n", lines);
     }
 
-    /** Replaces {@code {key}} and {@code {value}} in one go, because a key may contain {@code {value}}. */
+    /** Replaces {@code {key}} and {@code {value}} in one pass, because a key may contain {@code {value}}. */
     private static String filled(String format, @Nullable String key, @Nullable Object value) {
         return PLACE.matcher(format).replaceAll(place -> {
             if (place.group().equals("{value}")) {
@@ -313,7 +313,7 @@ final class Filters {
         return text.replace(arguments.text(0, ""), text(arguments.get(1)));
     }
 
-    /** Like the commands {@code basename} and {@code dirname}, this ignores a slash at the end. */
+    /** Like the commands {@code basename} and {@code dirname}, this ignores a trailing slash. */
     private static String path(String path, boolean last) {
         String plain = path.replaceFirst("(?<=.)/+$", "");
         int slash = plain.lastIndexOf('/');

@@ -19,8 +19,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * <code>{% include 'part' with {'name': value} %}</code>. It counts how deep it is, so that templates that include each
- * other in a circle end with an error.
+ * <code>{% include 'part' with {'name': value} %}</code>. Tracks the nesting depth, so that circular includes fail with
+ * an error.
  *
  * @param variables more variables for the file; null for none
  */

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Hints for users who know Jinja: what to write here instead. */
+/** Suggests suil equivalents for Jinja syntax. */
 final class Jinja {
 
     private static final Map<String, String> FILTERS = Map.ofEntries(
@@ -40,7 +40,7 @@ final class Jinja {
         return Optional.ofNullable(TESTS.get(name));
     }
 
-    /** What to write instead of a variable of Ansible; {@code part} is the name after its dot. */
+    /** The suil equivalent of an Ansible variable. {@code part} is the name after the dot. */
     static Optional<String> variable(String name, @Nullable String part) {
         return Optional.ofNullable(
                 switch (name.equals("ansible_facts") ? "ansible_" + part : name) {

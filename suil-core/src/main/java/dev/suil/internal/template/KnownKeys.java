@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mapping of the data, in which templates can also use keys that the data does not have. A loop over the mapping sees
- * only those that it has.
+ * A data mapping that also lets templates read known keys that the data does not set. A loop over the mapping sees only
+ * the keys that are set.
  */
 public final class KnownKeys extends AbstractMap<String, @Nullable Object> {
 
@@ -31,7 +31,7 @@ public final class KnownKeys extends AbstractMap<String, @Nullable Object> {
         return new KnownKeys(present, all);
     }
 
-    /** {@code map} with the keys that it lacks. */
+    /** Returns {@code map} including its known but unset keys. */
     public static Map<?, ?> all(Map<?, ?> map) {
         return map instanceof KnownKeys known ? known.all : map;
     }

@@ -3,7 +3,7 @@ package dev.suil.internal.template;
 import io.pebbletemplates.pebble.error.PebbleException;
 import org.jspecify.annotations.Nullable;
 
-/** A mistake in a template, in suil's own words. The message never shows a value, which may be a secret. */
+/** A mistake in a template, with a message written by suil. The message never shows a value, which may be a secret. */
 final class MistakeException extends PebbleException {
 
     private static final long serialVersionUID = 1L;

@@ -25,8 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The template engine of one module. Pebble's engine gets its templates from this cache, which compiles them itself:
- * suil changes the tokens between Pebble's lexer and parser, and Pebble has no other place for that.
+ * The template engine for one module. Pebble's engine gets its templates from this cache, which compiles them itself:
+ * suil changes the tokens between Pebble's lexer and parser, and Pebble offers no other hook for that.
  */
 final class Pebble implements PebbleCache<Object, PebbleTemplate> {
 
@@ -114,8 +114,8 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
     }
 
     /**
-     * Removes the line end after a block tag or comment, so that a line with only a tag leaves no empty line. The line
-     * end moves into the tag, where it is not printed and the line numbers stay correct.
+     * Removes the line ending after a block tag or comment, so that a line with only a tag leaves no empty line. The
+     * line ending moves into the tag, where it is not printed and the line numbers stay correct.
      */
     private static final class BlockLines {
 
@@ -170,13 +170,13 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
         private void moveLineEnd(int close) {
             int after = close + 2;
             int end = source.startsWith("\r\n", after) ? after + 2 : source.startsWith("\n", after) ? after + 1 : after;
-            if (end > after && source.charAt(close - 1) != '-') { // '-%}' removes all white space anyway
+            if (end > after && source.charAt(close - 1) != '-') { // '-%}' removes all whitespace anyway
                 out.append(source, copied, close).append(source, after, end).append(source, close, after);
                 copied = end;
             }
         }
 
-        /** The position where a tag ends; negative if it does not. Strings in it can contain the same characters. */
+        /** The position where a tag ends; negative if it is unclosed. Closing delimiters inside strings are skipped. */
         private int close(int from, char end) {
             char quote = 0;
             for (int i = from; i + 1 < source.length(); i++) {

@@ -80,7 +80,7 @@ record PebbleText(
         return problems;
     }
 
-    /** Checks included files too. In these, the variables that the including file passes are known. */
+    /** Checks included files too. They can use the variables passed by the including file. */
     private void check(Compiled from, VariableNames known, Set<UsedNames.Include> done, List<Problem> problems) {
         check(from, known, problems);
         for (UsedNames.Include include : from.names().includes()) {

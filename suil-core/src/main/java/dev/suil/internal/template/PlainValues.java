@@ -107,7 +107,7 @@ public final class PlainValues {
         return Printed.text(value);
     }
 
-    /** The kind of a plain value, for messages: {@code a mapping}. */
+    /** The kind of a plain value, for messages, such as {@code a mapping}. */
     static String kind(@Nullable Object value) {
         return value == null
                 ? Messages.text("Kinds.empty")

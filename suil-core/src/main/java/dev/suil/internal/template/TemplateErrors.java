@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the exceptions of Pebble to problems with a place.
+ * Converts Pebble exceptions to problems with a location.
  *
- * @param folder the folder of the templates as problems show it, with {@code /} at its end
- * @param sources returns the text of a file by its name in problems
+ * @param folder the folder of the templates as shown in messages, with a trailing {@code /}
+ * @param sources returns the text of a file by its display name
  */
 record TemplateErrors(String folder, Function<String, Optional<String>> sources) {
 
@@ -32,7 +32,7 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
     private static final Pattern UNEXPECTED =
             Pattern.compile("unexpected (?:token of value \"|character \\[)(.+?)(?:\" and type .*|])");
 
-    /** The error if a template cannot be compiled. */
+    /** The error for a template that cannot be compiled. */
     TemplateException compiling(RuntimeException e, Origin place) {
         @Nullable PebbleException deepest = deepest(e);
         if (deepest == null) {
@@ -60,7 +60,7 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
         return problem(place(deepest, place, null), message, hint);
     }
 
-    /** The error if a template cannot be rendered with {@code variables}. */
+    /** The error for a template that cannot be rendered with {@code variables}. */
     TemplateException rendering(Throwable e, Origin start, Variables variables) {
         @Nullable PebbleException deepest = deepest(e);
         @Nullable
@@ -88,19 +88,19 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
                 null);
     }
 
-    /** The error if a known name has no value. */
+    /** The error for a known name that has no value. */
     TemplateException noValue(Origin place, String name) {
         return problem(
                 place, Messages.text("ItemReader.noValue", name), Messages.text("TemplateErrors.giveOneWriteDefault"));
     }
 
-    /** The error if a path has no value; {@code known} are the names that exist there. */
+    /** The error for a path that has no value. {@code known} lists the valid names at that point. */
     TemplateException missing(Origin place, String key, Set<String> known) {
         return problem(place, Messages.text("TemplateErrors.thereNoHere", key), Suggest.hint(key, known));
     }
 
     /**
-     * The problem of an unknown name at {@code line} of the template {@code file}.
+     * The problem for an unknown name at {@code line} of the template {@code file}.
      *
      * @param source the string that contains the name; empty for a file
      */
@@ -112,13 +112,13 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
                 .withHint(subtracted ? Messages.text("TemplateErrors.keyWrittenBC") : wrong.hint());
     }
 
-    /** An error at a place. */
+    /** Creates an error located at {@code place}. */
     TemplateException problem(Origin place, String message, @Nullable String hint) {
         return new TemplateException(
                 Problem.of(ProblemCode.MODULE_TEMPLATE, place, message).withHint(hint));
     }
 
-    /** The place of an error at the end of a template. Pebble names the line after the last one. */
+    /** The location of an error at the end of a template. Pebble reports the line after the last one. */
     private Origin atEnd(PebbleException e, Origin start) {
         Origin place = place(e, start, null);
         int last = lines(place.file()).size();
@@ -143,11 +143,11 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
         String rest = first.substring(Math.min(first.length(), place.column() - 1));
         int actual = place.line() + line - (rest.startsWith("|") || rest.startsWith(">") ? 0 : 1);
         return actual <= place.line() || actual > lines.size()
-                ? place // the value starts in this line, so this is its place
+                ? place // the value starts on this line, so use its location
                 : new Origin(place.file(), actual, column(place.file(), actual, word));
     }
 
-    /** The column of {@code word} in a tag of the line, because Pebble only reports lines. */
+    /** The column of {@code word} in a tag on the line, because Pebble only reports lines. */
     private int column(String file, int line, @Nullable String word) {
         List<String> lines = lines(file);
         if (word == null || line > lines.size()) {
@@ -163,7 +163,7 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
         return sources.apply(file).map(text -> text.lines().toList()).orElse(List.of());
     }
 
-    /** The innermost exception of Pebble, which has the most exact message: Pebble wraps errors in conditions. */
+    /** The innermost Pebble exception. It has the most precise message, because Pebble wraps errors in conditions. */
     private static @Nullable PebbleException deepest(Throwable e) {
         @Nullable PebbleException found = null;
         for (@Nullable Throwable cause = e; cause != null; cause = cause.getCause()) {

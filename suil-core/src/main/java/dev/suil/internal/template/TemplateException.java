@@ -2,7 +2,9 @@ package dev.suil.internal.template;
 
 import dev.suil.problem.Problem;
 
-/** A string or template cannot be compiled or rendered. The problem never shows a value that may be secret. */
+/**
+ * Thrown if a string or template cannot be compiled or rendered. The problem never shows a value that may be secret.
+ */
 public final class TemplateException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

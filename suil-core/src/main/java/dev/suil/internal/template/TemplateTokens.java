@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** Changes the tokens of a template in the places in which suil's language differs from Pebble's. */
+/** Rewrites template tokens where suil's language differs from Pebble's. */
 final class TemplateTokens {
 
     /** An operator that no template can write: it makes {@code a} in {@code a ? b : c} a condition. */
     static final String CHOICE = "condition of ?";
 
     /**
-     * A function that no template can call. Pebble reads {@code {a: b, c: d}} as a mapping whose keys have another order in
-     * each process, so suil makes it a call with the list {@code [a, b, c, d]}.
+     * A function that no template can call. Pebble reads {@code {a: b, c: d}} as a mapping whose key order varies
+     * between processes, so suil rewrites it as a call with the list {@code [a, b, c, d]}.
      */
     static final String MAPPING = "mapping of";
 
@@ -31,7 +31,7 @@ final class TemplateTokens {
             } else if (token.test(Type.OPERATOR, "in") && isWalk(tokens, i)) {
                 token.setType(Type.NAME);
             } else if (token.test(Type.PUNCTUATION, "{", "[", "(")) {
-                // The variables of an include have no order.
+                // The order of an include's variables does not matter.
                 boolean mapping =
                         token.test(Type.PUNCTUATION, "{") && !tokens.get(i - 1).test(Type.NAME, "with");
                 open.push(new Open(mapping));
@@ -64,14 +64,14 @@ final class TemplateTokens {
     /** An open bracket. */
     private static final class Open {
         private final boolean mapping;
-        /** How many {@code ?} have no {@code :} yet. */
+        /** The number of {@code ?} tokens still waiting for a matching {@code :}. */
         private int choices;
 
         Open(boolean mapping) {
             this.mapping = mapping;
         }
 
-        /** Whether a {@code :} here ends the key of a mapping, and not the first part of a choice. */
+        /** Whether a {@code :} here ends a mapping key rather than the first branch of a ternary expression. */
         boolean endsKey() {
             if (choices > 0) {
                 choices--;

@@ -23,8 +23,8 @@ public final class Templates {
     /**
      * Templates that are read when they are first needed.
      *
-     * @param folder the folder of the template files as problems show it
-     * @param sources returns the text of a file by its name in problems, for template files and for files that contain
+     * @param folder the folder of the template files as shown in messages
+     * @param sources returns the text of a file by its display name, for template files and for files that contain
      *     strings and expressions; empty if there is none
      */
     public Templates(String folder, Function<String, Optional<String>> sources) {
@@ -46,7 +46,7 @@ public final class Templates {
     }
 
     /**
-     * Compiles a string of the module.
+     * Compiles a string from the module.
      *
      * @throws TemplateException if it is not a valid template
      */

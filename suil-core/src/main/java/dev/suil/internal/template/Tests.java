@@ -16,14 +16,14 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** The tests of templates, which follow {@code is} and {@code is not}, and the functions. */
+/** The template tests, which follow {@code is} and {@code is not}, and the template functions. */
 final class Tests {
 
     private static final int LONGEST_RANGE = 100_000;
 
     private Tests() {}
 
-    /** The descriptions of the tests, by how a test is written. */
+    /** The test descriptions, keyed by signature. */
     static Map<String, String> described() {
         Map<String, String> tests = new LinkedHashMap<>();
         tests.put("defined", Messages.text("Tests.defined"));
@@ -35,7 +35,7 @@ final class Tests {
         return tests;
     }
 
-    /** The descriptions of the functions, by how a function is written. */
+    /** The function descriptions, keyed by signature. */
     static Map<String, String> functions() {
         return Map.of("range(first, last)", Messages.text("Tests.range"));
     }
@@ -97,7 +97,7 @@ final class Tests {
         }
     }
 
-    /** The mapping that a template writes, with its keys in that order. */
+    /** Builds the value of a mapping literal, preserving its key order. */
     static final class MappingOf implements Function {
         @Override
         public List<String> getArgumentNames() {
@@ -130,7 +130,7 @@ final class Tests {
             long end = last.longValue();
             if (start > end) {
                 return List.of();
-            } else if (end - start < 0 || end - start >= LONGEST_RANGE) { // less than 0: too many for a long
+            } else if (end - start < 0 || end - start >= LONGEST_RANGE) { // negative on overflow
                 throw new MistakeException(
                         Messages.text("Tests.rangeMostNumbers", LONGEST_RANGE), line, self.getName());
             }

@@ -14,7 +14,7 @@ public sealed interface Text permits Text.Literal, Text.Encrypted, Text.Assignme
     /**
      * The string with the values inserted.
      *
-     * @throws TemplateException if a name is unknown, or if the string cannot contain a value
+     * @throws TemplateException if a name is unknown, or if a value cannot be inserted into a string
      */
     String render(Variables variables);
 

@@ -36,7 +36,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the variables that a template needs from outside, without those that it sets or that belong to a loop. */
+/** Finds the external variables that a template needs. Excludes loop variables and variables that it sets itself. */
 final class UsedNames {
 
     private final List<NameUse> uses = new ArrayList<>();
@@ -66,7 +66,7 @@ final class UsedNames {
     }
 
     /**
-     * The variables below {@code root}.
+     * Finds the variables used in the syntax tree under {@code root}.
      *
      * @param imported the names that the template gives to imported files
      * @param file the template's name in errors

@@ -17,16 +17,16 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** An operator whose result depends only on its two values. */
+/** An operator whose result depends only on its two operands. */
 final class ValueOperator extends BinaryExpression<Object> {
 
-    /** The limit for a string. A repeated {@code s ~ s} must not use up the memory. */
+    /** The maximum string length. A repeated {@code s ~ s} must not exhaust memory. */
     private static final int MAX_CHARACTERS = 64 * 1024 * 1024;
 
-    /** The limit for a list. */
+    /** The maximum list size. */
     private static final int MAX_ITEMS = 1024 * 1024;
 
-    /** The limit for a number. Calculating with more digits could take forever. */
+    /** The maximum number of digits. Calculating with more digits could take forever. */
     private static final int MAX_DIGITS = 1000;
 
     private final Rule rule;
@@ -113,7 +113,7 @@ final class ValueOperator extends BinaryExpression<Object> {
         return result.scale() < 0 ? result.setScale(0) : result;
     }
 
-    /** Joins both values to one string, like {@code ~}. */
+    /** Joins both values into one string, like {@code ~}. */
     private static String join(@Nullable Object a, @Nullable Object b) {
         String left = Printed.text(a);
         String right = Printed.text(b);
@@ -123,7 +123,7 @@ final class ValueOperator extends BinaryExpression<Object> {
         return left + right;
     }
 
-    /** Rejects a string or a list that is so long that new values made of it would use up the memory. */
+    /** Rejects a string or a list that is so long that new values built from it would exhaust memory. */
     static void checkSize(@Nullable Object value) {
         if ((value instanceof CharSequence text && text.length() > MAX_CHARACTERS)
                 || (value instanceof Collection<?> list && list.size() > MAX_ITEMS)) {

@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names with which strings, expressions and templates can start a path. For some names, such as {@code os}, the
- * next names are known too, so that {@code os.familly} is an error and not always false.
+ * The names that can start a path in strings, expressions and templates. For some names, such as {@code os}, the child
+ * names are known too, so {@code os.familly} is an error instead of always being false.
  *
- * @param parts for each name the names that can follow it; {@link #ANYTHING} if they are not known
+ * @param parts for each name, the names that can follow it; {@link #ANYTHING} if they are not known
  */
 public record VariableNames(Map<String, Set<String>> parts) {
 
@@ -26,14 +26,14 @@ public record VariableNames(Map<String, Set<String>> parts) {
         parts = Collections.unmodifiableMap(new LinkedHashMap<>(parts));
     }
 
-    /** These names and {@code more}, which any name can follow. */
+    /** Returns a copy that adds {@code more}, allowing any child names under them. */
     public VariableNames with(Collection<String> more) {
         Map<String, Set<String>> all = new LinkedHashMap<>(parts);
         more.forEach(name -> all.putIfAbsent(name, ANYTHING));
         return new VariableNames(all);
     }
 
-    /** These names and {@code name}, which only the {@code known} names can follow. */
+    /** Returns a copy that adds {@code name}, allowing only the {@code known} child names under it. */
     public VariableNames with(String name, Set<String> known) {
         Map<String, Set<String>> all = new LinkedHashMap<>(parts);
         all.put(name, known);
@@ -57,7 +57,10 @@ public record VariableNames(Map<String, Set<String>> parts) {
                         Suggest.hint(use.part(), new TreeSet<>(below))));
     }
 
-    /** Users of Ansible use its variables, or start a name with that of the module: {@code nginx_port}. */
+    /**
+     * Suggests a name. Ansible users often write Ansible variables, or add the module name as a prefix, as in
+     * {@code nginx_port}.
+     */
     private String hint(NameUse use) {
         Set<String> known = new TreeSet<>(parts.keySet());
         Optional<String> ofAnsible = Jinja.variable(use.name(), use.part());
@@ -73,14 +76,14 @@ public record VariableNames(Map<String, Set<String>> parts) {
     /**
      * An unknown name.
      *
-     * @param word the part of the template that is wrong
+     * @param word the part of the template that is invalid
      */
     record Wrong(String message, String word, String hint) {}
 
     /**
      * A variable in a template.
      *
-     * @param name its first name: {@code os} of {@code os.family}
+     * @param name the first path segment, such as {@code os} in {@code os.family}
      * @param part the next name; null if there is none, or if it is computed
      * @param optional whether it may be unknown, as before {@code default} and {@code is defined}
      * @param line the line in the template

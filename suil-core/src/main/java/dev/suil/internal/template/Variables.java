@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The values that strings, expressions and templates can use. Immutable.
  *
- * <p>A value with a secret in it exists twice. Strings and templates get the plain text if it may be revealed.
+ * <p>A value that contains a secret has two versions. Strings and templates get the plain text if it may be revealed.
  * Conditions always get the digest: the resources that a module declares must never depend on a secret.
  */
 public final class Variables {
@@ -41,8 +41,8 @@ public final class Variables {
      * Creates variables.
      *
      * @param names all known names; some may have no value
-     * @param values returns the values, for a function that returns the string to use for a secret; they consist of
-     *     maps, lists, strings, numbers, booleans and null
+     * @param values builds the values, given a function that converts secrets to strings; the values consist of maps,
+     *     lists, strings, numbers, booleans and null
      * @param reveal returns the string to use for a secret in strings and templates
      */
     public static Variables of(
@@ -63,12 +63,12 @@ public final class Variables {
                 Map.of());
     }
 
-    /** These variables, and more known names that have no value. */
+    /** Returns a copy with additional known names that have no value. */
     public Variables knowing(Collection<String> more) {
         return new Variables(names.with(more), open, revealed, reveal, broken);
     }
 
-    /** These variables and more, whose names must already be known. */
+    /** Returns a copy with additional variables, whose names must already be known. */
     public Variables with(Map<String, Found> more) {
         Map<String, @Nullable Object> values = new HashMap<>(revealed);
         more.forEach((name, value) -> values.put(name, value.revealed()));
@@ -84,8 +84,8 @@ public final class Variables {
     /**
      * A value.
      *
-     * @param open the value with the digests of secrets
-     * @param revealed the value with secrets as strings get them; the same if there are none
+     * @param open the value with secrets replaced by digests
+     * @param revealed the value used to render strings; the same as {@code open} if it has no secrets
      */
     public record Found(@Nullable Object open, @Nullable Object revealed) {
         public static Found of(@Nullable Object value) {
@@ -98,19 +98,19 @@ public final class Variables {
         return open != revealed;
     }
 
-    /** These variables, with digests for all secrets. */
+    /** Returns a copy with all secrets replaced by digests. */
     public Variables publicly() {
         return new Variables(names, open, open, Secret::digest, broken);
     }
 
-    /** These variables, but the value of {@code name} is wrong: everything that uses it reports {@code problem}. */
+    /** Returns a copy in which {@code name} is marked as invalid. Every use of it reports {@code problem}. */
     public Variables broken(String name, Problem problem) {
         Map<String, Problem> all = new HashMap<>(broken);
         all.put(name, problem);
         return new Variables(names, open, revealed, reveal, Map.copyOf(all));
     }
 
-    /** These variables for a condition, in which a missing value is not a problem. */
+    /** Returns these variables for use in a condition, where a missing value is not reported. */
     Variables unbroken() {
         return isBroken() ? new Variables(names, open, revealed, reveal, Map.of()) : this;
     }

@@ -11,7 +11,7 @@ public final class Bundled {
 
     private Bundled() {}
 
-    /** Reads a file. A relative {@code name} starts in the package of {@code owner}. */
+    /** Reads a file. A relative {@code name} is resolved against the package of {@code owner}. */
     public static String text(Class<?> owner, String name) {
         try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);

@@ -10,7 +10,7 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What suil says. Each Maven module has its texts in one file {@code messages.properties}, for a writer to edit. A key
+ * User-facing messages. Each Maven module keeps them in one {@code messages.properties} file for easy editing. A key
  * starts with the name of the class that it belongs to. Other classes can use it too.
  *
  * <pre>{@code
@@ -43,7 +43,7 @@ public final class Messages {
         }
     }
 
-    /** The text of {@code key}, with the values in place of {@code {0}}, {@code {1}} and so on. */
+    /** Returns the message for {@code key}, with the values in place of {@code {0}}, {@code {1}} and so on. */
     public static String text(String key, @Nullable Object... values) {
         String template = Texts.ALL.getProperty(key);
         if (template == null) {

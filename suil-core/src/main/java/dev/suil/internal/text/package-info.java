@@ -1,4 +1,4 @@
-/** The texts that users read. */
+/** User-facing messages. */
 @NullMarked
 package dev.suil.internal.text;
 

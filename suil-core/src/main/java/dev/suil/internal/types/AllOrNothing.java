@@ -39,7 +39,7 @@ final class AllOrNothing {
 
     private AllOrNothing() {}
 
-    /** The plan with its operations joined into one. */
+    /** Returns the plan with its operations joined into one. */
     static Plan of(String summary, Plan plan, List<String> files, String undo) {
         return plan.operations().size() < 2
                 ? plan

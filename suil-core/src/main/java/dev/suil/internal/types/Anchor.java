@@ -33,7 +33,7 @@ public record Anchor(@Nullable String after, @Nullable String before) {
     }
 
     /**
-     * The number of lines that stay above the new ones.
+     * The number of lines that precede the new ones.
      *
      * @param first true to use the first line that matches, not the last
      */
@@ -47,7 +47,7 @@ public record Anchor(@Nullable String after, @Nullable String before) {
         return found < 0 ? lines.size() : after != null ? found + 1 : found;
     }
 
-    /** Script lines that set {@code keep} to the number of lines of {@code $old} that stay above the new ones. */
+    /** Script lines that set {@code keep} to the number of lines of {@code $old} that precede the new ones. */
     String script(boolean first) {
         if (TOP.equals(before)) {
             return "keep=0\n";

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** apt and dpkg, of Debian and related systems. */
+/** apt and dpkg, as used by Debian and its derivatives. */
 enum Apt implements PackageManager {
     INSTANCE;
 
@@ -97,7 +97,7 @@ enum Apt implements PackageManager {
         return needs;
     }
 
-    /** Asks if one of the host's repositories has a release. */
+    /** Checks whether any of the host's repositories provides {@code release}. */
     private static Fact<?, Boolean> knows(String release) {
         return CommandChecks.holds(
                 Messages.text("Apt.aptKnowsRelease", release),
@@ -124,7 +124,7 @@ enum Apt implements PackageManager {
         return AptScripts.install(words, options);
     }
 
-    /** Installing also upgrades packages that are installed already. */
+    /** Installing also upgrades packages that are already installed. */
     @Override
     public String latest(List<String> names, PackageOptions options) {
         return AptScripts.latest(names, options);

@@ -71,7 +71,7 @@ final class AptScripts {
             touch -r "$folder/updated" /var/lib/apt/lists/partial
             """;
 
-    /** Updates the index at most once in an apply, unless the files with apt's sources have changed after it. */
+    /** Updates the index at most once per apply, unless apt's sources files have changed since the update. */
     private static final String UPDATE = AptIndex.IS_OLD + """
             suil_is_updated() {
               [ /run/suil/apt-renewed -nt /run/suil/lock ] &&
@@ -94,7 +94,7 @@ final class AptScripts {
 
     /**
      * Installs packages. The index is updated if it is older than {@code $age}, is missing, or the packages cannot be
-     * downloaded with it. {@code $options} are for apt.
+     * downloaded with it. {@code $options} are passed to apt.
      */
     private static final String INSTALL = UPDATE + HALF + """
                 suil_present() { suil_states | sed -e '/^not-installed /d' -e '/^config-files /d' -e 's/.* //'; }
@@ -141,7 +141,7 @@ final class AptScripts {
 
     private AptScripts() {}
 
-    /** Installs packages, and upgrades those that are installed already. */
+    /** Installs packages, and upgrades those that are already installed. */
     static String latest(List<String> names, PackageOptions options) {
         return prepare(names, options) + "set -- " + Sh.words(names) + "\n" + INSTALL;
     }
@@ -165,7 +165,10 @@ final class AptScripts {
                 """ + PackageTransaction.MISSING + INSTALL;
     }
 
-    /** Sets the variables of {@link #INSTALL}, answers questions, and releases the packages until the script ends. */
+    /**
+     * Sets the variables for {@link #INSTALL}, answers debconf questions, and lifts holds on the packages until the
+     * script ends.
+     */
     private static String prepare(List<String> words, PackageOptions options) {
         String names = Sh.words(words.stream().map(AptScripts::name).toList());
         return COMMON
@@ -210,7 +213,7 @@ final class AptScripts {
                 + (options.autoremove() ? "--auto-remove " : "") + "-- \"$@\"\n";
     }
 
-    /** After an upgrade, more dependencies may be unneeded than apt can tell before, such as old kernels. */
+    /** An upgrade may leave more unneeded dependencies than apt can predict, such as old kernels. */
     static String upgrade(IndexFields index, boolean autoremove) {
         return COMMON + UPDATE + HALF
                 + "suil_is_updated || ! suil_is_old '"

@@ -33,11 +33,11 @@ import org.jspecify.annotations.Nullable;
  * It has the same owner, group and mode as the other files.
  *
  * @param path the directory to unpack into
- * @param url the address from which the node downloads the archive; null if {@code source} contains it
+ * @param url the URL from which the node downloads the archive; null if {@code source} contains it
  * @param source the archive itself; null if it is downloaded
  * @param checksum an algorithm and hex digits: {@code sha256:...}. If it is empty, an archive on the node is compared
- *     with the one that was unpacked, and any other address is downloaded once
- * @param attributes the owner, group and mode of the unpacked files. Only folders and programs get the right to execute
+ *     with the one that was unpacked, and any other URL is downloaded once
+ * @param attributes the owner, group and mode of the unpacked files. Only folders and programs get execute permission
  */
 public record ArchiveResource(
         String path,
@@ -66,7 +66,10 @@ public record ArchiveResource(
         return reads;
     }
 
-    /** The archive on the node whose digest decides if it must be unpacked; null if the declaration decides that. */
+    /**
+     * The path of the archive on the node, if its digest determines whether to unpack it; null if the declaration alone
+     * determines that.
+     */
     private @Nullable String compared() {
         return url != null && checksum.isEmpty() && url.startsWith("file://")
                 ? url.substring("file://".length())
@@ -119,7 +122,7 @@ public record ArchiveResource(
                 predict(folder, text, facts));
     }
 
-    /** What the first line of the stamp says of this archive. */
+    /** The string that identifies this archive in the first line of the stamp file. */
     private String version(Facts facts) {
         String compared = compared();
         if (compared == null) {
@@ -171,7 +174,7 @@ public record ArchiveResource(
         return withMode(mode -> mode & 0666);
     }
 
-    /** The attributes of folders and programs. Who can read them can also enter or execute them. */
+    /** The attributes of folders and programs. Anyone who can read them can also enter or execute them. */
     private Attributes ofFolders() {
         return withMode(mode -> mode | (mode & 0444) >> 2);
     }

@@ -14,7 +14,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wanted owner, group and mode. Null values are left as they are.
+ * The desired owner, group and mode. Null values are left unchanged.
  *
  * @param owner a user's name or number
  * @param group a group's name or number
@@ -25,12 +25,13 @@ public record Attributes(
         @Nullable String group,
         @Nullable String mode) {
 
-    /** Leaves everything as it is. */
+    /** Leaves everything unchanged. */
     public static final Attributes ANY = new Attributes(null, null, null);
 
     /**
-     * These attributes. A missing owner or group comes from the nearest directory above {@code path} that has
-     * {@code recurse}: its owner and group apply to everything in it, including new files.
+     * Returns these attributes with inherited values filled in. A missing owner or group comes from the nearest
+     * directory above {@code path} that has {@code recurse}: its owner and group apply to everything in it, including
+     * new files.
      */
     Attributes in(String path, Set<Fact<?, ?>> asked) {
         Trees.Key above = asked.stream()
@@ -45,7 +46,10 @@ public record Attributes(
                 : new Attributes(owner != null ? owner : above.owner(), group != null ? group : above.group(), mode);
     }
 
-    /** These attributes, with the digits that their mode gives {@code before}, or a new path with {@code newMode}. */
+    /**
+     * Returns a copy with the mode resolved to octal digits, relative to {@code before} or, for a new path, to
+     * {@code newMode}.
+     */
     Attributes on(FileState before, FileState.Type type, String newMode) {
         if (mode == null) {
             return this;
@@ -55,12 +59,15 @@ public record Attributes(
         return new Attributes(owner, group, FileState.modeText(then));
     }
 
-    /** These attributes, with {@code mode} if they have no mode. */
+    /** Returns these attributes, using {@code mode} if no mode is set. */
     Attributes or(String mode) {
         return this.mode != null ? this : new Attributes(owner, group, mode);
     }
 
-    /** The differences to {@code state}, for attributes with a mode in digits. A missing path differs in all. */
+    /**
+     * The differences from {@code state}. The mode must be in octal digits. For a missing path, every attribute
+     * differs.
+     */
     List<Change> changes(FileState state) {
         List<Change> changes = new ArrayList<>();
         boolean is = state.exists();
@@ -89,13 +96,15 @@ public record Attributes(
         }
         if (mode != null) {
             // chmod runs after chown, because chown may clear the set-user-id bit. For a directory, chmod with four
-            // digits keeps special bits that are set already. Five digits set all bits exactly.
+            // digits keeps special bits that are already set. Five digits set all bits exactly.
             script.append("chmod 0").append(mode).append(' ').append(word).append('\n');
         }
         return script.toString();
     }
 
-    /** The state once these attributes are set, for the path as {@code before} or new with {@code newMode}. */
+    /**
+     * Predicts the state after these attributes are applied to {@code before}, or to a new path with {@code newMode}.
+     */
     FileState predict(FileState.Type type, FileState before, String newMode) {
         boolean kept = before.type() == type;
         String predicted = mode != null ? mode : kept ? before.modeText() : newMode;
@@ -111,7 +120,7 @@ public record Attributes(
                 null);
     }
 
-    /** The state of an entry once these are set for the whole directory. The mode applies only to folders. */
+    /** The state of an entry after these attributes are applied recursively. The mode applies only to folders. */
     FileState over(FileState is) {
         int predicted =
                 mode != null && is.type() == FileState.Type.DIRECTORY ? new Mode(mode).of(is.mode(), true) : is.mode();

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 public record AuthorizedKeyResource(KeyFile file, List<SshKey> keys, boolean exact, boolean absent)
         implements Resource {
 
-    /** The file in which sshd looks by default. */
+    /** The file that sshd reads by default. */
     static final String DEFAULT = "authorized_keys";
 
     public AuthorizedKeyResource {

@@ -99,7 +99,7 @@ record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, boolean 
                 + "suil_put \"$keep\" \"$to\" > \"$tmp\"\n";
     }
 
-    /** The lines of the block with its markers. They get the line ends of the file, whatever those of the content are. */
+    /** The lines of the block, including its markers. They use the file's line endings, not the content's. */
     private List<String> block(Bytes content) {
         List<String> block = new ArrayList<>(TextLines.of(content).lines());
         block.add(0, line(marker, "BEGIN"));

@@ -18,8 +18,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A certificate that others make, and that must be valid for {@code days} more days. suil cannot correct it, so its
- * operation only reports what is wrong: an earlier file or command may have brought another certificate than hoped.
+ * An externally created certificate that must be valid for {@code days} more days. suil cannot renew it, so the
+ * operation only reports what is wrong. For example, an earlier file or command may have installed an unexpected
+ * certificate.
  */
 public record CertificateCheck(String path, long days) implements Resource {
 

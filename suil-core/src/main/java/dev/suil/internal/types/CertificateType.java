@@ -73,7 +73,7 @@ record CertificateType(
                                 new OwnerFields(owner, group).attributes(mode)));
     }
 
-    /** A name or an address as a certificate has it. */
+    /** Converts a hostname or an IP address to the form used in certificates. */
     private static String name(String text) {
         return Check.address(text).map(InetAddress::getHostAddress).orElseGet(() -> {
             if (!text.matches("([*][.])?[A-Za-z0-9_-]+([.][A-Za-z0-9_-]+)*")) {

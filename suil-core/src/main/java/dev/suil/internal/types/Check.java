@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Checks of values that several types use. Each error message says what would be valid. */
+/** Validation shared by several resource types. Each error message says what would be valid. */
 final class Check {
 
     private static final Pattern SYSTEM = Pattern.compile(
@@ -45,7 +45,7 @@ final class Check {
         return plain;
     }
 
-    /** Fails if a host needs {@code path}: whole folders of the system and a few files must not be removed. */
+    /** Fails if a host needs {@code path}: system folders and a few files must not be removed. */
     static void removable(String path) {
         if (SYSTEM.matcher(path).matches()) {
             throw new BadResource(Messages.text("Check.belongsSystemSuilNot", path));
@@ -75,7 +75,7 @@ final class Check {
         return name;
     }
 
-    /** Checks the name of a new user or group. */
+    /** Checks the name for a new user or group. */
     static String newAccount(String what, String name) {
         if (!name.matches("[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?")) {
             throw new BadResource(Messages.text("Check.cannotName", name, what));
@@ -83,7 +83,7 @@ final class Check {
         return name;
     }
 
-    /** Checks the number of a user or group. */
+    /** Checks a user or group ID. */
     static Long id(String field, long number) {
         if (number < 0 || number >= 0xFFFF_FFFFL) {
             throw new BadResource(Messages.text("Check.mustNumber", field));
@@ -91,7 +91,7 @@ final class Check {
         return number;
     }
 
-    /** The word that a change shows for something that exists or not. */
+    /** The word used in a change to show whether something exists. */
     static String presence(boolean there) {
         return there ? "present" : "absent";
     }
@@ -104,7 +104,7 @@ final class Check {
         return text;
     }
 
-    /** The IP address that {@code text} is; empty for anything else. Never asks DNS. */
+    /** Parses {@code text} as an IP address; empty if it is not one. Never queries DNS. */
     static Optional<InetAddress> address(String text) {
         try {
             return ADDRESS.matcher(text).matches() ? Optional.of(InetAddress.getByName(text)) : Optional.empty();
@@ -121,7 +121,7 @@ final class Check {
         }
     }
 
-    /** Checks that {@code texts} can be words of a script. */
+    /** Checks that {@code texts} can be used as shell words in a script. */
     static List<String> noNul(List<String> texts) {
         for (String text : texts) {
             if (text.indexOf('\0') >= 0) {

@@ -9,16 +9,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a downloaded file must be.
+ * The expected checksum of a downloaded file.
  *
  * @param algorithm {@code sha256}, {@code sha512}, {@code sha1} or {@code md5}
- * @param value the hex digits, or the address of a list of digests that the node reads
+ * @param value the hex digits, or the URL of a list of digests that the node reads
  */
 record Checksum(String algorithm, String value) {
 
     private static final Map<String, Integer> DIGITS = Map.of("sha256", 64, "sha512", 128, "sha1", 40, "md5", 32);
 
-    /** {@code suil_get URL} prints a file of another host. */
+    /** {@code suil_get URL} prints a remote file. */
     static final String GET = """
             suil_get() {
               if command -v curl >/dev/null 2>&1; then curl -fsSL --connect-timeout 20 -- "$1"
@@ -29,8 +29,8 @@ record Checksum(String algorithm, String value) {
             """;
 
     /**
-     * {@code suil_listed LIST URL DIGITS} prints the digest of a file. A line of the list has a digest and a name, with
-     * which the address of the file ends. The list can also be only a digest.
+     * {@code suil_listed LIST URL DIGITS} prints the digest of a file. Each line in the list has a digest and a name,
+     * which is matched against the end of the URL. The list can also consist of just a digest.
      */
     private static final String LISTED = GET + """
             suil_listed() {
@@ -41,7 +41,7 @@ record Checksum(String algorithm, String value) {
             }
             """;
 
-    /** Reads {@code sha256:} and hex digits, or {@code sha256:} and an address. */
+    /** Parses {@code sha256:} followed by hex digits or a URL. */
     static Checksum of(String text) {
         int colon = text.indexOf(':');
         String algorithm = text.substring(0, Math.max(0, colon)).toLowerCase(Locale.ROOT);
@@ -54,7 +54,7 @@ record Checksum(String algorithm, String value) {
         return new Checksum(algorithm, value.toLowerCase(Locale.ROOT));
     }
 
-    /** The SHA-256 in hex; null if this is another checksum, or a list. */
+    /** The SHA-256 in hex; null if this checksum uses another algorithm or refers to a list. */
     @Nullable
     String sha256() {
         return algorithm.equals("sha256") && !isListed() ? value : null;
@@ -65,7 +65,7 @@ record Checksum(String algorithm, String value) {
         return value.contains("/");
     }
 
-    /** Why a file has no digest. */
+    /** The error message for a file whose digest cannot be read from the list. */
     String notListed(String url) {
         return Messages.text("Checksum.cannotReadNo", value, algorithm, name(url));
     }
@@ -84,7 +84,7 @@ record Checksum(String algorithm, String value) {
                 + Sh.quote(notListed(url)) + " >&2; exit 1; }\n";
     }
 
-    /** Script lines that fail if {@code file}, a shell word, is not the file at {@code url}. */
+    /** Script lines that fail if {@code file}, a shell word, does not match the checksum for {@code url}. */
     String verify(String url, String file) {
         return wanted(url) + "sum=" + algorithm + "sum file=" + file + "\n" + """
                 is=$($sum < "$file")

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * A command that runs unless it is already done.
  *
  * @param name identifies the command
- * @param timeout the time limit; null for the limit of the run
+ * @param timeout the time limit; null to use the run's limit
  */
 public record CommandResource(
         String name, CommandRun run, When when, @Nullable Duration timeout) implements Resource {
@@ -39,9 +39,9 @@ public record CommandResource(
     private static final String QUIET = " </dev/null >/dev/null 2>&1";
 
     /**
-     * The conditions that decide if a command runs. The command is done if {@code creates} exists or {@code unless}
-     * succeeds. It runs again if the triggers change. If only triggers are set, they alone decide. If only
-     * {@code onlyIf} is set, it must fail once the command is done.
+     * The conditions that decide whether a command runs. The command is done if {@code creates} exists or
+     * {@code unless} succeeds. It runs again if the triggers change. If only triggers are set, they alone decide. If
+     * only {@code onlyIf} is set, it must fail once the command is done.
      *
      * @param creates an absolute path that exists once the command is done
      * @param unless a command that succeeds once this command is done
@@ -63,7 +63,7 @@ public record CommandResource(
             }
         }
 
-        /** The facts with the values that they have once the command is done. One of them is enough. */
+        /** Maps each fact to its value once the command is done. One match is enough. */
         private Map<Fact<?, ?>, Object> done() {
             Map<Fact<?, ?>, Object> done = new HashMap<>();
             if (creates != null) {
@@ -79,7 +79,7 @@ public record CommandResource(
         }
     }
 
-    /** A command without triggers and variables. */
+    /** A command without triggers or variables. */
     public CommandResource(
             String name,
             Command command,

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A command with its folder, variables and input. Variables and input may contain secrets. Both reach the host on
- * standard input, so they do not appear in a list of processes.
+ * standard input, so they do not appear in the process list.
  *
  * @param folder the folder to run in; null for {@code /}
  * @param environment additional variables
@@ -29,10 +29,10 @@ public record CommandRun(
         Map<String, Bytes> environment,
         @Nullable Bytes input) {
 
-    /** The limit for a value, in bytes. Linux allows 128 KiB for a variable with its name. */
+    /** The maximum length of a value, in bytes. Linux allows 128 KiB for a variable including its name. */
     private static final int LONGEST_VALUE = 100_000;
 
-    /** Sets the variables that its arguments name. Their values are the first lines of standard input, in base64. */
+    /** Sets the variables named by its arguments. Their values are the first lines of standard input, in base64. */
     private static final String READ_ENVIRONMENT = """
             suil_environment() {
               for suil_name do

@@ -10,7 +10,7 @@ import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Set;
 
-/** A cron job, in its own file below {@code /etc/cron.d}. */
+/** A cron job, in its own file under {@code /etc/cron.d}. */
 public record CronResource(FileResource file) implements Resource {
 
     private static final String FOLDER = "/etc/cron.d/";

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Checks the schedule of a cron job. cron ignores a whole file for one error, and reports it only in its log. */
+/**
+ * Checks the schedule of a cron job. cron ignores a whole file if it has a single error, and reports it only in its
+ * log.
+ */
 final class CronSchedule {
 
     private static final Pattern WORD =

@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects how a user or a database on a server differs, and the SQL that changes it in one operation. Use an instance only
- * once.
+ * Collects the differences for a database or database user, and the SQL that resolves them in one operation. Use an
+ * instance only once.
  */
 final class DatabaseEdit {
 
@@ -52,14 +52,17 @@ final class DatabaseEdit {
         return new Fact<>(DatabaseEntries.INSTANCE, new Question(about, server, database, query));
     }
 
-    /** Checks the name of a user or a database. PostgreSQL would cut a longer name, and then change another one. */
+    /**
+     * Checks the name of a user or a database. PostgreSQL would truncate a longer name, and then change the wrong
+     * object.
+     */
     static void checkName(String what, String name, int bytes) {
         if (name.getBytes(StandardCharsets.UTF_8).length > bytes || name.chars().anyMatch(Character::isISOControl)) {
             throw new BadResource(Messages.text("DatabaseEdit.cannotNameCanHave", name, what, bytes));
         }
     }
 
-    /** The server must answer. */
+    /** Requires the server to respond. */
     static Need answers(Fact<Question, Entry> fact) {
         return new Need(
                 Set.of(fact),
@@ -68,7 +71,7 @@ final class DatabaseEdit {
                 changed -> false);
     }
 
-    /** {@code thing}, which {@code fact} is about, must exist. */
+    /** Requires {@code thing}, the subject of {@code fact}, to exist. */
     static Need exists(Fact<Question, Entry> fact, String thing) {
         return Need.of(
                 fact,
@@ -77,9 +80,10 @@ final class DatabaseEdit {
     }
 
     /**
-     * Creates the thing if it does not exist.
+     * Creates the user or database if it does not exist.
      *
-     * @param statement complete, with a semicolon, like all statements here; must do nothing if the thing exists
+     * @param statement a complete statement ending in a semicolon, like all statements here; must do nothing if the
+     *     user or database exists
      */
     void create(String statement) {
         Change change = new Change.Attribute(what, presence(), Check.presence(true));
@@ -97,7 +101,7 @@ final class DatabaseEdit {
         return values.isEmpty() ? null : String.join(", ", values);
     }
 
-    /** Stores the hash of another password. */
+    /** Stores the hash of a new password. */
     void password(String hash, String statement) {
         String is = before.get("digest").isEmpty() ? null : "another";
         step(
@@ -117,7 +121,7 @@ final class DatabaseEdit {
         }
     }
 
-    /** The plan that removes the thing if it exists. */
+    /** The plan that removes the user or database if it exists. */
     Plan remove(String statement) {
         boolean exists = before.exists() || before.server() == Server.UNKNOWN;
         step(exists, new Change.Attribute(what, presence(), Check.presence(false)), statement, Entry.ABSENT);
@@ -137,7 +141,7 @@ final class DatabaseEdit {
     }
 
     /**
-     * The plan that creates or changes the thing.
+     * The plan that creates or changes the user or database.
      *
      * @param first SQL that runs before all statements
      * @param last SQL that runs after them

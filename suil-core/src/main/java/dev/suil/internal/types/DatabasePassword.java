@@ -33,7 +33,10 @@ final class DatabasePassword {
 
     private static final Pattern MARIADB_HASH = Pattern.compile("[*][0-9A-F]{40}");
 
-    /** Clients of PostgreSQL may change these before they hash a password: spaces, invisible and combining characters. */
+    /**
+     * Characters that PostgreSQL clients may normalize before hashing a password: spaces, invisible characters and
+     * combining characters.
+     */
     private static final Pattern CHANGEABLE = Pattern.compile("[\\p{C}\\p{Z}\\p{Mn}&&[^ ]]");
 
     private DatabasePassword() {}
@@ -47,7 +50,7 @@ final class DatabasePassword {
         }
     }
 
-    /** The hash to store in PostgreSQL; empty if {@code role} has this password. */
+    /** The hash to store in PostgreSQL; empty if {@code role} already has this password. */
     static Optional<String> postgresql(Bytes password, String name, Entry role) {
         String text = text(password);
         if (POSTGRESQL_HASH.matcher(text).matches()) {
@@ -68,7 +71,7 @@ final class DatabasePassword {
         return Optional.of(scram(text, HexFormat.of().parseHex(unique.substring(0, 32)), ROUNDS));
     }
 
-    /** The hash to store in MariaDB; empty if {@code user} has this password. */
+    /** The hash to store in MariaDB; empty if {@code user} already has this password. */
     static Optional<String> mariadb(Bytes password, Entry user) {
         String text = text(password);
         try {
@@ -81,7 +84,7 @@ final class DatabasePassword {
         }
     }
 
-    /** {@code entry} after the server has stored {@code hash}. */
+    /** Predicts {@code entry} after the server has stored {@code hash}. */
     static Entry stored(Entry entry, String hash) {
         Matcher scram = POSTGRESQL_HASH.matcher(hash);
         boolean salted = scram.matches() && scram.group(1) != null;
@@ -93,7 +96,7 @@ final class DatabasePassword {
         return Bytes.of(hash).sha256().equals(entry.get("digest")) ? Optional.empty() : Optional.of(hash);
     }
 
-    /** The verifier of RFC 5802, in the form that PostgreSQL stores. */
+    /** The RFC 5802 verifier, in the form that PostgreSQL stores. */
     private static String scram(String password, byte[] salt, int rounds) {
         try {
             byte[] salted = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")

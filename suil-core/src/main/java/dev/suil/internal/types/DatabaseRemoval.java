@@ -5,7 +5,7 @@ import dev.suil.resource.Description;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.Set;
 
-/** The fields of a database that remove it. Only an empty database is removed without a second field. */
+/** The fields for removing a database. Removing a non-empty database requires a second field as confirmation. */
 public record DatabaseRemoval(
         @Description("Remove the database. Default: no.") boolean absent,
 

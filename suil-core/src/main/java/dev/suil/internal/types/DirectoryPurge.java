@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Removes everything from a directory that no resource declares. */
+/** Removes all directory entries that no resource declares. */
 final class DirectoryPurge {
 
     private static final int SHOWN = 5;
@@ -32,7 +32,7 @@ final class DirectoryPurge {
         return new Fact<>(Trees.INSTANCE, Trees.Key.all(path));
     }
 
-    /** The paths below {@code path} that resources ask about. They are declared, and so they stay. */
+    /** The paths under {@code path} that resources ask about. They count as declared, so they are preserved. */
     static Set<String> kept(String path, Set<Fact<?, ?>> asked) {
         Set<String> kept = new HashSet<>();
         for (Fact<?, ?> fact : asked) {
@@ -81,7 +81,7 @@ final class DirectoryPurge {
                 .noneMatch(keep -> keep.equals(path) || keep.startsWith(path + "/") || path.startsWith(keep + "/"));
     }
 
-    /** The first few of {@code paths}, relative to {@code path}, for the user. */
+    /** The first few of {@code paths}, relative to {@code path}, for display. */
     static String shown(String path, Collection<String> paths) {
         String some = paths.stream()
                 .limit(SHOWN)
@@ -90,7 +90,7 @@ final class DirectoryPurge {
         return paths.size() <= SHOWN ? some : Messages.text("Suggest.andMore", some, paths.size() - SHOWN);
     }
 
-    /** Kept paths are not entered. Folders above them stay. Everything else is removed with its content. */
+    /** Skips kept paths and preserves their parent folders. Removes everything else recursively. */
     private static String script(String path, Set<String> mounted, Set<String> kept) {
         Set<String> above = new TreeSet<>();
         for (String keep : kept) {
@@ -131,7 +131,7 @@ final class DirectoryPurge {
         words.add("-o");
     }
 
-    /** A pattern of {@code find} that matches only {@code text}. */
+    /** A {@code find} pattern that matches only {@code text}. */
     static String literal(String text) {
         return text.replaceAll("[\\\\*?\\[]", "\\\\$0");
     }

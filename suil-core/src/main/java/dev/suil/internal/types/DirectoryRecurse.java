@@ -24,7 +24,7 @@ final class DirectoryRecurse {
 
     private DirectoryRecurse() {}
 
-    /** The entries that differ from the wanted owner, group or mode. */
+    /** The entries that differ from the desired owner, group or mode. */
     static Fact<Trees.Key, Trees.Entries> others(String path, Attributes attributes) {
         return new Fact<>(
                 Trees.INSTANCE, new Trees.Key(path, attributes.owner(), attributes.group(), attributes.mode()));
@@ -70,7 +70,7 @@ final class DirectoryRecurse {
     }
 
     private static String script(String path, Attributes attributes, Set<String> mounted) {
-        // Owner and group are first set for a temporary file. An unknown name then fails before anything is changed.
+        // Owner and group are first set on a temporary file. An unknown name then fails before anything is changed.
         StringBuilder script = new StringBuilder("probe=$(mktemp)\ntrap 'rm -f \"$probe\"' EXIT\n")
                 .append(new Attributes(attributes.owner(), attributes.group(), null).script("\"$probe\""))
                 .append(OtherUsers.ENTER)

@@ -24,11 +24,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A directory. Missing directories above it are created too, with mode 0755. Anything else at its path is never
- * replaced, not even a link to a directory: the operation fails.
+ * A directory. Missing parent directories are created too, with mode 0755. Anything else at its path is never replaced,
+ * not even a link to a directory: the operation fails.
  *
- * @param path absolute
- * @param attributes owner, group and mode; null values are left as they are
+ * @param path an absolute path
+ * @param attributes owner, group and mode; null values are left unchanged
  * @param absent true to remove the directory
  * @param recurse true to set the owner and group of everything in it, and the mode of the folders in it. With
  *     {@code absent}: true to remove it with its content, false to remove it only if it is empty
@@ -140,7 +140,7 @@ public record DirectoryResource(
                 predicted);
     }
 
-    /** Fails now for the reasons that would make the operation fail, as far as they are known. */
+    /** Fails early if the operation is already known to fail. */
     private void refuse(Facts facts) {
         Set<String> mounted = MountedBelow.points(path, facts);
         if (!mounted.isEmpty()) {

@@ -82,14 +82,14 @@ record DirectoryType(
         if (target.isPresent()) {
             return new LinkResource(to, target.get(), true, owner.attributes(Optional.empty()));
         }
-        // A change such as go-w applies to the default mode, which is another one for an executable file.
+        // A change such as go-w applies to the default mode, which is different for an executable file.
         int executable = fileMode.map(mode -> mode.of(0755, false)).orElse(0755);
         Optional<Mode> mode =
                 files.isExecutable(from) ? Optional.of(new Mode(FileState.modeText(executable))) : fileMode;
         return FileResource.of(to, Bytes.of(files.moduleFile(from)), owner.attributes(mode));
     }
 
-    /** Whether a link to {@code target} at {@code name} stays in the folder that is copied. */
+    /** Whether a link to {@code target} at {@code name} points inside the folder being copied. */
     private static boolean staysBelow(String name, String target) {
         Path inside = Path.of(name).resolveSibling(target).normalize();
         return !inside.isAbsolute() && !inside.startsWith("..");

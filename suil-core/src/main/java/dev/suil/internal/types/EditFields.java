@@ -4,7 +4,7 @@ import dev.suil.resource.Command;
 import dev.suil.resource.Description;
 import java.util.Optional;
 
-/** The fields that are common to the types that manage a part of a text file. */
+/** The fields shared by the resource types that manage part of a text file. */
 record EditFields(
         @Description("A regular expression. New lines go after the last line that matches. Default: the end.")
         Optional<String> after,

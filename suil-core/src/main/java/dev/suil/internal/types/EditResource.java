@@ -10,14 +10,14 @@ import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Set;
 
-/** A resource that controls a part of a text file. */
+/** A resource that manages part of a text file. */
 interface EditResource extends Resource {
 
     EditedFile file();
 
     FileEdit edit();
 
-    /** The same edit of {@code file}. */
+    /** Returns a resource that applies the same edit to {@code file}. */
     Resource in(EditedFile file);
 
     @Override

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A text file in which suil manages a part. Links are not followed, and only regular files are changed.
  *
- * @param path absolute
+ * @param path an absolute path
  * @param create true to create a missing file
  * @param validate as in {@link FileResource}
  * @param secret true if the managed part contains a secret

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * An extended regular expression of POSIX. This program and {@code grep -E} on every node must understand it in the
- * same way, so syntax that only one of them knows is an error. Both match bytes.
+ * A POSIX extended regular expression. suil and {@code grep -E} on every node must interpret it in the same way, so
+ * syntax that only one of them supports is an error. Both match bytes.
  */
 final class Ere {
 
@@ -49,7 +49,7 @@ final class Ere {
         return new Ere(field, text).compile();
     }
 
-    /** Tests whether the expression matches anywhere in such a line. */
+    /** Tests whether the expression matches anywhere in a line in which each character is a byte. */
     static Predicate<String> finding(String field, String text) {
         return compile(field, text).asPredicate();
     }
@@ -123,8 +123,8 @@ final class Ere {
     }
 
     /**
-     * In brackets, a backslash is a normal character. Only {@code ]}, {@code -} and classes have a meaning. But
-     * {@code sed} takes {@code [\n]} for a line break.
+     * In brackets, a backslash is a normal character. Only {@code ]}, {@code -} and classes have a special meaning. But
+     * {@code sed} treats {@code [\n]} as a line break.
      */
     private void bracket() {
         StringBuilder set = new StringBuilder("[");

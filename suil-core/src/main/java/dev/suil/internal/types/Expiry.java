@@ -20,14 +20,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Until when a user can log in with a password.
+ * A user's expiry and password lock settings.
  *
- * @param locked whether the password is locked; null to leave that as it is
+ * @param locked whether the password is locked; null to leave that unchanged
  * @param days the fields of {@code /etc/shadow} to set, as in {@link Entry}
  */
 public record Expiry(@Nullable Boolean locked, Map<Days, Long> days) {
 
-    /** Leaves everything as it is. */
+    /** Leaves everything unchanged. */
     static final Expiry UNCHANGED = new Expiry(null, Map.of());
 
     public Expiry {
@@ -101,7 +101,7 @@ public record Expiry(@Nullable Boolean locked, Map<Days, Long> days) {
 
     private static String lock(String user, boolean locked) {
         String usermod = "usermod " + (locked ? "-L" : "-U") + " -- " + Sh.quote(user) + "\n";
-        // The passwd of RPM systems locks with two marks, and usermod removes one at a time.
+        // On RPM systems, passwd locks a password with two exclamation marks, and usermod removes one at a time.
         return locked ? usermod : usermod + usermod;
     }
 }

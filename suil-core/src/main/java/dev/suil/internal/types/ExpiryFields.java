@@ -10,7 +10,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The fields that say until when a user can log in. */
+/** The fields that control when a user's login expires. */
 record ExpiryFields(
         @Description("The date from which the user can no longer log in, such as `2027-01-31`, or `never`.")
         Optional<String> expires,
@@ -33,7 +33,7 @@ record ExpiryFields(
     private static final String NEVER = "never|-1";
 
     /**
-     * What these fields ask for.
+     * Returns the expiry settings that these fields specify.
      *
      * @param hasPassword whether the item sets the password, which is then locked by {@link #lock}
      */
@@ -47,7 +47,7 @@ record ExpiryFields(
         return new Expiry(hasPassword ? null : passwordLock.orElse(null), days);
     }
 
-    /** The hash of a password as it must be in {@code /etc/shadow}. */
+    /** The password hash as it must appear in {@code /etc/shadow}. */
     String lock(String hash) {
         boolean locked = hash.startsWith("!");
         if (locked && !passwordLock.orElse(true)) {

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A file that the node downloads.
  *
- * @param url an https, http or ftp address, or {@code file:///...} for a file of the node
- * @param checksum the expected checksum, as {@link Checksum#of} reads it; empty for any file
+ * @param url an https, http or ftp URL, or {@code file:///...} for a file on the node
+ * @param checksum the expected checksum, as {@link Checksum#of} reads it; empty to accept any file
  */
 record Fetched(String url, String checksum) implements FileContent {
 
@@ -38,7 +38,7 @@ record Fetched(String url, String checksum) implements FileContent {
     static final String URL =
             "The address. The node downloads it with curl or wget; `file:///...` is a file on the node.";
 
-    /** The output of {@link #check} if the file is the right one. */
+    /** The output of {@link #check} if the file matches the checksum. */
     private static final Output SAME = new Output("same\n");
 
     Fetched {
@@ -59,7 +59,10 @@ record Fetched(String url, String checksum) implements FileContent {
         return field.map(text -> Checksum.of(text).toString());
     }
 
-    /** Script lines that download it to {@code file}, a shell word. They use functions of {@link OtherUsers#ENTER}. */
+    /**
+     * Script lines that download the content to {@code file}, a shell word. They use functions from
+     * {@link OtherUsers#ENTER}.
+     */
     String script(String file) {
         String source = source();
         return (source == null
@@ -74,7 +77,7 @@ record Fetched(String url, String checksum) implements FileContent {
         return Checksum.of(checksum).verify("", file);
     }
 
-    /** True if nothing shows that the file at the address has changed, so that an existing one is not fetched again. */
+    /** True if changes at the URL cannot be detected, so an existing file is not downloaded again. */
     boolean isFetchedOnce() {
         return checksum.isEmpty() && source() == null;
     }
@@ -99,7 +102,9 @@ record Fetched(String url, String checksum) implements FileContent {
         return reads;
     }
 
-    /** The file that is copied, if it is on the node. Without a checksum, its digest decides if it is copied again. */
+    /**
+     * The file that is copied, if it is on the node. Without a checksum, its digest decides whether it is copied again.
+     */
     private Optional<Fact<FileKey, FileState>> original() {
         return Optional.ofNullable(source())
                 .map(file -> checksum.isEmpty() ? FollowedFiles.digest(file) : FollowedFiles.attributes(file));

@@ -14,18 +14,18 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The wanted content of a whole file. */
+/** The desired content of a whole file. */
 interface FileContent {
 
-    /** What must be known of the file at {@code path}. */
+    /** Specifies what to read about the file at {@code path}. */
     FileKey key(String path);
 
-    /** Other facts that show if the file at {@code path} has this content. */
+    /** Other facts that show whether the file at {@code path} has this content. */
     default Set<Fact<?, ?>> reads(String path) {
         return Set.of();
     }
 
-    /** What the operation needs. */
+    /** The operation's prerequisites. */
     default List<Need> needs(String path) {
         return List.of();
     }
@@ -36,7 +36,7 @@ interface FileContent {
     }
 
     /**
-     * The difference to the present content; empty if there is none.
+     * The difference from the current content; empty if there is none.
      *
      * @param is the state of the file at {@code path}, or absent
      */
@@ -53,7 +53,7 @@ interface FileContent {
     /** Predicts the state of {@code file} with this content. */
     FileState in(FileState file, Facts facts);
 
-    /** Predicts the facts of {@link #reads}. */
+    /** Predicts the facts returned by {@link #reads}. */
     default Map<Fact<?, ?>, Object> predict(String path) {
         return Map.of();
     }

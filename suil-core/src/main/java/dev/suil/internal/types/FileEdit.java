@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 interface FileEdit {
 
-    /** Why a change is refused whose result it would change again. */
+    /** The error message for an edit that is not idempotent. */
     String AGAIN = Messages.text("FileEdit.neverSettles");
 
     /**
@@ -24,7 +24,7 @@ interface FileEdit {
         return then.equals(lines) ? old : then.bytes();
     }
 
-    /** The same for the lines of the file. */
+    /** Applies the edit to the file's lines. */
     TextLines apply(TextLines old);
 
     /**
@@ -36,14 +36,14 @@ interface FileEdit {
      */
     String script();
 
-    /** What is put into the file, or the commands that do it. It is never part of a script. */
+    /** The text to insert, or the commands that insert it. This input is never part of a script. */
     @Nullable
     Bytes input();
 
     /** True if the edit removes something from the file; then a missing file is OK. */
     boolean removes();
 
-    /** The resource type that edits a file like this: {@code line}. */
+    /** The resource type that makes this kind of edit, such as {@code line}. */
     String type();
 
     /** Distinguishes this edit from others of the same type in the same file. It must not contain a secret. */

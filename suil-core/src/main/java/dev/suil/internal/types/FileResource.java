@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A regular file. A link at its path is replaced if there is {@code wanted} content; without it, planning fails.
  *
- * @param path absolute
- * @param wanted the wanted content; null to keep the content, and to create an empty file if there is none
+ * @param path an absolute path
+ * @param wanted the desired content; null to keep the content, and to create an empty file if there is none
  * @param attributes owner, group and mode; null values are kept when the file is rewritten
  * @param absent true to remove the file
  * @param validate a command that must succeed on the new file before it replaces the old one; {@code %s} stands for the
@@ -52,11 +52,11 @@ public record FileResource(
      * What happens to an existing file.
      *
      * @param keep true if it keeps its content
-     * @param follow true to manage the file to which a link at the path leads
+     * @param follow true to manage the file that a link at the path points to
      */
     record Existing(boolean keep, boolean follow) {
 
-        /** Its content is replaced, and so is a link. */
+        /** Replaces the content of an existing file, and replaces a link instead of following it. */
         static final Existing REPLACED = new Existing(false, false);
     }
 
@@ -99,7 +99,7 @@ public record FileResource(
         return new FileResource(Check.pathBelowRoot(path), null, Attributes.ANY, true, null, false);
     }
 
-    /** The wanted content, if it comes from the workspace. */
+    /** The desired content, if it comes from the workspace. */
     public @Nullable Bytes content() {
         return wanted instanceof GivenContent given ? given.bytes() : null;
     }
@@ -208,7 +208,8 @@ public record FileResource(
                         FileScripts.attributes(at, there, fresh));
         FileState then = there.predict(Type.FILE, before, newMode);
         then = content != null ? content.in(then, facts) : before.exists() ? then : then.withContent(Bytes.of(""));
-        // If the content stays, other resources may have read more facts about it. These are changed and not replaced.
+        // If the content is unchanged, other resources may have read more facts about it. Update those facts instead of
+        // replacing them.
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(
                 content == null && before.exists()
                         ? FilesSource.known(at, facts, is -> there.predict(Type.FILE, is, newMode))

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The scripts that change a file. A process that reads the path sees the old file or the complete new one. It never
- * sees new content with a wrong owner or mode.
+ * sees new content with the wrong owner or mode.
  */
 final class FileScripts {
 
@@ -26,8 +26,8 @@ final class FileScripts {
     }
 
     /**
-     * Changes a part of the file; see {@link FileEdit#script}. If the result is the same, the file is not touched. If all
-     * lines end in CRLF, they keep it.
+     * Changes a part of the file; see {@link FileEdit#script}. If the result is the same, the file is not touched. If
+     * all lines end in CRLF, those line endings are preserved.
      */
     static String edit(String path, boolean create, Attributes fresh, @Nullable Command validate, FileEdit edit) {
         String missing = create ? ": > \"$old\"" : "suil_fail \"$path does not exist\"";

@@ -19,14 +19,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The firewall: a table of nftables that accepts what the {@link FirewallRules} say and nothing else, and a unit that
- * loads it at boot. suil changes no other table, and no rules of the service nftables.
+ * The firewall: an nftables table that accepts only what the {@link FirewallRules} allow, and a unit that loads it at
+ * boot. suil does not change other tables or the nftables service's rules.
  *
  * @param policy what happens to all other packets, {@code drop} or {@code reject}; null to remove the firewall
  */
 public record FirewallDefault(@Nullable String policy) implements Resource {
 
-    /** The folder with the files of {@link FirewallRules}. */
+    /** The folder that holds the {@link FirewallRules} files. */
     static final String FOLDER = "/etc/suil/firewall";
 
     static final String TABLE = "/etc/suil/firewall.nft";
@@ -40,7 +40,9 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
     /** A fact that only this resource reads, and only if it switches the firewall on. */
     static final Fact<?, ?> DECLARED = FilesSource.content(UNIT_FILE, null);
 
-    /** The kernel's rules are those that the unit loaded last. Its digest of them is gone after a restart. */
+    /**
+     * Whether the kernel has the rules that the unit last loaded. The unit's digest of them does not survive a restart.
+     */
     private static final Fact<CommandCheck, Boolean> LOADED = CommandChecks.holds(
             Messages.text("FirewallDefault.rulesFirewallLoaded"),
             "[ \"$(nft -s list table inet suil | sha256sum)\" = \"$(cat /run/suil-firewall)\" ]");
@@ -155,7 +157,7 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
         return DirectoryResource.of(FOLDER, Attributes.ANY);
     }
 
-    /** Creates the folder if it is missing, without a change of its own. */
+    /** Creates the folder if it is missing, without reporting a separate change. */
     static Plan makeFolder(Facts facts) {
         return make(folder(), facts);
     }
@@ -165,7 +167,7 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
         return new Plan(List.of(), folder.operations(), folder.predicted());
     }
 
-    /** Loads all rules in one transaction. If one of them is wrong, the kernel keeps the old rules. */
+    /** Loads all rules in one transaction. If one of them is invalid, the kernel keeps the old rules. */
     static Plan load(boolean wasLoaded) {
         return new Plan(
                 wasLoaded ? List.of() : List.of(new Change.Attribute("loaded", "false", "true")),
@@ -197,7 +199,7 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
                 : FileResource.of(DROP_IN_FILE, Bytes.of(DROP_IN), Attributes.ANY);
     }
 
-    /** The unit at boot. It is started, or reloaded, only once all files are there. */
+    /** The unit that loads the rules at boot. It is started or reloaded only after all files are in place. */
     private SystemdServiceResource service() {
         return new SystemdServiceResource(UNIT, policy == null ? false : null, policy != null, null);
     }

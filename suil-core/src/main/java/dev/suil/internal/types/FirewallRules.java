@@ -16,12 +16,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one item lets through the firewall. The rules are in a file of their own. While no {@link FirewallDefault} drops
- * other packets, they have no effect, and the host needs no nftables.
+ * The traffic that one item allows through the firewall. The rules are in a file of their own. Unless a
+ * {@link FirewallDefault} drops other packets, they have no effect, and the host needs no nftables.
  *
  * @param rules lines for nftables; null to remove them
  * @param limited true if only some senders may use the ports
- * @param enforced true if a module of the node declares a {@link FirewallDefault}
+ * @param enforced true if one of the node's modules declares a {@link FirewallDefault}
  */
 public record FirewallRules(String name, @Nullable Bytes rules, boolean limited, boolean enforced) implements Resource {
 

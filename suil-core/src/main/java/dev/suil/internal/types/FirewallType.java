@@ -70,7 +70,7 @@ record FirewallType(
         return List.of(new FirewallDefault(absent ? null : policy.orElseThrow()));
     }
 
-    /** A rule for each source and protocol, which a changed list of sources changes line by line. */
+    /** One rule per source and protocol, so that changes to the list of sources show up line by line. */
     private String rules() {
         StringBuilder rules = new StringBuilder();
         for (String source : from.map(
@@ -102,7 +102,7 @@ record FirewallType(
         return (six ? "ip6" : "ip") + " saddr " + text + " ";
     }
 
-    /** The ports in order, without overlaps, which nftables would refuse: {@code 80, 8000-8100}. */
+    /** The ports, sorted and merged because nftables rejects overlaps. For example, {@code 80, 8000-8100}. */
     private static String ports(List<String> given) {
         BitSet open = new BitSet();
         for (String text : given) {

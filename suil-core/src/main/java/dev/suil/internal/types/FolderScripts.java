@@ -6,9 +6,8 @@ import java.util.List;
 
 /**
  * Shell functions for work in folders that other users own. Such a user can replace any name in the folder at any
- * moment, so a script never uses a path. It enters the folder once, which a replaced name can no longer change, and
- * creates new files in a private folder inside it. Every type that writes, removes or changes owners uses these
- * functions.
+ * moment, so a script never uses a path. It enters the folder once, so replacing a name later has no effect. It then
+ * creates new files in a private folder there. Every type that writes, removes or changes owners uses these functions.
  */
 final class FolderScripts {
 
@@ -163,11 +162,11 @@ final class FolderScripts {
     private FolderScripts() {}
 
     /**
-     * Runs {@code action} for each {@code $entry} that {@code find} finds. An entry is a path below the current folder.
+     * Runs {@code action} for each {@code $entry} that {@code find} finds. An entry is a path under the current folder.
      * It can be replaced at any moment, so the action must change to the folder where it works with
      * {@code suil_at FOLDER}. That fails if the folder no longer exists.
      *
-     * @param find the words of the command, which starts at {@code .}
+     * @param find the command and its arguments; the search starts at {@code .}
      */
     static String each(List<String> find, String action) {
         // find would replace braces anywhere in the script.
@@ -175,7 +174,7 @@ final class FolderScripts {
         return Sh.words(find) + " -exec sh -c " + Sh.quote(code) + " sh \"${PWD%/}\" {} +";
     }
 
-    /** {@code path}, below {@code folder}, as {@code find .} prints it there. */
+    /** Returns {@code path} as {@code find .} prints it when run in {@code folder}. */
     static String below(String folder, String path) {
         return "." + path.substring(folder.length());
     }

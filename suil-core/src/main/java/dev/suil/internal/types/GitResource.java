@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Git work tree.
  *
- * @param path absolute
+ * @param path an absolute path
  * @param url the URL of its repository; empty to remove the tree
  * @param version the branch, tag or commit to check out
  * @param update true to ask the repository at every run for the version's current commit
@@ -45,7 +45,7 @@ public record GitResource(
      *
      * @param depth the number of commits to fetch for the version; 0 for the whole repository
      * @param submodules true to check out the submodules too
-     * @param keyFile the path of the private key for SSH on the node; null for the keys of the user
+     * @param keyFile the path of the SSH private key on the node; null to use the user's keys
      * @param acceptHostkey true to accept the key of an unknown host
      */
     public record Fetch(
@@ -54,7 +54,7 @@ public record GitResource(
         static final Fetch ALL = new Fetch(0, true, null, false);
     }
 
-    /** Addresses over SSH: {@code ssh://host/path} or {@code user@host:path}. */
+    /** SSH URLs: {@code ssh://host/path} or {@code user@host:path}. */
     private static final Pattern SSH = Pattern.compile("ssh://|[^/:]+:(?!//)");
 
     public GitResource {
@@ -64,7 +64,7 @@ public record GitResource(
         }
     }
 
-    /** A tree for which no paths of other resources are known. */
+    /** A work tree with no known paths declared by other resources. */
     public GitResource(String path, String url, String version, boolean update, boolean force) {
         this(path, url, version, update, force, Fetch.ALL, Set.of());
     }
@@ -189,8 +189,8 @@ public record GitResource(
     }
 
     /**
-     * A new tree is put in place once it is complete. If an existing tree cannot be changed to the version, or a
-     * submodule fails, the tree gets back its files, its branch and its settings.
+     * A new tree is put in place once it is complete. If an existing tree cannot be switched to the version, or a
+     * submodule fails, the tree's files, branch and settings are restored.
      */
     private String treeScript() {
         return "set -e\numask 022\npath=" + Sh.quote(path) + "\nurl=" + Sh.quote(url) + "\nversion=" + Sh.quote(version)

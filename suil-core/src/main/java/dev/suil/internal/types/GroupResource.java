@@ -101,7 +101,7 @@ public record GroupResource(
                 changed -> changed.key() instanceof UserKey);
     }
 
-    /** Checks again if the group exists, since an earlier operation may have added or removed it. */
+    /** Checks again whether the group exists, since an earlier operation may have added or removed it. */
     private String script() {
         String word = Sh.quote(name);
         String there = "if grep -q " + Sh.quote("^" + name.replace(".", "\\.").replace("$", "\\$") + ":")

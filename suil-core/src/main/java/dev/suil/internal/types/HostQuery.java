@@ -26,7 +26,7 @@ public record HostQuery<V>(Fact<?, V> fact, Function<V, @Nullable Object> plain)
     /** The fields of each user in {@link #users}. */
     public static final List<String> USER_FIELDS = List.of("name", "uid", "gid", "home", "shell", "password");
 
-    /** The answer, which {@code facts} must contain. */
+    /** Extracts the answer from {@code facts}, which must contain it. */
     public @Nullable Object answer(Facts facts) {
         return plain.apply(facts.get(fact));
     }
@@ -49,7 +49,7 @@ public record HostQuery<V>(Fact<?, V> fact, Function<V, @Nullable Object> plain)
                 fact, found -> found.installed() ? found.version() : found.provider() != null ? true : null);
     }
 
-    /** Asks if a service is {@code running} and {@code enabled}. */
+    /** Asks whether a service is {@code running} and {@code enabled}. */
     public static HostQuery<?> service(String name, NodeContext node) {
         return HostFacts.init(node).equals("openrc")
                 ? new HostQuery<>(
@@ -64,7 +64,7 @@ public record HostQuery<V>(Fact<?, V> fact, Function<V, @Nullable Object> plain)
                                 : Map.of("running", found.running(), "enabled", found.enabled()));
     }
 
-    /** The output of a command, without line breaks at its end. */
+    /** The output of a command, without trailing line breaks. */
     public static HostQuery<?> output(Command command) {
         return new HostQuery<>(
                 CommandOutput.of(command),

@@ -23,7 +23,7 @@ record HttpType(
         @Description(WaitForType.TIMEOUT) Optional<Long> timeout)
         implements ResourceType {
 
-    /** Sets {@code $is} to the status, with the address of a redirect, and {@code $body} to the rest of the answer. */
+    /** Sets {@code $is} to the status, including any redirect URL, and {@code $body} to the rest of the response. */
     private static final String ASK = """
             if command -v curl >/dev/null 2>&1; then
               answer=$(curl -gsS -m 10 -w '\\n%{http_code} %{redirect_url}' -- "$url" 2>&1) || {

@@ -13,7 +13,7 @@ record IndexFields(
         @Description("The same, but only if the last update is older than this number of seconds.")
         Optional<Long> cacheValidTime) {
 
-    /** The index may have any age. */
+    /** Accepts an index of any age. */
     static final IndexFields ANY = new IndexFields(false, Optional.empty());
 
     IndexFields {
@@ -22,7 +22,7 @@ record IndexFields(
         }
     }
 
-    /** The highest age of the index in seconds; empty for any. */
+    /** The maximum age of the index in seconds; empty for no limit. */
     Optional<Long> age() {
         return cacheValidTime.or(() -> updateCache ? Optional.of(0L) : Optional.empty());
     }

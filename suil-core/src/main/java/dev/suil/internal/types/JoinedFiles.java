@@ -16,12 +16,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Files of one directory that are written together. They are unpacked in a private folder inside the directory, get
- * their owners and modes there, and are then renamed to their final names.
+ * Files in the same directory that are written together. They are unpacked in a private folder inside the directory,
+ * get their owners and modes there, and are then renamed to their final names.
  */
 record JoinedFiles(String folder, List<JoinedFile> files) implements Batch {
 
-    /** The limit for all files together, in bytes: they are kept in memory. */
+    /** The maximum total size in bytes, since the files are kept in memory. */
     private static final int BYTES = 1 << 20;
 
     private static final int FILES = 500;

@@ -23,15 +23,15 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A file with one public key in each line, which only root and one user can write. A file in the home of the user is
- * changed as that user, so that a link there can only lead to files that the user could write anyway.
+ * A file with one public key per line, which only root and one user can write. A file in the user's home is changed as
+ * that user, so that a link there can only lead to files that the user could write anyway.
  *
  * @param user the user who can write the file
- * @param path an absolute path, or the name of a file in the {@code .ssh} folder of the user
+ * @param path an absolute path, or the name of a file in the user's {@code .ssh} folder
  */
 public record KeyFile(String user, String path) {
 
-    /** The attributes of a file that another user could write before. */
+    /** The attributes to set on a file that was writable by another user. */
     private static final Attributes SAFE = new Attributes("root", "root", "0644");
 
     private boolean isInHome() {
@@ -56,7 +56,7 @@ public record KeyFile(String user, String path) {
         return isInHome() ? Set.of() : Set.of(path);
     }
 
-    /** The needs for adding keys. Removing them has none. */
+    /** The prerequisites for adding keys. Removing keys has none. */
     List<Need> needs() {
         return isInHome() ? List.of(Needs.user(user)) : List.of(Needs.user(user), Needs.folderOf(path));
     }

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Adds and removes whole lines of a file with keys. Comments stay. As in {@link TextLines}, each character is one byte.
+ * Adds and removes whole lines in a key file. Comments are preserved. As in {@link TextLines}, each character is one
+ * byte.
  *
  * @param removed the lines to remove
  * @param added the lines that the file must have
@@ -16,7 +17,9 @@ import java.util.Optional;
  */
 record KeysEdit(List<String> removed, List<String> added, boolean exact) implements FileEdit {
 
-    /** The input begins with a line that says if the edit is exact. The sign of each other line says what to do. */
+    /**
+     * The first input line says whether the edit is exact. Each later line starts with a sign that selects the action.
+     */
     private static final String SCRIPT = """
             awk '
               FNR == NR && NR == 1 { exact = /exact/; next }

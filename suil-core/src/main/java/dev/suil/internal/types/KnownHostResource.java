@@ -27,7 +27,7 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public record KnownHostResource(KeyFile file, String host, List<SshKey> keys) implements Resource {
 
-    /** The file that SSH clients of all users read. */
+    /** The system-wide file that every user's SSH client reads. */
     static final KeyFile GLOBAL = new KeyFile("root", "/etc/ssh/ssh_known_hosts");
 
     private static final String HASHED = "|1|";

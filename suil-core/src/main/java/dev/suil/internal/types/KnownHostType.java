@@ -55,7 +55,7 @@ record KnownHostType(
                 absent ? List.of() : keys(known)));
     }
 
-    /** The keys of the host {@code name}. Lines of {@code ssh-keyscan} say whose key they contain. */
+    /** The keys of the host {@code name}. Each line of {@code ssh-keyscan} output names its host. */
     private List<SshKey> keys(String name) {
         List<SshKey> all = SshKey.lines(key.orElse(List.of()))
                 .map(line -> SshKey.of(line, ""))

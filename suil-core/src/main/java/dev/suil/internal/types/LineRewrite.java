@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Replaces a line by what it contains and other text. If no line matches, there is nothing to do.
+ * Replaces a line with text that can include parts of the original. If no line matches, there is nothing to do.
  *
  * @param match an {@link Ere} for the line
  * @param text the new line; see {@link Substitution}

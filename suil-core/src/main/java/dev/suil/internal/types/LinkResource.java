@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A symbolic link.
  *
- * @param path absolute
+ * @param path an absolute path
  * @param target the target as written into the link: absolute, or relative to the link's own folder; null to remove the
  *     link
  * @param force true to replace a file at the path; a directory is never replaced
- * @param attributes owner and group of the link itself; null values are left as they are
+ * @param attributes owner and group of the link itself; null values are left unchanged
  */
 public record LinkResource(String path, @Nullable String target, boolean force, Attributes attributes)
         implements Resource {
@@ -37,7 +37,7 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
         }
     }
 
-    /** A link whose owner and group are left as they are. */
+    /** A link whose owner and group are left unchanged. */
     public LinkResource(String path, @Nullable String target, boolean force) {
         this(path, target, force, Attributes.ANY);
     }

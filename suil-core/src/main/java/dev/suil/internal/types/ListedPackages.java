@@ -121,7 +121,7 @@ enum ListedPackages implements PackageManager {
         return version;
     }
 
-    /** For rpm, the wanted version may leave out the release, as rpm's tools allow. */
+    /** For rpm, the desired version may omit the release, as rpm's tools allow. */
     @Override
     public boolean is(PackageState.Version wanted, String installed) {
         int dash = installed.lastIndexOf('-');

@@ -43,7 +43,10 @@ public record LocaleResource(
     private static final String DEFAULT = "/etc/locale.conf";
     private static final String BUILT_IN = "C.UTF-8";
 
-    /** Keeps existing locales, since each takes time. locale-gen accepts a wrong name, so the script checks it. */
+    /**
+     * Keeps existing locales, since each takes time to generate. locale-gen accepts an invalid name, so the script
+     * checks it.
+     */
     private static final String MAKE = """
             locale-gen --keep-existing || locale-gen
             case $(LC_ALL=%s locale 2>&1 >/dev/null) in *'Cannot set'*)
@@ -126,7 +129,7 @@ public record LocaleResource(
     private void generate(Facts facts, Parts parts) {
         FileState list = facts.get(FilesSource.content(LIST, null));
         boolean usable = facts.get(Locales.of(locale));
-        // The package locales-all has all locales ready for use, without this list.
+        // The locales-all package provides all locales precompiled and does not use this list.
         if (!list.exists() && (absent || usable)) {
             return;
         } else if (!list.exists()) {
@@ -153,7 +156,7 @@ public record LocaleResource(
                 : new LineResource(file, text, "^(#[[:space:]]*)?" + name + "[[:space:]]", Anchor.END, false);
     }
 
-    /** The line that sets the default. Debian has its own file for it; in newer releases that is a link. */
+    /** The line that sets the default locale. Debian has its own file for it; in newer releases that file is a link. */
     private LineResource lang(Facts facts) {
         boolean debian = facts.get(FilesSource.content(DEBIAN_DEFAULT, null)).type() != Type.LINK
                 && facts.get(FilesSource.content(DEFAULT, null)).type() != Type.FILE;

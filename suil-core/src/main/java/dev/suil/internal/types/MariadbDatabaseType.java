@@ -33,7 +33,7 @@ public record MariadbDatabaseType(
 
     private static final DatabaseServer SERVER = DatabaseServer.MARIADB;
 
-    /** Names in information_schema ignore case, unlike databases. Old servers call utf8mb3 utf8. */
+    /** Names in information_schema are case-insensitive, unlike database names. Old servers report utf8mb3 as utf8. */
     private static final String QUERY = """
             SELECT 'name', schema_name FROM information_schema.schemata WHERE BINARY schema_name = @name@
             UNION ALL SELECT 'charset', IF(default_character_set_name = 'utf8', 'utf8mb3', default_character_set_name)

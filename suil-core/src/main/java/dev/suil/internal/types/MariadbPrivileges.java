@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Changes the privileges of a user of MariaDB. */
+/** Changes a MariaDB user's privileges. */
 final class MariadbPrivileges {
 
     private static final String ALL = "ALL PRIVILEGES";
@@ -41,7 +41,7 @@ final class MariadbPrivileges {
         return levels;
     }
 
-    /** In the name of a whole database, an underscore would mean any character. */
+    /** In a database-level grant, an unescaped underscore would match any character. */
     private static String name(String database, String table) {
         return table.equals("*")
                 ? (database.equals("*") ? "*" : identifier(database.replaceAll("(?<!\\\\)_", "\\\\_"))) + ".*"
@@ -64,7 +64,7 @@ final class MariadbPrivileges {
         }
     }
 
-    /** Grants first, so that the user keeps all privileges that stay, except for a moment if {@code ALL} becomes less. */
+    /** Grants before revoking, so retained privileges are never lost, except briefly when {@code ALL} is reduced. */
     private static String change(String name, String user, Set<String> is, Set<String> wanted) {
         String on = " ON " + name.substring(MariadbGrants.ON.length());
         Set<String> granted = new TreeSet<>(wanted);

@@ -38,10 +38,10 @@ public record MariadbUserType(
 
     private static final DatabaseServer SERVER = DatabaseServer.MARIADB;
 
-    /** The users of suil and of the server itself. */
+    /** The accounts that suil and the server itself use. */
     private static final Set<String> SYSTEM = Set.of("root@localhost", "mariadb.sys@localhost");
 
-    /** The log of the server does not get the hash of a password. */
+    /** Keeps password hashes out of the server log. */
     private static final String NO_LOG = "SET sql_log_off = 1;\n";
 
     private static final String QUERY = """
@@ -110,7 +110,7 @@ public record MariadbUserType(
         return edit.plan();
     }
 
-    /** A user who can also log in over the socket keeps that: suil itself does. */
+    /** Preserves socket authentication for users who have it, since suil itself logs in that way. */
     private String change(Entry is, String hash) {
         return NO_LOG
                 + switch (is.get("plugin")) {

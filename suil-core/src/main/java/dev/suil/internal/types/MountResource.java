@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file system: its entry in {@code /etc/fstab}, and whether it is mounted. Null values are left as they are.
+ * A file system: its entry in {@code /etc/fstab}, and whether it is mounted. Null values are left unchanged.
  *
  * @param path the mount point
  * @param entry the whole entry; empty to remove it
@@ -49,10 +49,10 @@ public record MountResource(
 
     private static final String LOST = "echo \"$path was unmounted, and cannot be mounted again\" >&2";
 
-    /** Mount points that a host needs, with everything below {@code /dev}, {@code /proc} and {@code /sys}. */
+    /** Mount points that a host needs, including everything under {@code /dev}, {@code /proc} and {@code /sys}. */
     private static final Pattern SYSTEM = Pattern.compile("/|/(dev|proc|sys)(/.*)?|/run(/lock|/user(/.*)?)?");
 
-    /** Options of entries that a boot does not need. Without them, systemd waits and enters emergency mode. */
+    /** Options that mark an entry as not required at boot. Without them, systemd waits and enters emergency mode. */
     private static final Pattern OPTIONAL = Pattern.compile("noauto|nofail|_netdev");
 
     public MountResource {
@@ -61,7 +61,7 @@ public record MountResource(
         }
     }
 
-    /** True if the system itself mounts {@code path}, and not {@code /etc/fstab}. */
+    /** True if {@code path} is mounted by the system itself rather than through {@code /etc/fstab}. */
     static boolean isOfSystem(String path) {
         return SYSTEM.matcher(path).matches();
     }
@@ -81,7 +81,7 @@ public record MountResource(
         return reads;
     }
 
-    /** The device must exist. udev has links to those that it knows; without one, findfs searches the devices. */
+    /** The device must exist. udev has links to known devices; if the link is missing, findfs searches the devices. */
     private static Need labelled(String device) {
         int equals = device.indexOf('=');
         String link = "/dev/disk/by-" + device.substring(0, equals).toLowerCase(Locale.ROOT) + "/"
@@ -149,7 +149,7 @@ public record MountResource(
         return AllOrNothing.of(summary, parts.plan(), List.of(FSTAB), undo(is != State.NOTHING));
     }
 
-    /** Adds a test of the mount if the next boot would fail without it. If the test fails, the entry is not kept. */
+    /** Adds a test mount if the next boot depends on this file system. If the test fails, the entry is not kept. */
     private Plan tried(Plan entries) {
         if (entries.operations().isEmpty() || !mustMount()) {
             return entries;
@@ -178,7 +178,7 @@ public record MountResource(
         return then;
     }
 
-    /** True if {@code /etc/fstab} has the entry, perhaps with other white space or without zeros at the end. */
+    /** True if {@code /etc/fstab} has the entry, perhaps with different whitespace or without trailing zeros. */
     static boolean isListed(String entry, String match, Facts facts) {
         Bytes fstab = facts.get(FilesSource.content(FSTAB, null)).content();
         if (entry.isEmpty() || fstab == null) {
@@ -195,7 +195,7 @@ public record MountResource(
                 .anyMatch(zeros -> TextLines.bytesOf(entry).equals(written + zeros));
     }
 
-    /** True if the present entry has another device or type, which a remount does not change. */
+    /** True if the current entry has a different device or type, which a remount does not change. */
     private boolean isOfAnother(Facts facts) {
         Bytes fstab = entry == null || entry.isEmpty()
                 ? null
@@ -245,7 +245,7 @@ public record MountResource(
                 """.formatted(again);
     }
 
-    /** Mounts the file system only for a test. If the host can do that, no other process sees the mount. */
+    /** Mounts the file system only for a test. If the host supports it, no other process sees the mount. */
     private String tryScript() {
         return variables() + FolderScripts.MAKE + ABOVE + """
                 suil_try() {
@@ -275,10 +275,10 @@ public record MountResource(
     }
 
     /**
-     * The line of an entry.
+     * The resource that manages an fstab entry.
      *
      * @param entry the whole line; empty to remove the line
-     * @param match a regular expression for the present line
+     * @param match a regular expression for the current line
      */
     static LineResource fstab(String entry, String match) {
         EditedFile file = new EditedFile(FSTAB, true, Validators.NONE, false);

@@ -17,7 +17,7 @@ final class MountedBelow {
 
     private MountedBelow() {}
 
-    /** The mount points at {@code path} or below it, after the operations planned so far. */
+    /** The mount points at {@code path} or under it, after the operations planned so far. */
     static Set<String> points(String path, Facts facts) {
         Set<String> points = new TreeSet<>(facts.get(MountPoints.in(path)));
         for (Fact<?, ?> fact : facts.all()) {
@@ -28,18 +28,18 @@ final class MountedBelow {
         return points;
     }
 
-    /** True if {@code path} is one of {@code points} or below one. */
+    /** True if {@code path} is one of {@code points} or under one. */
     static boolean holds(Set<String> points, String path) {
         return points.stream().anyMatch(point -> path.equals(point) || path.startsWith(point + "/"));
     }
 
-    /** Script lines that fail if something is mounted at {@code path} or below it. */
+    /** Script lines that fail if something is mounted at {@code path} or under it. */
     static String guard(String path) {
         return guard(path, "");
     }
 
     /**
-     * Script lines that fail if something is mounted below {@code path}, except at the {@code known} points. Such a
+     * Script lines that fail if something is mounted under {@code path}, except at the {@code known} points. Such a
      * mount was added after the node was read.
      */
     static String guardBelow(String path, Set<String> known) {

@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Needs that operations of several types have. In doubt, a need counts as met: if suil reports a need although the
- * operation would succeed, an apply changes nothing.
+ * Prerequisites shared by several resource types. When in doubt, a need counts as met, because wrongly reporting it as
+ * unmet would block the whole apply.
  */
 public final class Needs {
 
@@ -30,7 +30,7 @@ public final class Needs {
 
     private Needs() {}
 
-    /** The folder of {@code path} must exist. */
+    /** The parent folder of {@code path} must exist. */
     public static Need folderOf(String path) {
         String folder = Check.parent(path);
         return at(folder, state -> !FILES.contains(state.type()), Messages.text("Needs.missingDirectory", folder));
@@ -41,7 +41,10 @@ public final class Needs {
         return at(path, state -> true, Messages.text("DatabaseEdit.notExist", path));
     }
 
-    /** {@code path} must satisfy {@code holds}. It may be missing if a link above it can lead elsewhere by then. */
+    /**
+     * {@code path} must satisfy {@code holds}. It may be missing if a link above it may point elsewhere when the
+     * operation runs.
+     */
     private static Need at(String path, Predicate<FileState> holds, String missing) {
         List<Fact<FileKey, FileState>> above = above(path);
         Fact<FileKey, FileState> self = FilesSource.attributes(path);
@@ -68,7 +71,7 @@ public final class Needs {
     static Need foldersAbove(String path) {
         List<Fact<FileKey, FileState>> above = above(path);
         Set<Fact<?, ?>> reads = new HashSet<>(above);
-        // Planning then fails if a link on the way belongs to another user.
+        // Planning then fails if a link in the path belongs to another user.
         reads.add(FilesSource.attributes(path));
         return new Need(
                 reads,
@@ -102,7 +105,7 @@ public final class Needs {
                 Messages.text("Needs.groupNotExist", name));
     }
 
-    /** The programs that change accounts must be installed. On every family they are in one package. */
+    /** The programs that change accounts must be installed. On every OS family they are in one package. */
     static Need accountPrograms() {
         Need need = program("useradd");
         return new Need(need.reads(), need.isMet(), Messages.text("Needs.useraddNotInstalledInstall"), need.mayBring());
@@ -124,7 +127,7 @@ public final class Needs {
         return account.chars().allMatch(c -> c >= '0' && c <= '9');
     }
 
-    /** No other account may have this number. */
+    /** No other account may have this ID. */
     static Need free(Accounts.Kind kind, String name, long id) {
         boolean user = kind == Accounts.Kind.USER;
         return Need.of(
@@ -152,12 +155,12 @@ public final class Needs {
         return changed.key() instanceof FileKey file && file.path().endsWith(end);
     }
 
-    /** True if {@code changed} adds files that are not known one by one, from a Git tree or an archive. */
+    /** True if {@code changed} adds files that are not known individually, from a Git tree or an archive. */
     static boolean bringsFiles(Fact<?, ?> changed) {
         return changed.key() instanceof GitTrees.Key || isFile(changed, "/" + ArchiveResource.STAMP);
     }
 
-    /** Accepts files below one of {@code folders}, and changes that may add such files. */
+    /** Accepts files under one of {@code folders}, and changes that may add such files. */
     static Predicate<Fact<?, ?>> filesBelow(String... folders) {
         return changed -> bringsFiles(changed)
                 || changed.key() instanceof FileKey file
@@ -165,7 +168,10 @@ public final class Needs {
                                 .anyMatch(folder -> file.path().startsWith(folder));
     }
 
-    /** The program of {@code command} must exist. If it is not certain, there is no need: a shell can do anything. */
+    /**
+     * The program that {@code command} runs must exist. Returns no need if the program cannot be determined, since a
+     * shell command can run anything.
+     */
     static List<Need> programOf(@Nullable Command command) {
         if (command == null) {
             return List.of();

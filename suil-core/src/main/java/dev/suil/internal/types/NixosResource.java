@@ -33,13 +33,13 @@ import java.util.stream.IntStream;
  * The generation of a NixOS host. A handler activates it, so a failed activation stays pending. A run builds the system
  * and copies it to the host before it plans this resource.
  *
- * @param source the Nix file, or for a flake the folder of the module
+ * @param source the Nix file, or the module folder for a flake
  * @param staged whether handlers run later; then the operation itself selects the system for the next boot
  */
 public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSystem system, boolean staged)
         implements Resource {
 
-    /** Room for the database of Nix and the state of suil, beside the files of the system. */
+    /** Space for the Nix database and suil's state, in addition to the system's files. */
     private static final long RESERVE = 16L << 20;
 
     /** A host has one system, whatever its file is called. */
@@ -52,7 +52,10 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
         return new NixosResource(fields, source, goal, built, handlersLater);
     }
 
-    /** This resource with the {@code goal} in the data of its module, so that {@code --set} can change it for a run. */
+    /**
+     * Returns this resource with the {@code goal} from its module's data, so that {@code --set} can override it for a
+     * run.
+     */
     public NixosResource configured(Mapping configuration) {
         Value value = configuration.entries().get("goal");
         if (value == null || value instanceof Scalar empty && empty.isNull()) {
@@ -81,7 +84,10 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
         return List.of(NixosHosts.ACTIVATE);
     }
 
-    /** Why the host cannot take the system; empty if it can. No other resource can help: the copy comes before them. */
+    /**
+     * The reason the host cannot accept the system; empty if it can. Other resources cannot fix this, because the
+     * system is copied before they run.
+     */
     public Optional<String> obstacle(Systems host) {
         long needed = system.size(host.missing()) * 9 / 8 + RESERVE; // files take whole blocks
         if (!host.hasNix()) {
@@ -94,7 +100,7 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
                 : Optional.of(Messages.text("NixosResource.noSpace", BuiltSystem.mebibytes(needed), host.free() >> 20));
     }
 
-    /** Whether the host has the system, but only a reboot by hand makes all of it run. */
+    /** Whether the host has the system, but needs a manual reboot to activate it fully. */
     public boolean waitsForBoot(Systems host) {
         return host.profile().equals(system.path())
                 && !host.willActivate()
@@ -123,7 +129,9 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
         return new Plan(changes, List.of(selection()), Map.of(host(), host.selected(system.path())));
     }
 
-    /** A running host cannot switch to a system with another interface of init, which is the last part. */
+    /**
+     * A running host cannot switch to a system with a different init interface, which is the last of the boot parts.
+     */
     private boolean canSwitch(Systems host) {
         int skipped = goal == Goal.SWITCH ? NixosHosts.BOOT_PARTS.size() - 1 : 0;
         return goal != Goal.BOOT
@@ -140,7 +148,10 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
                 staged ? script + "\n" + Sh.quote(system.path()) + "/bin/switch-to-configuration boot" : script);
     }
 
-    /** The handler. Status 100 means that the boot loader has the system, and only a reboot can activate it. */
+    /**
+     * The activation handler. Exit status 100 means that the boot loader has the system, and only a reboot can activate
+     * it.
+     */
     public Operation activation() {
         return Operation.of(
                 NixosHosts.ACTIVATE,
@@ -154,7 +165,10 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
                 """.formatted(NixosHosts.PROFILE, goal.name().toLowerCase(Locale.ROOT)));
     }
 
-    /** The handler after a reboot. It fails for the same reason as a switch would: a unit of the system failed. */
+    /**
+     * The handler that runs after a reboot. It fails for the same reason as a switch would: one of the system's units
+     * failed.
+     */
     public static Operation unitCheck() {
         return Operation.of(NixosHosts.CHECK, """
                 systemctl is-system-running --wait >/dev/null || true
@@ -166,7 +180,10 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
                 """);
     }
 
-    /** The resource that reboots the host for another kernel; empty if it must not, or if the kernel is unknown. */
+    /**
+     * The resource that reboots the host when the kernel changes; empty if reboots are disabled or if the kernel is
+     * unknown.
+     */
     public Optional<Resource> kernel() {
         return fields.reboot().orElse(true) && !system.equals(BuiltSystem.UNKNOWN)
                 ? Optional.of(new Kernel(system))
@@ -177,7 +194,7 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
         return new Change.Attribute(what, BuiltSystem.shown(from), BuiltSystem.shown(to));
     }
 
-    /** The running kernel is that of the system. The operation only makes the reboot pending. */
+    /** Ensures that the host runs the system's kernel. The operation only makes the reboot pending. */
     public record Kernel(BuiltSystem system) implements Resource {
 
         @Override
@@ -195,7 +212,7 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
             return List.of(NixosHosts.ACTIVATE, "reboot", NixosHosts.CHECK);
         }
 
-        /** Ignores {@code force}: only another kernel is a reason to reboot. */
+        /** Ignores {@code force}: only a kernel change is a reason to reboot. */
         @Override
         public Plan plan(Facts facts, boolean force) {
             Systems host = facts.get(NixosHosts.of(system));

@@ -21,10 +21,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service of OpenRC. Null values are left as they are. The service may be missing if an earlier operation can install
- * it.
+ * An OpenRC service. Null values are left unchanged. The service may be missing if an earlier operation can install it.
  *
- * @param service its name: {@code nginx}
+ * @param service its name, such as {@code nginx}
  * @param running true to start it, false to stop it
  * @param enabled true to start it at boot: it is added to the runlevel {@code default} if it is in none yet
  */
@@ -49,7 +48,7 @@ public record OpenRcServiceResource(
         return Set.of(OpenRcServices.of(service));
     }
 
-    /** A wanted property of the service, and the operation that sets it. */
+    /** A desired property of the service, and the operation that sets it. */
     private record Step(String what, boolean wanted, boolean is, Operation operation) {
         boolean differs() {
             return wanted != is;
@@ -75,7 +74,7 @@ public record OpenRcServiceResource(
     public Plan plan(Facts facts, boolean force) {
         OpenRcService is = facts.get(OpenRcServices.of(service));
         List<Step> steps = new ArrayList<>();
-        // This is first because it may fail. Then the service is not enabled either.
+        // This comes first because it may fail, in which case the service is not enabled either.
         if (running != null) {
             steps.add(new Step("running", running, is.running(), start(running)));
         }

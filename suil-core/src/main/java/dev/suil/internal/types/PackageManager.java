@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 /** The facts and scripts of a package manager. Implementations have no state; equal ones are the same object. */
 public interface PackageManager {
 
-    /** True if the manager reads {@code name} as the name of a package, and as nothing else. */
+    /** True if the package manager can only interpret {@code name} as a package name. */
     boolean isName(String name);
 
-    /** The fact of a package. An index adds the version that would be installed from it. */
+    /** The fact for a package. If an index is given, the fact includes the version that it would install. */
     Fact<?, PackageStatus> fact(String name, @Nullable PackageIndex newest);
 
-    /** The known facts of packages, each changed by the entry for its name in {@code changes}. */
+    /** The known package facts, each updated by the matching entry in {@code changes}. */
     static Map<Fact<?, ?>, Object> known(Map<String, UnaryOperator<PackageStatus>> changes, Facts facts) {
         Map<Fact<?, ?>, Object> changed = new HashMap<>();
         for (Fact<?, ?> fact : facts.all()) {
@@ -38,7 +38,7 @@ public interface PackageManager {
         return changed;
     }
 
-    /** More facts to read for packages that should be {@code wanted}. */
+    /** Additional facts to read for packages whose desired state is {@code wanted}. */
     default Set<Fact<?, ?>> alsoReads(List<String> names, PackageState wanted, PackageOptions options) {
         return Set.of();
     }
@@ -53,7 +53,7 @@ public interface PackageManager {
         return Set.of();
     }
 
-    /** The packages that are removed together with {@code names}, including dependencies that are not needed then. */
+    /** The packages that are removed together with {@code names}, including dependencies that are no longer needed. */
     default Set<String> removedWith(List<String> names, Facts facts) {
         return Set.of();
     }
@@ -94,7 +94,7 @@ public interface PackageManager {
         throw new IllegalStateException("no package of this manager is known to be a dependency or held");
     }
 
-    /** The fact of what an upgrade of all packages changes. */
+    /** The fact that lists what upgrading all packages would change. */
     Fact<?, PackageUpgrades> upgrades(UpgradeResource wanted);
 
     /** A script that upgrades all packages. */

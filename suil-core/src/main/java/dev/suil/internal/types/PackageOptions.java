@@ -7,7 +7,7 @@ import dev.suil.resource.ResourceType.BadResource;
 import java.util.Map;
 import java.util.Optional;
 
-/** The fields that say how packages are installed and removed. They need apt. */
+/** The fields that control how packages are installed and removed. They require apt. */
 record PackageOptions(
         IndexFields index,
 

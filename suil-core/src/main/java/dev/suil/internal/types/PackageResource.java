@@ -32,14 +32,14 @@ import java.util.function.UnaryOperator;
  * Packages that are installed or removed in one transaction.
  *
  * @param manager the package manager
- * @param names as the manager accepts them, at least one
- * @param wanted the state that they should have
- * @param options how they get that state
+ * @param names one or more names that the manager accepts
+ * @param wanted their desired state
+ * @param options how they reach that state
  */
 public record PackageResource(PackageManager manager, List<String> names, PackageState wanted, PackageOptions options)
         implements Resource {
 
-    /** The change that the manager finishes interrupted work first. */
+    /** The change reported when the package manager must first finish interrupted work. */
     static final Change INTERRUPTED = new Change.Attribute("dpkg", "interrupted", "configured");
 
     private static final String ABSENT = "absent";
@@ -153,7 +153,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
                 removedToo(
                         manager.dependents(name, facts), Messages.text("PackageResource.needs", name), changes, then);
             }
-            // A virtual package cannot be installed again by its own name.
+            // A virtual package cannot be reinstalled under its own name.
             if (differs || force && !is.held() && (is.installed() || is.provider() == null)) {
                 add(kind(), name, work);
                 then.put(name, this::predict);
@@ -198,7 +198,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         return new Plan(changes, operations, predicted, unforeseen);
     }
 
-    /** Predicts what packages may bring: files, and services that may already run. */
+    /** Predicts the possible side effects of packages: new files, and services that may already be running. */
     static Map<Fact<?, ?>, Object> unsettled(Facts facts) {
         Map<Fact<?, ?>, Object> unsettled = new HashMap<>(FilesSource.unsettled(facts));
         unsettled.putAll(Trees.unsettled(facts));

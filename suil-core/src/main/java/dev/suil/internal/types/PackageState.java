@@ -1,6 +1,6 @@
 package dev.suil.internal.types;
 
-/** The wanted state of a package. */
+/** The desired state of a package. */
 public sealed interface PackageState {
 
     /** Installed in any version, or provided by another package. */
@@ -9,7 +9,7 @@ public sealed interface PackageState {
     /** Installed in the newest version in the node's package index. */
     record Latest() implements PackageState {}
 
-    /** Installed in one version. With a {@code *} at the end, any version that starts with the rest is OK. */
+    /** Installed at a specific version. With a trailing {@code *}, any version with that prefix matches. */
     record Version(String version) implements PackageState {
 
         boolean matches(String installed) {

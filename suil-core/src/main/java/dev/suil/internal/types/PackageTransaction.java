@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One transaction of a package manager.
+ * A single package manager transaction.
  *
  * @param names the packages
- * @param words the arguments for the manager: names, perhaps with a version
+ * @param words the arguments for the manager: names, optionally with a version
  */
 record PackageTransaction(
         PackageManager manager, Kind kind, List<String> names, List<String> words, PackageOptions options)
@@ -46,7 +46,7 @@ record PackageTransaction(
         words = List.copyOf(words);
     }
 
-    /** The actions of transactions, in the order in which they run for one resource. */
+    /** The transaction actions, in the order in which they run for one resource. */
     enum Kind {
         KEEP,
         RELEASE,
@@ -81,7 +81,10 @@ record PackageTransaction(
         return asks ? operation.withInput(answers()) : options.canBeShared() ? operation.withBatch(this) : operation;
     }
 
-    /** The answers for {@code debconf-set-selections}. As passwords, only root can read them on the host. */
+    /**
+     * The answers for {@code debconf-set-selections}. They are stored as passwords, so only root can read them on the
+     * host.
+     */
     private byte[] answers() {
         StringBuilder answers = new StringBuilder();
         options.debconf()

@@ -53,7 +53,10 @@ final class Parts {
         return this;
     }
 
-    /** Adds an operation if there is a difference or if it is forced, and {@code change} only for a difference. */
+    /**
+     * Adds an operation if there is a difference or the run is forced. Adds {@code change} only if there is a
+     * difference.
+     */
     Parts step(boolean differs, Change change, Operation operation, Map<? extends Fact<?, ?>, ?> then) {
         if (differs) {
             changes.add(change);

@@ -63,7 +63,7 @@ public record PostgresqlDatabaseType(
         removal.check(name);
     }
 
-    /** The fact of a database. */
+    /** The fact for a database. */
     static Fact<Question, Entry> fact(DatabaseServer server, String name) {
         return DatabaseEdit.fact("postgresql_database " + name, server, name, QUERY);
     }
@@ -126,7 +126,7 @@ public record PostgresqlDatabaseType(
         return parts.plan();
     }
 
-    /** Sets what only a new database can choose. */
+    /** Sets a property that can only be chosen when the database is created. */
     private static void keep(DatabaseEdit edit, String what, Entry is, String wanted) {
         if (!is.exists()) {
             edit.set(what, List.of(wanted), "");

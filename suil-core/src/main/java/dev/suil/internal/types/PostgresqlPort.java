@@ -7,7 +7,7 @@ import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.Optional;
 
-/** The field of everything on a server of PostgreSQL that selects the server. */
+/** The field that selects the server, shared by all PostgreSQL resource types. */
 public record PostgresqlPort(
         @Description(
                 value = "The port of the server, if the host has several. Default: the one that `psql` uses.",

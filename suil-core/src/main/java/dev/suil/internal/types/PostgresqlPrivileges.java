@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What a role may do in a database of PostgreSQL.
+ * A role's privileges in a PostgreSQL database.
  *
- * @param level {@code read}, {@code write}, {@code none}, or privileges of the database itself
+ * @param level {@code read}, {@code write}, {@code none}, or privileges on the database itself
  */
 record PostgresqlPrivileges(DatabaseServer server, String role, String database, String level) {
 
@@ -25,9 +25,9 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
     private static final List<String> OF_DATABASE = List.of("CONNECT", "CREATE", "TEMPORARY");
 
     /**
-     * The statements that the role lacks: one that takes the privileges for a thing away, and one that grants the right
-     * ones. Things are the database, its schemas, tables and sequences, and those that their owners will add. Privileges
-     * are lists in alphabetical order. Extensions grant theirs themselves.
+     * The statements needed to correct the role's privileges: for each object, one that revokes them and one that
+     * grants the right ones. The objects are the database, its schemas, tables and sequences, and any that their owners
+     * add later. Privileges are listed in alphabetical order. Extensions grant their own privileges.
      */
     private static final String MISSING = """
             WITH present(prefix, thing, owner, acl, wanted) AS (
@@ -59,7 +59,7 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
                 FROM aclexplode(acl) WHERE grantee = pg_authid.oid)
             """;
 
-    /** Checks the levels of databases, and returns each in its one form. */
+    /** Validates the privilege level for each database and returns it in canonical form. */
     static Map<String, String> levels(Map<String, String> given) {
         Map<String, String> levels = new TreeMap<>();
         given.forEach((database, level) -> {
@@ -89,7 +89,7 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
         return String.join(", ", words);
     }
 
-    /** Its entry exists if the database does, and has the number of missing statements if there are any. */
+    /** The fact's entry exists if the database does. It holds the number of statements still needed, if any. */
     Fact<Question, Entry> fact() {
         return DatabaseEdit.fact(
                 Messages.text("PostgresqlPrivileges.fact", role, database, level),
@@ -109,7 +109,7 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
                 .replace("@tables@", writes ? "DELETE, INSERT, SELECT, UPDATE" : reads ? "SELECT" : "");
     }
 
-    /** @param exists whether the role exists by now */
+    /** @param exists whether the role exists at this point */
     void plan(boolean exists, Facts facts, Parts parts) {
         Entry is = facts.get(fact());
         boolean isNew = !exists || !is.exists();

@@ -70,13 +70,15 @@ public record PostgresqlUserType(
               FROM role JOIN pg_shdepend ON refclassid = 'pg_authid'::regclass AND refobjid = role.oid
               JOIN pg_database ON pg_database.oid = CASE dbid WHEN 0 THEN objid ELSE dbid END""";
 
-    /** Takes all privileges in a database from a role. It would also remove its tables, so it must not have any. */
+    /**
+     * Revokes all of a role's privileges in a database. This would also drop the role's tables, so it must not own any.
+     */
     private static final String DROP_OWNED = """
             SELECT %s FROM pg_authid WHERE rolname = %s AND NOT EXISTS (
               SELECT FROM pg_shdepend WHERE refclassid = 'pg_authid'::regclass AND refobjid = pg_authid.oid AND deptype = 'o') \\gexec
             """;
 
-    /** The statements take effect together, or not at all. The log of the server does not get the password's hash. */
+    /** The statements run as one transaction. The password hash is kept out of the server log. */
     private static final String BEGIN = """
             \\set VERBOSITY terse
             SET log_statement = none;
@@ -112,7 +114,7 @@ public record PostgresqlUserType(
                 .toList();
     }
 
-    /** The fact of a role. */
+    /** The fact for a role. */
     static Fact<Question, Entry> fact(DatabaseServer server, String name) {
         return DatabaseEdit.fact("postgresql_user " + name, server, null, QUERY.formatted(server.literal(name)));
     }

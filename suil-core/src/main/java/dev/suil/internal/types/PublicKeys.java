@@ -17,7 +17,9 @@ final class PublicKeys {
         return text.stripLeading().startsWith(BEGIN);
     }
 
-    /** {@code keys} in armored form, with a line break at the end. Keys that are armored already are not changed. */
+    /**
+     * Returns {@code keys} in armored form, with a trailing line break. Keys that are already armored are unchanged.
+     */
     static String armored(byte[] keys) {
         String text = new String(keys, ISO_8859_1);
         if (areArmoured(text)) {

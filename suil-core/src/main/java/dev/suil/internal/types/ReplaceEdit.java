@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replaces every match of an expression in a part of a file.
  *
- * @param match an {@link Ere}, for a part of a line
- * @param text see {@link Substitution}; it can have several lines
+ * @param match an {@link Ere}, matched within a line
+ * @param text see {@link Substitution}; may be multiline
  * @param after an {@link Ere}: the part begins after the first line that matches; null for the top of the file
  * @param before an {@link Ere}: the part ends before the next line that matches; null for the end of the file
  */

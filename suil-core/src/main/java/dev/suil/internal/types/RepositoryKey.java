@@ -20,8 +20,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The public key of a repository, which the node downloads once. A comment in the file says from where, so that another
- * address or checksum replaces it. A binary key becomes an armored one, since apt expects what the file name says.
+ * A repository's public key, which the node downloads once. A comment in the file records the source, so changing the
+ * URL or checksum replaces the key. A binary key is converted to armored form, since apt expects the format to match
+ * the file name.
  */
 record RepositoryKey(String path, Fetched from) implements Resource {
 

@@ -19,7 +19,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A repository of packages: the file that describes it, and the key that verifies its packages.
+ * A package repository: the file that describes it, and the key that verifies its packages.
  *
  * @param name identifies the repository
  * @param key the file with the key; null if the key needs no file of its own

@@ -60,7 +60,7 @@ record RepositoryType(
         @Description("Remove the repository. Default: no.") boolean absent)
         implements ResourceType {
 
-    /** The fields of a file that are not in {@code options}. */
+    /** The fields in a repository file that are not set through {@code options}. */
     private static final Set<String> OWN =
             Set.of("types", "uris", "suites", "components", "architectures", "signed-by", "name", "baseurl", "gpgkey");
 
@@ -132,7 +132,7 @@ record RepositoryType(
         }
     }
 
-    /** A key as the value of a field: apt can test the repository with it before either is put in place. */
+    /** Formats a key as a field value, so that apt can test the repository with it before either is installed. */
     private static String embedded(String key) {
         return key.lines().map(line -> "\n " + (line.isBlank() ? "." : line)).collect(Collectors.joining());
     }
@@ -179,7 +179,7 @@ record RepositoryType(
         return text.toString();
     }
 
-    /** The checked {@code options}. */
+    /** The validated {@code options}. */
     private Map<String, String> more() {
         Map<String, String> more = options.orElse(Map.of());
         more.forEach((field, value) -> {

@@ -14,10 +14,10 @@ import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Set;
 
-/** A restart of the host if upgraded packages ask for it. The handler {@code reboot} does the work. */
+/** Reboots the host if upgraded packages request it. The {@code reboot} handler does the work. */
 record RestartResource() implements Resource {
 
-    /** Debian's packages create this file to ask for a restart. */
+    /** Debian's packages create this file to request a reboot. */
     private static final String ASKED = "/run/reboot-required";
 
     /** This file exists while a reboot is pending, even if handlers run later. */
@@ -38,7 +38,7 @@ record RestartResource() implements Resource {
         return List.of("reboot");
     }
 
-    /** Forcing does not restart a host without a reason. */
+    /** Even a forced run does not reboot a host unnecessarily. */
     @Override
     public Plan plan(Facts facts, boolean force) {
         FileState asked = facts.get(FilesSource.attributes(ASKED));

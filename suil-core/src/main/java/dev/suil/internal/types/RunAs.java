@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A resource whose operations run as another user than root. The commands that check the node for it run as this user
+ * A resource whose operations run as a user other than root. The commands that check the node for it run as this user
  * too. Operations that set their own user keep it.
  */
 public record RunAs(Resource resource, String user) implements Resource {

@@ -24,13 +24,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A certificate that its own key signs. The host makes both, and the key never leaves it.
+ * A self-signed certificate. The host generates the certificate and its key, and the key never leaves the host.
  *
  * @param key the path of the key
  * @param names the names and addresses for which it is valid
- * @param days it is renewed if it is valid for fewer days
- * @param validDays for how many days a new one is valid
- * @param attributes those of the key
+ * @param days the certificate is renewed when fewer days than this remain
+ * @param validDays the validity period of a new certificate, in days
+ * @param attributes the key file's attributes
  */
 public record SelfSignedCertificate(
         String path, String key, List<String> names, long days, long validDays, Attributes attributes)
@@ -74,7 +74,7 @@ public record SelfSignedCertificate(
             throw new PlanException(Messages.text("SelfSignedCertificate.keyMustRegularFile", key, keyFile.type()));
         }
         List<Change> changes = changes(is, keyFile.exists());
-        // Only the attributes of an existing key: a missing one differs above.
+        // Only checks the attributes of an existing key. A missing key is handled above.
         Plan others = new FileResource(key, null, attributes, false, null, true).plan(facts, false);
         if (changes.isEmpty() && !force) {
             return others;
@@ -120,14 +120,17 @@ public record SelfSignedCertificate(
         return String.join(", ", sorted);
     }
 
-    /** Makes the key in the private folder where every new file gets its owner and mode, and then the certificate. */
+    /**
+     * Generates the key in the private folder where every new file gets its owner and mode. Then generates the
+     * certificate.
+     */
     private String script() {
         String name = names.get(0);
         String alternatives = names.stream()
                 .map(each -> (Check.address(each).isPresent() ? "IP:" : "DNS:") + each)
                 .collect(Collectors.joining(","));
         String make = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days " + validDays
-                // The common name can have 64 characters, and programs do not use it any more.
+                // The common name is limited to 64 characters, and programs do not use it any more.
                 + " -subj " + Sh.quote("/CN=" + name.substring(0, Math.min(64, name.length())))
                 + " -addext " + Sh.quote("subjectAltName=" + alternatives)
                 + " -keyout \"$tmp\" -out ./certificate 2>./why || { cat ./why >&2; exit 1; }\n";

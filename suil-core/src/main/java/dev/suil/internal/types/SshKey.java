@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * A public SSH key as a line of {@code authorized_keys} or {@code known_hosts}.
  *
  * @param blob the encoded key, which identifies it
- * @param line the whole line, with options or the names of a host before the key, and a comment after it
+ * @param line the whole line, with options or hostnames before the key, and a comment after it
  */
 public record SshKey(String blob, String line) {
 
@@ -25,13 +25,13 @@ public record SshKey(String blob, String line) {
     private static final int BLOB = 3;
     private static final int COMMENT = 4;
 
-    /** The key in a line of such a file; empty if there is none. */
+    /** Finds the key in a line from a key file; empty if there is none. */
     static Optional<SshKey> find(String line) {
         Matcher matcher = KEY.matcher(line.strip());
         return matcher.matches() ? Optional.of(new SshKey(matcher.group(BLOB), line.strip())) : Optional.empty();
     }
 
-    /** The key in {@code text}, which has the format of a {@code .pub} file from {@code ssh-keygen}. */
+    /** Parses the key in {@code text}, which has the format of a {@code .pub} file from {@code ssh-keygen}. */
     static SshKey of(String text, String options) {
         if (text.strip().chars().anyMatch(c -> c < ' ' && c != '\t')
                 || options.chars().anyMatch(c -> c < ' ')) {
@@ -48,12 +48,12 @@ public record SshKey(String blob, String line) {
                 .filter(line -> !line.isBlank() && !line.strip().startsWith("#"));
     }
 
-    /** What is written before the key: its options, or the names of its host. */
+    /** The text before the key: its options or hostnames. */
     String before() {
         return part(BEFORE);
     }
 
-    /** The type of the key: {@code ssh-ed25519}. */
+    /** The key type, such as {@code ssh-ed25519}. */
     String type() {
         return part(TYPE);
     }
@@ -63,12 +63,12 @@ public record SshKey(String blob, String line) {
         return matcher.matches() && matcher.group(group) != null ? matcher.group(group) : "";
     }
 
-    /** The key as shown to the user: its type, its end, and its comment. */
+    /** The key as shown to the user: its type, its last characters, and its comment. */
     String shown() {
         return (type() + " ..." + blob.substring(Math.max(0, blob.length() - 8)) + " " + part(COMMENT)).strip();
     }
 
-    /** The end of the key, which is short enough to read and which no other key has. */
+    /** The last characters of the key: short enough to read, but still unique. */
     String name() {
         return "..." + blob.substring(Math.max(0, blob.length() - 16));
     }

@@ -14,17 +14,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts text in place of what an {@link Ere} matches. In the text, {@code \1} stands for what the first group matches,
- * and so on. The node does it with {@code sed -E}, and this class predicts the result.
+ * Replaces matches of an {@link Ere} with text. In the text, {@code \1} stands for what the first group matches, and so
+ * on. The node does it with {@code sed -E}, and this class predicts the result.
  */
 final class Substitution {
 
     private static final Pattern GROUP = Pattern.compile("\\\\([1-9])");
 
-    /** Separates the parts of a command of {@code sed}. No {@link Ere} contains it. */
+    /** Separates the parts of a {@code sed} command. No {@link Ere} contains it. */
     private static final char END = 1;
 
-    /** By how much a match can be longer than the one that Java finds. Limits the work on very long lines. */
+    /** How much longer a match can be than the one that Java finds. Limits the work on very long lines. */
     private static final int LONGER = 1_000;
 
     private final Pattern pattern;
@@ -69,7 +69,7 @@ final class Substitution {
         return GROUP.matcher(text).find();
     }
 
-    /** {@code line} with the text in place of each match. */
+    /** Returns {@code line} with every match replaced. */
     String all(String line) {
         Matcher matcher = pattern.matcher(line);
         StringBuilder changed = new StringBuilder();
@@ -86,23 +86,23 @@ final class Substitution {
         return changed.append(line, done, line.length()).toString();
     }
 
-    /** The text for the first match in {@code line}. */
+    /** The replacement text for the first match in {@code line}. */
     String first(String line) {
         Matcher matcher = pattern.matcher(line);
         return find(matcher, 0, line.length()) ? filled(matcher) : line;
     }
 
     /**
-     * The commands of {@code sed} for {@link #all}.
+     * The {@code sed} commands for {@link #all}.
      *
-     * @param before an {@link Ere}: the lines from the first that matches stay as they are; null for none
+     * @param before an {@link Ere}: the first matching line and all later lines are left unchanged; null for none
      */
     Bytes commandsForAll(@Nullable String before) {
         String rest = before == null ? "" : "\\" + END + TextLines.bytesOf(before) + END + ",$b\n";
         return bytes(rest + "s" + END + match + END + escaped() + END + "g\n");
     }
 
-    /** The commands of {@code sed} for {@link #first}: the second one removes what is around the text. */
+    /** The {@code sed} commands for {@link #first}. The second one removes everything around the replacement. */
     Bytes commandsForFirst() {
         return bytes("s" + END + match + END + "\\\n" + escaped() + "\\\n" + END + "\ns/^.*\\n(.*)\\n.*$/\\1/\n");
     }
@@ -115,7 +115,7 @@ final class Substitution {
         return text.replaceAll("\\\\(?![1-9])|[&\n" + END + "]", "\\\\$0");
     }
 
-    /** Finds the longest of the matches that start first, as POSIX wants. Java finds any of them. */
+    /** Finds the leftmost longest match, as POSIX requires. Java's leftmost match is not always the longest. */
     private static boolean find(Matcher matcher, int from, int length) {
         matcher.useAnchoringBounds(false).useTransparentBounds(true);
         if (from > length || !matcher.region(from, length).find()) {

@@ -19,7 +19,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A swap area: its entry in {@code /etc/fstab}, and whether it is in use. Null values are left as they are.
+ * A swap area: its entry in {@code /etc/fstab}, and whether it is in use. Null values are left unchanged.
  *
  * @param path the file or device
  * @param entry the whole entry; empty to remove it

@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A kernel setting, for the running kernel and for the next boot.
  *
- * @param path below {@code /proc/sys}: {@code vm/swappiness}
- * @param value with a single space in place of any white space; null to stop setting it at boot, which does not change
- *     the running kernel
- * @param file the file for the next boot, which can have other settings too
+ * @param path relative to {@code /proc/sys}, such as {@code vm/swappiness}
+ * @param value the value, with whitespace collapsed to single spaces; null to stop setting it at boot, which does not
+ *     change the running kernel
+ * @param file the file read at boot, which can have other settings too
  */
 public record SysctlResource(String path, @Nullable String value, String file) implements Resource {
 
@@ -99,7 +99,7 @@ public record SysctlResource(String path, @Nullable String value, String file) i
         return new Plan(changes, List.of(new Settings(file, List.of(this)).operation()), predicted);
     }
 
-    /** True if the kernel and the file have the value, even if the line in the file is written in another way. */
+    /** True if the kernel and the file have the value, even if the line in the file is formatted differently. */
     private boolean isAsDeclared(Facts facts) {
         Bytes lines = facts.get(FilesSource.content(file, null)).content();
         if (value == null || lines == null) {
@@ -128,14 +128,14 @@ public record SysctlResource(String path, @Nullable String value, String file) i
         return path + " = " + value;
     }
 
-    /** Finds the setting in any form that sysctl accepts: {@code -net.ipv4.ip_forward=1}. */
+    /** Finds the setting in any form that sysctl accepts, such as {@code -net.ipv4.ip_forward=1}. */
     private String match() {
         return "^[[:space:]]*-?" + path.replaceAll("[./]", "[./]") + "[[:space:]]*=";
     }
 
     /**
-     * Consecutive settings of one file in one operation. If the kernel refuses one of them, the others are still
-     * applied.
+     * Applies consecutive settings for the same file in one operation. If the kernel refuses one of them, the others
+     * are still applied.
      */
     private record Settings(String file, List<SysctlResource> settings) implements Batch {
 

@@ -40,8 +40,8 @@ record SysctlType(
     }
 
     /**
-     * The path that a name means, with the rules of sysctl. The first dot or slash in the name is the separator of all
-     * parts. The other of the two characters means a dot inside a part. {@code net/ipv4/conf/eth0.100/mtu} and
+     * Converts the name to a path using sysctl's rules. The first dot or slash in the name determines the separator.
+     * The other of the two characters means a dot inside a part. {@code net/ipv4/conf/eth0.100/mtu} and
      * {@code net.ipv4.conf.eth0/100.mtu} are the same.
      */
     private String path() {

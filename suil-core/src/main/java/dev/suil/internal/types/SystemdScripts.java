@@ -3,13 +3,13 @@ package dev.suil.internal.types;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 
-/** The scripts that change a unit of systemd. */
+/** The scripts that change a systemd unit. */
 public final class SystemdScripts {
 
     /**
      * {@code suil_unit VERB} runs systemctl for {@code $unit}. If the unit file has changed since systemd read it,
      * systemd reads it again first. If the unit fails, the output ends with the unit's own log. This includes a unit
-     * that fails immediately after its start: for a simple service, systemctl does not wait to see that.
+     * that fails immediately after starting: for a simple service, systemctl does not wait to see that.
      */
     private static final String COMMON = """
             suil_said() {
@@ -36,7 +36,9 @@ public final class SystemdScripts {
 
     private SystemdScripts() {}
 
-    /** Restarts {@code service} or reloads its configuration: {@code restart}, {@code reload-or-restart}. */
+    /**
+     * Restarts {@code service} or reloads its configuration. The verb is {@code restart} or {@code reload-or-restart}.
+     */
     public static String again(String verb, String service) {
         return "name=$(systemctl show -p Id -- " + Sh.quote(service) + ")\nunit=${name#Id=}\n" + COMMON + "suil_unit "
                 + verb + "\n";

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A unit of systemd. Null values are left as they are. The unit may be missing if an earlier operation can install it.
+ * A systemd unit. Null values are left unchanged. The unit may be missing if an earlier operation can install it.
  *
- * @param unit its full name: {@code nginx.service}
+ * @param unit its full name, such as {@code nginx.service}
  * @param running true to start it, false to stop it
  * @param enabled true to start it at boot; a unit that cannot be enabled counts as correct either way
  * @param masked true to make it impossible to start
@@ -95,7 +95,7 @@ public record SystemdServiceResource(
         if (masked != null && !masked) {
             steps.step("masked", false, steps.unit.masked(), "unmask", is -> with(is, "loaded", "disabled"));
         }
-        // This is first because it may fail. Then the unit is not enabled either.
+        // This comes first because it may fail, in which case the unit is not enabled either.
         if (running != null) {
             boolean differs = running != steps.unit.running();
             steps.step("running", running, differs, running ? "start" : "stop", this::startedOrStopped);

@@ -15,7 +15,7 @@ final class SystemdUnitName {
 
     /** The full name of a unit: {@code nginx.service} for {@code nginx}. */
     static String full(String name) {
-        // A name must not be a pattern or an option for a shell or for systemctl.
+        // A name must not look like a pattern or an option to a shell or systemctl.
         if (!name.matches("[A-Za-z0-9:_.@\\\\][A-Za-z0-9:_.@\\\\-]*") || name.length() > LONGEST) {
             throw new BadResource(Messages.text("OpenRcServiceResource.cannotNameService", name));
         }

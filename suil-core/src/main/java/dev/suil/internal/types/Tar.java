@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * An archive in the ustar format of POSIX, with files that only root can read. It uses only what every {@code tar} can
+ * An archive in the POSIX ustar format, with files that only root can read. It uses only what every {@code tar} can
  * unpack: regular files with short names.
  */
 final class Tar {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The lines of a text file, without their ends. Each character is one byte, so any encoding is preserved.
+ * The lines of a text file, without their line endings. Each character is one byte, so any encoding is preserved.
  *
- * @param end what ends each line: CRLF if all lines of the file end with it, otherwise LF
+ * @param end the line ending: CRLF if all lines of the file end with it, otherwise LF
  */
 record TextLines(List<String> lines, String end) {
 
@@ -27,12 +27,12 @@ record TextLines(List<String> lines, String end) {
         return new TextLines(lines, end);
     }
 
-    /** {@code text} as such a line, with one character for each byte. */
+    /** Converts {@code text} to a string with one character per byte. */
     static String bytesOf(String text) {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
-    /** All lines, each with its end. */
+    /** All lines, each with its line ending. */
     Bytes bytes() {
         StringBuilder text = new StringBuilder();
         lines.forEach(line -> text.append(line).append(end));
@@ -78,7 +78,7 @@ record TextLines(List<String> lines, String end) {
         return new TextLines(lines.stream().filter(unwanted.negate()).toList(), end);
     }
 
-    /** A copy with {@code put} in place of the lines from {@code from} to before {@code to}. */
+    /** Returns a copy with {@code put} in place of the lines from {@code from} up to, but not including, {@code to}. */
     TextLines replace(int from, int to, List<String> put) {
         List<String> changed = new ArrayList<>(lines.subList(0, from));
         changed.addAll(put);

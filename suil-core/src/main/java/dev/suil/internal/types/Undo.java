@@ -27,19 +27,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a host saves before a resource is changed, so that it can undo the change. Resource types need no code for this:
+ * Determines what a host must save so that it can undo a change to a resource. Resource types need no code for this:
  * the facts that they read show what they may change.
  */
 public final class Undo {
 
     private Undo() {}
 
-    /** The script for the host that saves and undoes changes. */
+    /** The script that saves state and undoes changes on the host. */
     public static String script() {
         return FolderScripts.MAKE + FolderScripts.REMOVE + OtherUsers.FOLLOW + Bundled.text(Undo.class, "undo.sh");
     }
 
-    /** Calls of the script's functions that save what {@code resource} may change. Each call is one line. */
+    /** Calls to the script's functions that save what {@code resource} may change. Each call is one line. */
     public static Set<String> saving(Resource resource) {
         if (resource instanceof RunAs other) {
             return saving(other.resource());
@@ -106,7 +106,7 @@ public final class Undo {
         return List.of();
     }
 
-    /** The same for a handler; {@code service} is the one that it reloads or restarts, or null. */
+    /** Like {@link #saving}, for a handler. {@code service} is the service that it reloads or restarts, or null. */
     public static Set<String> savingHandler(String name, @Nullable String service) {
         return switch (name) {
             case NixosHosts.ACTIVATE -> Set.of("nixos");

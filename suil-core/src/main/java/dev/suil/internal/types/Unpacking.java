@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * How an archive is unpacked, and which of its files.
+ * How an archive is unpacked, and which files are extracted.
  *
  * @param format {@code tar}, {@code tar.gz}, {@code tar.xz}, {@code tar.bz2}, {@code tar.zst} or {@code zip}
  * @param strip the number of leading folders to remove from the names in the archive
- * @param include the files and folders to unpack, without the leading folders, as patterns of {@code find}; empty for
- *     all
+ * @param include the files and folders to unpack, without the leading folders, as {@code find} patterns; empty for all
  * @param exclude the files and folders to leave out, in the same form
  */
 public record Unpacking(String format, long strip, List<String> include, List<String> exclude) {
@@ -31,7 +30,7 @@ public record Unpacking(String format, long strip, List<String> include, List<St
         return program.equals("cat") ? List.of() : List.of(Needs.program(program));
     }
 
-    /** The choices as lines. If they change, the archive must be unpacked again. */
+    /** The options, one per line. If they change, the archive must be unpacked again. */
     String choices() {
         StringBuilder lines = new StringBuilder(strip == 0 ? "" : "strip " + strip + "\n");
         include.forEach(name -> lines.append("include ").append(name).append('\n'));
@@ -74,7 +73,7 @@ public record Unpacking(String format, long strip, List<String> include, List<St
         };
     }
 
-    /** A name that the archive does not have is a mistake: without an error, nothing would be unpacked for it. */
+    /** Fails if an included name is not in the archive. Otherwise it would be silently ignored. */
     private String included() {
         if (include.isEmpty()) {
             return "";
@@ -96,7 +95,7 @@ public record Unpacking(String format, long strip, List<String> include, List<St
         return exclude.isEmpty() ? "" : "(cd new; find . " + paths(exclude) + " -prune -exec rm -rf {} +)\n";
     }
 
-    /** The test of {@code find} for any of these names. */
+    /** The {@code find} test that matches any of these names. */
     private static String paths(List<String> names) {
         return names.stream()
                 .map(name -> "-path " + Sh.quote("./" + name))

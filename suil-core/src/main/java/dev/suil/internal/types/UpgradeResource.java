@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * The newest versions of all installed packages.
+ * Upgrades all installed packages to their newest versions.
  *
  * @param autoremove true to also remove dependencies that no package needs any more
  */

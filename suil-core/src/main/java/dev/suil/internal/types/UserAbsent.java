@@ -23,7 +23,7 @@ import java.util.Set;
  * A user to remove.
  *
  * @param name the login name
- * @param removeHome true to remove the home and the mail too
+ * @param removeHome true to remove the home folder and mail spool too
  */
 public record UserAbsent(String name, boolean removeHome) implements Resource {
 

@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user in the node's own files. Null values are left as they are; for a new user, the node chooses them.
+ * A local user on the node. Null values are left unchanged; for a new user, the node chooses them.
  *
  * @param name the login name
  * @param group the primary group, by name or number
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param exact true to remove the user from all other groups
  * @param password as in {@code /etc/shadow}: a crypt hash, or {@code *} if no password is valid
  * @param create the options for a new user
- * @param expiry until when the user can log in
+ * @param expiry the expiry settings
  */
 public record UserResource(
         String name,
@@ -60,14 +60,17 @@ public record UserResource(
         Expiry expiry)
         implements Resource {
 
-    /** The valid passwords in {@code /etc/shadow}, and the public form of a secret, which is never written there. */
+    /**
+     * Matches valid password fields in {@code /etc/shadow}, and the public form of a secret, which is never written
+     * there.
+     */
     private static final String PASSWORD = "!|!?(\\*|\\$[0-9a-z-]+\\$[!-9;-~]+|sha256:[0-9a-f]{64})";
 
     /**
      * The options for a new user.
      *
-     * @param home true to create the home
-     * @param system true to choose the user's number from the system range
+     * @param home true to create the home folder
+     * @param system true to choose the user ID from the system range
      * @param password the initial password, as in {@code /etc/shadow}; null for none
      */
     public record Create(
@@ -88,7 +91,7 @@ public record UserResource(
         checkPassword("password", password);
     }
 
-    /** A user whose passwords and account expire as before. */
+    /** A user whose password and account expiry are left unchanged. */
     public UserResource(
             String name,
             @Nullable Long uid,
@@ -103,7 +106,7 @@ public record UserResource(
         this(name, uid, group, groups, exact, comment, home, shell, password, create, Expiry.UNCHANGED);
     }
 
-    /** The message is a problem of its own, because it is also shown for a secret: it does not contain the value. */
+    /** Reports its own problem with a message that omits the value, so the message can be shown even for a secret. */
     private static void checkPassword(String field, @Nullable Bytes password) {
         if (password != null && !new String(password.toArray(), StandardCharsets.UTF_8).matches(PASSWORD)) {
             String message = Messages.text("UserResource.passwordNotHashed", field);
@@ -175,7 +178,9 @@ public record UserResource(
         return new Plan(changes, is.exists() ? operations : List.of(joined(operations)), predicted);
     }
 
-    /** One operation for a new user, who then never exists without the password. Only one of them has an input. */
+    /**
+     * Joins the operations for a new user, so the user never exists without the password. Only one of them has input.
+     */
     private static Operation joined(List<Operation> operations) {
         String script = operations.stream().map(Operation::script).collect(Collectors.joining());
         Operation all = Operation.of(operations.get(0).summary(), script);
@@ -217,7 +222,7 @@ public record UserResource(
     private Set<String> groupsThen(UserAccount is) {
         Set<String> then = new TreeSet<>(exact ? Set.of() : is.groups());
         then.addAll(groups);
-        // The primary group is not one of the other groups, even if it was requested as one.
+        // The primary group is not one of the supplementary groups, even if it was requested as one.
         Ident primary = predictGroup(is);
         if (primary != null && primary.name() != null) {
             then.remove(primary.name());

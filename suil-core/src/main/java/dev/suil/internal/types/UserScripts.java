@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The scripts that change users. Each checks again if the user exists. */
+/** The scripts that change users. Each checks again whether the user exists. */
 final class UserScripts {
 
     /** Reads {@code name:hash} from standard input, where no other process can see it. */
@@ -41,7 +41,10 @@ final class UserScripts {
             }
             """;
 
-    /** Replaces {@code userdel -r}, which uses paths: processes of the user can still run and replace folders. */
+    /**
+     * Replaces {@code userdel -r}, which uses paths: the user's processes may still be running and could replace
+     * folders.
+     */
     private static final String REMOVE_HOME = OtherUsers.ENTER + FolderScripts.REMOVE + """
             home=${entry#*:}
             home=${home%/}

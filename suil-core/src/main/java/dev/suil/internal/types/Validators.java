@@ -4,7 +4,9 @@ import dev.suil.resource.Command;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The default checks of files in which a mistake can lock out all users. A module can use its own command instead. */
+/**
+ * The default validators for files in which a mistake can lock out all users. A module can use its own command instead.
+ */
 final class Validators {
 
     private static final Command SUDOERS = shell("command -v visudo >/dev/null || exit 0; visudo -cf %s");
@@ -16,7 +18,7 @@ final class Validators {
             case $why in *%s*) echo "$why" >&2; exit 1;; esac
             """);
 
-    /** Only parse errors count if the present file has errors too: a device may be missing for another reason. */
+    /** Only parse errors count if the current file has errors too: a device may be missing for another reason. */
     private static final Command FSTAB = shell("""
             command -v findmnt >/dev/null || exit 0
             why=$(findmnt --verify --tab-file %s 2>&1) && exit 0
@@ -33,7 +35,7 @@ final class Validators {
 
     private Validators() {}
 
-    /** {@code own}, or the default check of {@code path}; null if there is none. */
+    /** Returns {@code own} if set, otherwise the default validator for {@code path}; null if there is none. */
     static @Nullable Command of(String path, @Nullable Command own) {
         if (own != null) {
             return own;

@@ -26,8 +26,9 @@ import java.util.regex.Pattern;
  * A condition that must be true before the next resources are applied.
  *
  * @param id identifies the condition
- * @param probe a command without effects that succeeds once the condition is true. Otherwise its last line says why not
- * @param seconds the longest time to wait
+ * @param probe a command without side effects that succeeds once the condition is true. Otherwise its last output line
+ *     says why not
+ * @param seconds the maximum time to wait
  * @param programs the probe needs one of them; empty if it needs none
  */
 public record WaitForResource(ResourceId id, Command probe, long seconds, List<String> programs) implements Resource {
@@ -100,7 +101,7 @@ public record WaitForResource(ResourceId id, Command probe, long seconds, List<S
         return new Command(List.of(SELF.contains(host) ? listening(port) : reachable(host, port)), true);
     }
 
-    /** Checks if a port of the node is open. The kernel lists open ports, so this needs no network program. */
+    /** Checks if a port on the node is open. The kernel lists open ports, so this needs no network program. */
     private static String listening(int port) {
         return "cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk -v port=:" + String.format(Locale.ROOT, "%04X", port)
                 + " '$4 == \"0A\" && substr($2, length($2) - 4) == port { found = 1 } END { exit !found }'";

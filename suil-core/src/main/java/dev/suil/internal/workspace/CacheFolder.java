@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The folder for files that can be created again: checkouts of modules and compiled classes. suil runs code from there,
- * so only its user can access the folder.
+ * The folder for files that can be recreated: module checkouts and compiled classes. suil runs code from there, so only
+ * its user can access the folder.
  */
 public final class CacheFolder {
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * {@code data/common.yaml}: the settings of the whole workspace.
  *
  * @param layer its {@code deployment}, the lowest layer
- * @param modules the modules of every node
+ * @param modules the modules applied to every node
  * @param phases the phases in order
  * @param exports the exports by name
  * @param lookups which nodes lookups search, unless a run sets this itself
@@ -43,14 +43,16 @@ public record CommonFile(
         Map<String, Value> exports,
         Run.Scope lookups) {
 
-    /** Its path in the workspace. */
+    /** The file's path in the workspace. */
     public static final String FILE = "data/common.yaml";
 
-    /** The keys that it can have. */
+    /** The allowed keys. */
     public static final List<String> KEYS =
             List.of("deployment", "hierarchy", "modules", "phases", "exports", "lookups");
 
-    /** Reads the file; null, with problems, if it is missing or if nodes and roles cannot be found with it. */
+    /**
+     * Reads the file. Reports problems and returns null if it is missing or cannot be used to locate nodes and roles.
+     */
     public static @Nullable CommonFile read(WorkspaceFiles files, Problems problems) {
         ReadFile read = files.file(FILE);
         if (read == null) {

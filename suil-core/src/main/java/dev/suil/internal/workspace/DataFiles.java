@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The YAML files below {@code data/}, and the patterns of the hierarchy that they fit. */
+/** The YAML files under {@code data/}, and the hierarchy patterns that they match. */
 public final class DataFiles {
 
-    /** No workspace has so many nested folders, but a link to a parent folder would never end. */
+    /** A depth that no real workspace reaches. It stops endless recursion through a link to a parent folder. */
     private static final int DEEPEST = 20;
 
     private static final String YAML = ".yaml";
@@ -51,19 +51,19 @@ public final class DataFiles {
         }
     }
 
-    /** The YAML files, by their paths below {@code data/}. */
+    /** The YAML files, by their paths under {@code data/}. */
     public Set<String> all() {
         return paths;
     }
 
-    /** The paths of all layers below {@code data/}, including those that are written as JSON. */
+    /** The paths of all layers under {@code data/}, including those that are written as JSON. */
     public Set<String> layers() {
         Set<String> layers = new TreeSet<>(paths);
         layers.addAll(fromJson);
         return layers;
     }
 
-    /** Whether any YAML or JSON file can be a layer of {@code pattern}. */
+    /** Whether any YAML or JSON file matches {@code pattern}. */
     public boolean anyFits(LayerPattern pattern) {
         Pattern regex = regex(pattern);
         return Stream.of(paths, fromJson)
@@ -71,7 +71,9 @@ public final class DataFiles {
                 .anyMatch(path -> regex.matcher(path).matches());
     }
 
-    /** The value of each placeholder of {@code pattern} in {@code path}; null if the path does not fit the pattern. */
+    /**
+     * The value of each placeholder of {@code pattern} in {@code path}; null if the path does not match the pattern.
+     */
     public @Nullable Map<String, String> values(LayerPattern pattern, String path) {
         Matcher matcher = regex(pattern).matcher(path);
         if (!matcher.matches()) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param hostKey the only host key that is accepted: a line of {@code known_hosts} without the host, or a fingerprint
  * @param acceptUnknownHosts whether the key of a new host is accepted and saved; a changed key is never accepted
  * @param sudo whether commands run through sudo
- * @param confirm when a host undoes an apply that was not confirmed; zero if applies need no confirmation
+ * @param confirm how long a host waits before undoing an unconfirmed apply; zero if applies need no confirmation
  */
 public record Deployment(
         String node,
@@ -49,7 +49,7 @@ public record Deployment(
     public enum Connector {
         SSH,
         LOCAL,
-        /** The node is only data, such as a microVM that its host deploys. */
+        /** The node exists only as data, such as a microVM that its host deploys. */
         NONE
     }
 

@@ -42,7 +42,7 @@ public enum DeploymentKey {
         COUNT(Messages.text("DeploymentKey.count")),
         /** A number of seconds, which can have a fraction. */
         SECONDS(Messages.text("DeploymentKey.seconds")),
-        /** A number of seconds, no for 0, or yes for the default. */
+        /** A number of seconds, {@code no} for 0, or {@code yes} for the default. */
         WAIT(Messages.text("DeploymentKey.confirm")),
         CONNECTOR(Messages.text("DeploymentKey.transport")),
         SUDO(Messages.text("DeploymentKey.sudo"));
@@ -53,7 +53,7 @@ public enum DeploymentKey {
             this.words = words;
         }
 
-        /** The description in messages and in the reference documentation: {@code yes or no}. */
+        /** The description in messages and in the reference documentation, such as {@code yes or no}. */
         public String words() {
             return words;
         }
@@ -69,12 +69,12 @@ public enum DeploymentKey {
         return takes;
     }
 
-    /** The key as it is written: {@code ssh_host}. */
+    /** The key as it is written, such as {@code ssh_host}. */
     public String key() {
         return name().toLowerCase(java.util.Locale.ROOT);
     }
 
-    /** The key that means the same as a variable of Ansible. */
+    /** The key that corresponds to an Ansible variable. */
     public static Optional<DeploymentKey> ofAnsible(String variable) {
         return Optional.ofNullable(
                 switch (variable) {

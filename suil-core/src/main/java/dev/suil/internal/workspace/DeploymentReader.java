@@ -37,7 +37,7 @@ public final class DeploymentReader {
         this.entries = entries;
     }
 
-    /** The problems of a deployment: unknown keys and invalid values. */
+    /** The problems in a deployment: unknown keys and invalid values. */
     public static List<Problem> check(Mapping deployment) {
         Problems problems = new Problems();
         Entries<Value> entries = deployment.entries();
@@ -100,7 +100,9 @@ public final class DeploymentReader {
                 && new BigDecimal(text).compareTo(BigDecimal.valueOf(MOST_SECONDS)) <= 0;
     }
 
-    /** The same deployment, with booleans and numbers in their types, even if they were written as strings. */
+    /**
+     * Returns the deployment with booleans and numbers converted to their proper types if they were written as strings.
+     */
     public static Mapping typed(Mapping deployment) {
         Entries<Value> entries = deployment.entries();
         Entries.Builder<Value> typed = new Entries.Builder<>(entries.size());
@@ -238,7 +240,7 @@ public final class DeploymentReader {
         return Boolean.TRUE.equals(Truth.ofWord(word)) ? Sudo.ALWAYS : Sudo.NEVER;
     }
 
-    /** Whether a node has a host. Runs leave out the other nodes, but lookups and exports see them. */
+    /** Whether a node has a host. Runs skip nodes without one, but lookups and exports see them. */
     public static boolean hasHost(Node node) {
         return connector(node.deployment()) != Connector.NONE;
     }

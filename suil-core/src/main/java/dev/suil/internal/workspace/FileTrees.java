@@ -7,13 +7,13 @@ import java.util.Comparator;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Operations on whole folders that {@link Files} does not have. */
+/** Operations on whole folders that {@link Files} does not provide. */
 public final class FileTrees {
 
     private FileTrees() {}
 
     /**
-     * Whether only Nix reads this folder or link below {@code module}. A copy of nixpkgs is large, and has links, Java
+     * Whether only Nix reads this folder or link under {@code module}. A copy of nixpkgs is large, and has links, Java
      * files and YAML files.
      */
     public static boolean isNixTree(Path module, Path below) {

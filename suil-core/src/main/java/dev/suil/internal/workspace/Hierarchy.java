@@ -15,8 +15,8 @@ import java.util.Optional;
  * The order of the layers, lowest first.
  *
  * @param patterns all patterns
- * @param nodes the pattern for the files of nodes
- * @param roles the pattern for the files of roles
+ * @param nodes the pattern for node files
+ * @param roles the pattern for role files
  */
 public record Hierarchy(List<LayerPattern> patterns, LayerPattern nodes, LayerPattern roles) {
 
@@ -28,20 +28,20 @@ public record Hierarchy(List<LayerPattern> patterns, LayerPattern nodes, LayerPa
         patterns = List.copyOf(patterns);
     }
 
-    /** The folder of the workspace that contains the files of all nodes. */
+    /** The workspace folder that contains all node files. */
     public String nodesFolder() {
         String text = "data/" + nodes.text();
         return text.substring(0, text.lastIndexOf('/', text.indexOf('{')));
     }
 
-    /** Whether {@code pattern} is the one for the files of nodes or of roles. */
+    /** Whether {@code pattern} is the node file pattern or the role file pattern. */
     public boolean isOwnFile(LayerPattern pattern) {
         return pattern.text().equals(nodes.text()) || pattern.text().equals(roles.text());
     }
 
     private static final KeyPath PATH = KeyPath.of("hierarchy");
 
-    /** A pattern as it is written, with its place. */
+    /** A pattern as it is written, with its location. */
     public record Text(String text, Origin origin) {}
 
     /** The default hierarchy. */
@@ -51,7 +51,10 @@ public record Hierarchy(List<LayerPattern> patterns, LayerPattern nodes, LayerPa
                 .orElseThrow();
     }
 
-    /** Reads patterns; empty, with problems, if one is invalid or if nodes or roles do not have exactly one. */
+    /**
+     * Reads patterns. Reports problems and returns empty unless all are valid and there is exactly one each for nodes
+     * and roles.
+     */
     public static Optional<Hierarchy> read(List<Text> texts, Origin whole, Problems problems) {
         List<LayerPattern> patterns = new ArrayList<>();
         boolean refused = false;

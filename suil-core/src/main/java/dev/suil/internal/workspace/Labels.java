@@ -16,14 +16,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the {@code labels} in the file of a node or a role. */
+/** Reads the {@code labels} in a node or role file. */
 public final class Labels {
 
     private static final KeyPath PATH = KeyPath.of("labels");
 
     private Labels() {}
 
-    /** The value of a label, with its place. */
+    /** The value of a label, with its location. */
     public record Label(String text, Origin origin) {}
 
     /** The labels by name, without those that have no value. */
@@ -67,7 +67,7 @@ public final class Labels {
         return read;
     }
 
-    /** The labels of a role and of a node with that role. If both have a label, the node's wins. */
+    /** Merges a node's labels with those of its role. If both have a label, the node's wins. */
     public static Map<String, Label> join(Map<String, Label> ofRole, Map<String, Label> ofNode) {
         if (ofNode.isEmpty()) {
             return ofRole;
@@ -77,7 +77,7 @@ public final class Labels {
         return joined;
     }
 
-    /** The values without their places. */
+    /** The values without their locations. */
     public static Map<String, String> texts(Map<String, Label> labels) {
         if (labels.isEmpty()) {
             return Map.of();

@@ -20,7 +20,7 @@ public final class Layer {
     /**
      * @param file the file relative to the workspace, or the name of another source
      * @param data the module configurations and {@code deployment}
-     * @param problems the problems of the file
+     * @param problems the problems in the file
      */
     public Layer(String file, Entries<Written> data, List<Problem> problems) {
         this.file = file;

@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pattern of the hierarchy: the path of layer files below {@code data/}, with placeholders for the parts that differ
- * from node to node.
+ * A hierarchy pattern: the path of layer files under {@code data/}, with placeholders for the parts that differ from
+ * node to node.
  *
  * @param text the pattern as it is written
  * @param origin where it is written
- * @param placeholders the names of its placeholders, {@code node} or {@code label.rack}, in order
+ * @param placeholders the names of its placeholders, such as {@code node} or {@code label.rack}, in order
  */
 public record LayerPattern(String text, Origin origin, List<String> placeholders) {
 
@@ -33,12 +33,12 @@ public record LayerPattern(String text, Origin origin, List<String> placeholders
     /** The values of the placeholders for one layer. */
     @FunctionalInterface
     public interface Values {
-        /** The value of {@code placeholder}; null if the node has none, so that the layer is left out. */
+        /** The value of {@code placeholder}; null if the node has none, in which case the layer is skipped. */
         @Nullable
         String of(String placeholder);
     }
 
-    /** A pattern is invalid, with the reason. */
+    /** Thrown if a pattern is invalid. The message gives the reason. */
     public static final class BadPattern extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -88,7 +88,7 @@ public record LayerPattern(String text, Origin origin, List<String> placeholders
         return new LayerPattern(text, origin, placeholders);
     }
 
-    /** All names of placeholders, for suggestions. */
+    /** All placeholder names, for suggestions. */
     public static List<String> known() {
         return List.of(
                 "family",
@@ -116,7 +116,7 @@ public record LayerPattern(String text, Origin origin, List<String> placeholders
         return !placeholders.isEmpty() && placeholders.stream().allMatch(placeholder::equals);
     }
 
-    /** The path of the layer below {@code data/}; null if a value is missing. */
+    /** The path of the layer under {@code data/}; null if a value is missing. */
     public @Nullable String path(Values values) {
         if (placeholders.isEmpty()) {
             return text;
@@ -139,7 +139,7 @@ public record LayerPattern(String text, Origin origin, List<String> placeholders
         return path.toString();
     }
 
-    /** The label's name, if {@code placeholder} is the one of a label; otherwise null. */
+    /** The label's name, if {@code placeholder} refers to a label; otherwise null. */
     public static @Nullable String label(String placeholder) {
         return placeholder.startsWith(LABEL) ? placeholder.substring(LABEL.length()) : null;
     }

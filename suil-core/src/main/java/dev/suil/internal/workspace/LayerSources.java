@@ -19,13 +19,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** All sources of layers except YAML files. Remembers the names in folders. Thread-safe. */
+/** All layer sources except YAML files. Caches folder listings. Thread-safe. */
 final class LayerSources {
 
     private final List<LayerSource> sources;
     private final Map<String, List<Set<String>>> folders = new ConcurrentHashMap<>();
 
-    /** Layers that were read by folder: for each source by path, or null if it must be asked for each layer. */
+    /**
+     * Prefetched layers by folder. Each source has a map by path, or null if its layers must be requested individually.
+     */
     private final Map<String, List<@Nullable Map<String, Text>>> ahead = new ConcurrentHashMap<>();
 
     LayerSources(List<LayerSource> sources) {
@@ -56,7 +58,7 @@ final class LayerSources {
         return names;
     }
 
-    /** The folders in which the sources of {@code now} have other names. */
+    /** The folders whose listings are different in {@code now}. */
     Set<String> changed(LayerSources now) {
         Set<String> changed = new HashSet<>();
         folders.forEach((folder, before) -> {
@@ -68,7 +70,7 @@ final class LayerSources {
     }
 
     /**
-     * Reads all layers below a folder at once, from the sources that can do that.
+     * Reads all layers under a folder at once, from the sources that support bulk reads.
      *
      * @throws SuilException if a source fails
      */
@@ -76,7 +78,7 @@ final class LayerSources {
         ahead.computeIfAbsent(folder, this::readAll);
     }
 
-    /** The folders that were read at once. */
+    /** The folders that were prefetched. */
     Set<String> readAhead() {
         return ahead.keySet();
     }
@@ -105,7 +107,9 @@ final class LayerSources {
         return sources.get(source).read(path);
     }
 
-    /** Whether a source has the layer. True also if a source fails, because reading the layer reports that. */
+    /**
+     * Whether a source has the layer. Also true if a source fails, because reading the layer then reports the failure.
+     */
     boolean has(String path) {
         for (int i = 0; i < sources.size(); i++) {
             Boolean listed = listed(i, path);
@@ -123,7 +127,7 @@ final class LayerSources {
     /**
      * The layers that the sources have at {@code path}, one for each source.
      *
-     * @param reader parses the content of a layer, for its name
+     * @param reader parses the content of a layer, given its name
      */
     List<ReadFile> read(String path, BiFunction<byte[], String, ReadFile> reader) {
         List<ReadFile> found = new ArrayList<>();

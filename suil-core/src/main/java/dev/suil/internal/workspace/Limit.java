@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects nodes: a glob over names, or {@code label.NAME=VALUE}. With {@code !} before it, it excludes nodes.
+ * Selects nodes: a glob over names, or {@code label.NAME=VALUE}. A leading {@code !} excludes nodes.
  *
  * @param label the name of the label; null for a glob
  * @param value the value of the label, or the glob

@@ -19,11 +19,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the folders of modules: below {@code modules/} of the workspace, in a checkout below the cache, or among those
- * that come with suil.
+ * Finds module folders: under the workspace's {@code modules/}, in a cached checkout, or among the built-in modules.
  *
  * @param cache suil's cache folder, which {@code suil install} fills
- * @param files reads the files of the modules, and keeps what it has read
+ * @param files reads and caches module files
  * @param code the modules that the program passes as objects, by name: their folders have data, templates and files
  */
 public record ModuleHomes(
@@ -35,19 +34,19 @@ public record ModuleHomes(
         this(workspace, cache, modules, new ReadOnce(), Map.of());
     }
 
-    /** The same homes, with {@code module} as the code of {@code name}. */
+    /** Returns a copy that uses {@code module} as the code for {@code name}. */
     public ModuleHomes with(String name, Module<?> module) {
         Map<String, Module<?>> more = new LinkedHashMap<>(code);
         more.put(name, module);
         return new ModuleHomes(workspace, cache, modules, files, more);
     }
 
-    /** The same homes, but all files are read again. */
+    /** Returns a copy that reads all files again. */
     public ModuleHomes refreshed() {
         return new ModuleHomes(workspace, cache, ModulesFile.read(workspace), new ReadOnce(), code);
     }
 
-    /** The homes according to {@code modules.yaml} of {@code workspace}. */
+    /** Reads the module locations from {@code modules.yaml} in {@code workspace}. */
     public static ModuleHomes read(Path workspace, Path cache) {
         return new ModuleHomes(workspace, cache, ModulesFile.read(workspace));
     }
@@ -55,15 +54,15 @@ public record ModuleHomes(
     /**
      * The folder of a module.
      *
-     * @param shown the folder as problems show it: relative to the workspace if it is inside it
+     * @param shown the folder as shown in problems: relative to the workspace if it is inside it
      * @param files reads its files
      */
     public record Home(String name, Path folder, String shown, ReadOnce files) {}
 
     /**
-     * The folder of a module; empty without a problem if there is neither a folder nor {@code modules.yaml}.
+     * Finds a module's folder. Returns empty and reports nothing if neither the folder nor {@code modules.yaml} exists.
      *
-     * @param code its name, or that of another version: {@link ModulesFile#code(String, String, Map)}
+     * @param code the name of the module or of one of its versions; see {@link ModulesFile#code(String, String, Map)}
      */
     public Optional<Home> find(String code, Problems problems) {
         ModuleSource source = modules.all().get(code);
@@ -94,7 +93,7 @@ public record ModuleHomes(
         return Optional.empty();
     }
 
-    /** The folders of the modules that are not part of the workspace, by the name of their code. */
+    /** The folders of modules outside the workspace, keyed by module name or versioned name. */
     public Map<String, Path> elsewhere() {
         Map<String, Path> folders = new LinkedHashMap<>();
         modules.all().forEach((name, source) -> {
@@ -105,14 +104,14 @@ public record ModuleHomes(
         return folders;
     }
 
-    /** Whether a folder of the workspace replaces a module that comes with suil. */
+    /** Whether a workspace folder overrides a built-in module. */
     private boolean isReplaced(String name, ModuleSource source) {
         return source instanceof ModuleSource.Builtin && Files.isDirectory(workspace.resolve("modules/" + name));
     }
 
     /**
-     * A warning for each module whose code can change without a change in {@code modules.yaml}, and for each that comes
-     * with suil but is replaced by a folder.
+     * A warning for each module whose code can change without a change in {@code modules.yaml}, and for each built-in
+     * module that a folder overrides.
      */
     public List<Problem> warnings() {
         List<Problem> warnings = new ArrayList<>();
@@ -136,7 +135,7 @@ public record ModuleHomes(
         return warnings;
     }
 
-    /** All problems of {@code modules.yaml}, including the modules in it that do not exist. */
+    /** All problems in {@code modules.yaml}, including the modules in it that do not exist. */
     public Problems check() {
         Problems problems = new Problems();
         problems.addAll(modules.problems());

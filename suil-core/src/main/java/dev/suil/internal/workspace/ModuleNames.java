@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A list of module names in a file.
  *
- * @param names each name with the place of its first occurrence
+ * @param names each name with the location of its first occurrence
  * @param replaces whether it replaces the lists before it
  */
 public record ModuleNames(Map<String, Origin> names, boolean replaces) {
@@ -81,7 +81,9 @@ public record ModuleNames(Map<String, Origin> names, boolean replaces) {
         return List.of();
     }
 
-    /** The names of {@code lists} in order, lowest list first. If a name is repeated, its first occurrence counts. */
+    /**
+     * Joins the names in {@code lists} in order, lowest list first. If a name is repeated, its first occurrence counts.
+     */
     public static Map<String, Origin> join(List<ModuleNames> lists) {
         Map<String, Origin> joined = new LinkedHashMap<>();
         for (ModuleNames list : lists) {
@@ -93,7 +95,7 @@ public record ModuleNames(Map<String, Origin> names, boolean replaces) {
         return joined;
     }
 
-    /** The names without their places. */
+    /** The names without their locations. */
     public List<String> list() {
         return new ArrayList<>(names.keySet());
     }

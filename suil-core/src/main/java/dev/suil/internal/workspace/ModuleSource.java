@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 /** Where a module comes from, according to {@code modules.yaml}. */
 public sealed interface ModuleSource {
 
-    /** The place of the module in {@code modules.yaml}. */
+    /** The location of the module in {@code modules.yaml}. */
     Origin place();
 
-    /** A folder of the workspace: {@code modules/<name>}. */
+    /** A workspace folder: {@code modules/<name>}. */
     record Local(Origin place) implements ModuleSource {}
 
     /**
-     * A module that comes with suil. A folder of the workspace with its name replaces it.
+     * A built-in module. A workspace folder with the same name overrides it.
      *
      * @param requiredBy the module that requires it; null if {@code modules.yaml} names it
      */
@@ -29,8 +29,8 @@ public sealed interface ModuleSource {
      *
      * @param url the URL for {@code git clone}
      * @param version a tag, or a full commit id
-     * @param path the module's folder in the repository; null for the top folder
-     * @param commit the commit that the version must have; null if it is not pinned
+     * @param path the module's folder in the repository; null for the root folder
+     * @param commit the commit that the version must resolve to; null if it is not pinned
      */
     record Git(
             String url,
@@ -39,7 +39,10 @@ public sealed interface ModuleSource {
             @Nullable String commit,
             Origin place) implements ModuleSource {
 
-        /** The file in a checkout that contains its commit. With this name, git does not see a repository there. */
+        /**
+         * The file in a checkout that records its commit. This name keeps git from treating the checkout as a
+         * repository.
+         */
         public static final String MARK = ".git";
 
         /** Whether the code can change only together with {@code modules.yaml}. */
@@ -47,7 +50,7 @@ public sealed interface ModuleSource {
             return commit != null || isCommit(version);
         }
 
-        /** The folder below {@code cache} for this version of the repository. It exists if the version is installed. */
+        /** The folder under {@code cache} for this version of the repository. It exists if the version is installed. */
         public Path checkout(Path cache) {
             Path unpinned = checkout(cache, "");
             return commit == null || isInstalled(unpinned, commit) ? unpinned : checkout(cache, commit);
@@ -66,7 +69,7 @@ public sealed interface ModuleSource {
             }
         }
 
-        /** The commit that is installed below {@code cache}; empty if none is. */
+        /** The commit that is installed under {@code cache}; empty if none is. */
         public Optional<String> installed(Path cache) throws IOException {
             Path mark = checkout(cache).resolve(MARK);
             return Files.isRegularFile(mark)

@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The content of {@code modules.yaml}: the modules of the workspace and where each comes from.
  *
- * @param present whether the file exists; without it the modules are the folders below {@code modules/}
+ * @param present whether the file exists; without it the modules are the folders under {@code modules/}
  * @param sources the valid entries by module, in the file's order
  * @param versions other versions of modules, for some nodes: by module, then by limit, in the file's order
- * @param problems all problems of the file
+ * @param problems all problems in the file
  */
 public record ModulesFile(
         boolean present,
@@ -52,7 +52,7 @@ public record ModulesFile(
     /** The keys that a module can have. */
     public static final List<String> ENTRY_KEYS = List.of("builtin", "git", "version", "path", "commit");
 
-    /** The limit for the nodes that match no other one. */
+    /** The limit for nodes that match no other limit. */
     static final String DEFAULT = "default";
 
     public ModulesFile {
@@ -62,8 +62,8 @@ public record ModulesFile(
     }
 
     /**
-     * The name of the code of {@code module} on a node: the name of the module, unless the file chooses a version for the
-     * node.
+     * The name that identifies the code for {@code module} on a node. This is the module name, unless the file selects
+     * a version for the node.
      */
     public String code(String module, String node, Map<String, String> labels) {
         for (Map.Entry<String, ModuleSource.Git> version :
@@ -86,14 +86,14 @@ public record ModulesFile(
         return at < 0 ? code : code.substring(0, at);
     }
 
-    /** The sources of all modules and versions, by the name of their code. */
+    /** The sources of all modules and versions, keyed by module name or versioned name. */
     public Map<String, ModuleSource> all() {
         Map<String, ModuleSource> all = new LinkedHashMap<>(sources);
         versions.forEach((module, others) -> others.values().forEach(other -> all.put(code(module, other), other)));
         return all;
     }
 
-    /** Reads the file of {@code workspace}. */
+    /** Reads the file in {@code workspace}. */
     public static ModulesFile read(Path workspace) {
         Path file = workspace.resolve(FILE);
         if (!Files.exists(file)) {
@@ -110,7 +110,7 @@ public record ModulesFile(
         }
     }
 
-    /** Understands the content of the file. */
+    /** Parses the file's content. */
     static ModulesFile of(byte[] content) {
         Problems problems = new Problems();
         Map<String, ModuleSource> sources = new LinkedHashMap<>();
@@ -127,7 +127,7 @@ public record ModulesFile(
         return new ModulesFile(true, sources, versions, problems.list());
     }
 
-    /** A module that comes with suil brings the others that it requires. */
+    /** Adds the built-in modules that other built-in modules require. */
     private static void addRequired(Map<String, ModuleSource> sources) {
         Deque<String> ahead = new ArrayDeque<>(sources.keySet());
         while (!ahead.isEmpty()) {
@@ -214,11 +214,11 @@ public record ModulesFile(
         return Problem.of(ProblemCode.MODULE_SOURCE, place, message).withPath(path);
     }
 
-    /** Reads the entry of one module. */
+    /** Reads the entry for one module. */
     private record EntryReader(Mapping entry, Origin place, KeyPath path, Problems problems) {
 
         /**
-         * Returns the source for most nodes; null if anything in the entry is wrong.
+         * Returns the default source; null if anything in the entry is invalid.
          *
          * @param others receives the other versions, by limit
          */

@@ -29,7 +29,7 @@ public final class ModulesFileEdit {
 
     private final String text;
     private final Mapping modules;
-    /** By offset, starting at the end, so that a replacement does not move the others. */
+    /** Sorted by descending offset, so that one replacement does not shift the others. */
     private final TreeMap<Integer, Replacement> replacements = new TreeMap<>(Comparator.reverseOrder());
 
     private ModulesFileEdit(String text, Mapping modules) {
@@ -52,9 +52,9 @@ public final class ModulesFileEdit {
     private record Replacement(String old, String now) {}
 
     /**
-     * Edits the file of {@code workspace}: all modules or none.
+     * Edits the file in {@code workspace}, updating either all modules or none.
      *
-     * @param moves by the name of the module
+     * @param moves the new versions by module name
      * @throws SuilException if the file cannot be read or written, or has a version that cannot be edited
      */
     public static void move(Path workspace, Map<String, Move> moves) {
@@ -110,7 +110,7 @@ public final class ModulesFileEdit {
         }
     }
 
-    /** Changes the versions of those limits that have this code. */
+    /** Changes the version for each limit that uses {@code code}. */
     private void addByLimit(String code, Mapping entry, Mapping versions, Move move) {
         String module = ModulesFile.module(code);
         KeyPath path = KeyPath.of("modules", module, "version");
@@ -221,7 +221,7 @@ public final class ModulesFileEdit {
         }
     }
 
-    /** The repositories in {@code file} after {@code moves}, each by its module and its limit. */
+    /** The repositories in {@code file} after {@code moves}, keyed by module and limit. */
     private static Map<String, String> summary(ModulesFile file, Map<String, Move> moves) {
         Map<String, String> summary = new LinkedHashMap<>();
         file.sources().forEach((module, source) -> summary.put(module, summary(source, moves.get(module))));
@@ -248,7 +248,7 @@ public final class ModulesFileEdit {
         return new SuilException(List.of(Problem.of(ProblemCode.MODULE_SOURCE, place, message)));
     }
 
-    /** If the file is a link, this writes the file that it leads to. */
+    /** If the file is a link, this writes to its target. */
     private static void write(Path file, byte[] bytes) throws IOException {
         Path target = file.toRealPath();
         Path made = Files.createTempFile(target.getParent(), ".modules-", ".yaml");

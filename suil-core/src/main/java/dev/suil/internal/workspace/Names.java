@@ -10,22 +10,22 @@ public final class Names {
 
     private Names() {}
 
-    /** A name for a node: letters, digits, {@code -} and {@code .}, not starting with {@code -} or {@code .}. */
+    /** Checks a node name: letters, digits, {@code -} and {@code .}, not starting with {@code -} or {@code .}. */
     public static boolean isNode(String name) {
         return isName(name, "-.");
     }
 
-    /** A name for a role or label: letters, digits and {@code _-.}, not starting with {@code -} or {@code .}. */
+    /** Checks a role or label name: letters, digits and {@code _-.}, not starting with {@code -} or {@code .}. */
     public static boolean isName(String name) {
         return isName(name, "_-.");
     }
 
-    /** A name for a module: like {@link #isName}, but not one of {@link #RESERVED}. */
+    /** Checks a module name: like {@link #isName}, but not one of {@link #RESERVED}. */
     public static boolean isModule(String name) {
         return isName(name) && !RESERVED.contains(name);
     }
 
-    /** A relative path, with {@code /} between names, and without {@code .} or {@code ..}. */
+    /** Checks for a relative path, with {@code /} between names, and without {@code .} or {@code ..}. */
     public static boolean isFilePath(String path) {
         if (path.indexOf('\\') >= 0 || path.indexOf('\0') >= 0) {
             return false;
@@ -38,7 +38,7 @@ public final class Names {
         return true;
     }
 
-    /** A fact about an OS: letters, digits and {@code ._+~-}, starting with a letter or digit. */
+    /** Checks an OS fact value: letters, digits and {@code ._+~-}, starting with a letter or digit. */
     public static boolean isOsValue(String value) {
         return !value.isEmpty() && isAlphanumeric(value.charAt(0)) && isName(value, "._+~-");
     }

@@ -21,7 +21,7 @@ public final class NewFiles {
 
     private NewFiles() {}
 
-    /** The files that exist already, in any form. */
+    /** The files that already exist, in any form. */
     public static List<String> existing(Path workspace, Collection<String> files) {
         return files.stream()
                 .filter(file -> Files.exists(workspace.resolve(file), LinkOption.NOFOLLOW_LINKS))
@@ -31,8 +31,8 @@ public final class NewFiles {
     /**
      * Writes the files, and the folders that they need.
      *
-     * @param texts the texts of the files by path
-     * @throws IOException if a file cannot be written or exists; then everything that was written is deleted again
+     * @param texts the file contents by path
+     * @throws IOException if a file cannot be written or already exists; then everything that was written is deleted
      */
     public static void write(Path workspace, Map<String, String> texts) throws IOException {
         Map<String, Bytes> files = new LinkedHashMap<>();
@@ -61,7 +61,7 @@ public final class NewFiles {
     }
 
     /**
-     * Creates {@code folder} with the files in one step, so that even a killed process leaves no part of it.
+     * Creates {@code folder} with the files atomically, so that even a killed process leaves no partial folder.
      *
      * @throws FileAlreadyExistsException if the folder exists
      */

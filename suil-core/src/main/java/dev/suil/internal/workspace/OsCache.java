@@ -13,7 +13,9 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code facts/<node>/suil.yaml}, the last facts about a node's OS. Values can be missing; each is checked. */
+/**
+ * Reads {@code facts/<node>/suil.yaml}, the last known facts about a node's OS. Values can be missing; each is checked.
+ */
 public final class OsCache {
 
     /** The folder that contains one folder for each node. */

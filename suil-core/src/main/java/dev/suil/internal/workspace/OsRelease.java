@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code /etc/os-release}: assignments in the syntax of a shell. The file may contain anything. */
+/** Reads {@code /etc/os-release}: assignments in shell syntax. The file may contain anything. */
 public final class OsRelease {
 
     /** The family if the file has neither an {@code ID} nor a known {@code ID_LIKE}. */
@@ -37,7 +37,7 @@ public final class OsRelease {
 
     private static final Map<String, String> FAMILIES = families();
 
-    /** The release of a system without a version and a codename. */
+    /** The release of a system with neither a version nor a codename. */
     private static final String ROLLING = "rolling";
 
     private static final int LONGEST_SHOWN = 60;
@@ -49,7 +49,7 @@ public final class OsRelease {
      *
      * @param text the file's content, which may be anything
      * @param arch the output of {@code uname -m}; null if it is not known
-     * @throws SuilException if a value cannot be used ({@code os.bad-value}), without place and node
+     * @throws SuilException if a value cannot be used ({@code os.bad-value}); the problem has no location or node
      */
     public static OsFacts facts(String text, @Nullable String arch) {
         Map<String, String> fields = fields(text);
@@ -78,8 +78,8 @@ public final class OsRelease {
     }
 
     /**
-     * The value as a shell reads it, except that spaces without quotes are part of it, because some files have such
-     * values. A quote that is not closed ends with the line.
+     * The value as a shell reads it, except that unquoted spaces are part of it, because some files have such values.
+     * An unclosed quote runs to the end of the line.
      */
     private static String unquoted(String value) {
         StringBuilder text = new StringBuilder();

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Reads files and lists of files when they are first needed, and keeps them, so that a {@code git pull} in the middle
+ * Reads files and folder listings when they are first needed, and caches them, so that a {@code git pull} in the middle
  * of a run does not mix two versions. Thread-safe.
  */
 public final class ReadOnce {
@@ -37,7 +37,7 @@ public final class ReadOnce {
         return paths;
     }
 
-    /** Whether a file or a list of files has changed since it was read. */
+    /** Whether a file or a folder listing has changed since it was read. */
     public boolean isOutdated() {
         ReadOnce now = new ReadOnce();
         try {
@@ -74,7 +74,7 @@ public final class ReadOnce {
         return first == null ? read : first;
     }
 
-    /** The result of {@code listing} for {@code folder} when it was first called. */
+    /** Calls {@code listing} for {@code folder} once and caches the result. */
     public List<String> list(Path folder, Listing listing) throws IOException {
         Listed known = lists.get(folder);
         if (known == null) {

@@ -28,8 +28,8 @@ public final class ReadyModules {
     private ReadyModules() {}
 
     /**
-     * The folder with a folder for each module. If suil runs from a jar, they are unpacked below {@code cache}, once for
-     * each version of them.
+     * The folder that contains the module folders. If suil runs from a jar, the modules are unpacked under
+     * {@code cache}, once per version.
      */
     public static Path folder(Path cache) throws IOException {
         URL module = Objects.requireNonNull(ReadyModules.class.getResource("/" + PACKAGE + "base/module.yaml"));
@@ -80,14 +80,14 @@ public final class ReadyModules {
         }
     }
 
-    /** How to use the module {@code name} that comes with suil; empty if there is none. */
+    /** A hint on how to use the built-in module {@code name}; empty if there is no such module. */
     public static Optional<String> hint(String name) {
         return Names.isModule(name) && ReadyModules.class.getResource("/" + PACKAGE + name + "/module.yaml") != null
                 ? Optional.of(Messages.text("ReadyModules.builtinHint", name))
                 : Optional.empty();
     }
 
-    /** The other modules that come with suil and that {@code name} requires. */
+    /** The other built-in modules that {@code name} requires. */
     static Set<String> required(String name) {
         try (InputStream in = ReadyModules.class.getResourceAsStream("/" + PACKAGE + name + "/requires.yaml")) {
             return in == null

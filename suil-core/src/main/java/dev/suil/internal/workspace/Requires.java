@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The modules that a module requires: {@code modules/<m>/requires.yaml}.
  *
- * @param lists by {@code all}, {@code <family>} or {@code <family>/<release>}, in the order of the file
+ * @param lists the module lists, keyed by {@code all}, {@code <family>} or {@code <family>/<release>}, in file order
  */
 public record Requires(Map<String, ModuleNames> lists) {
 
@@ -35,7 +35,7 @@ public record Requires(Map<String, ModuleNames> lists) {
         return read == null ? NOTHING : of(read, problems);
     }
 
-    /** Understands the content of the file. */
+    /** Interprets the file's content. */
     static Requires of(ReadFile read, Problems problems) {
         problems.addAll(read.problems());
         Map<String, ModuleNames> lists = new LinkedHashMap<>();
@@ -52,13 +52,13 @@ public record Requires(Map<String, ModuleNames> lists) {
         return new Requires(lists);
     }
 
-    /** The modules required on {@code os}, each with its place: those for every OS, its family and its release. */
+    /** The modules required on {@code os}, each with its location: those for every OS, its family and its release. */
     public Map<String, Origin> on(@Nullable OsFacts os) {
         return os == null ? on(ALL) : on(os.family() + "/" + os.release());
     }
 
     /**
-     * The modules required on {@code os}, each with its place.
+     * The modules required on {@code os}, each with its location.
      *
      * @param os {@code <family>/<release>}; {@code <family>} for any other release, {@link #ALL} for any other family
      */
@@ -73,7 +73,7 @@ public record Requires(Map<String, ModuleNames> lists) {
         return joined;
     }
 
-    /** The modules required on at least one OS, each with its place. */
+    /** The modules required on at least one OS, each with its location. */
     public Map<String, Origin> anywhere() {
         Map<String, Origin> joined = new LinkedHashMap<>(on(ALL));
         lists.keySet().forEach(os -> add(joined, os));

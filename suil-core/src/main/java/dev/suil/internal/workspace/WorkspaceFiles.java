@@ -32,8 +32,8 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads files of a workspace by their relative paths. A layer can also be a JSON file or come from another source; it
- * then has the path of the YAML file that it replaces. Thread-safe.
+ * Reads workspace files by their relative paths. A layer can also be a JSON file or come from another source; it then
+ * has the path of the YAML file that it replaces. Thread-safe.
  */
 public final class WorkspaceFiles {
 
@@ -54,7 +54,7 @@ public final class WorkspaceFiles {
     private final Inputs inputs = new Inputs();
 
     /**
-     * Files of a workspace.
+     * Creates a reader for a workspace's files.
      *
      * @param modules where its modules are; a link that leads out of a checkout is never followed
      * @param sources where layers come from besides files
@@ -73,7 +73,9 @@ public final class WorkspaceFiles {
         return root;
     }
 
-    /** Reads a layer; null if there is none. If it exists twice, only the first is used, and that is a problem. */
+    /**
+     * Reads a layer; null if there is none. If it exists twice, only the first is used, and the duplicate is reported.
+     */
     public @Nullable ReadFile layer(String path) {
         Inputs.Noting noting = new Inputs.Noting(this::asLayer);
         ReadFile file = noting.found(read(path, noting));
@@ -112,12 +114,12 @@ public final class WorkspaceFiles {
         return alone(path, new Inputs.Noting(this::asLayer));
     }
 
-    /** Reads a file without merge tags and lookups; null if there is no such file. */
+    /** Reads a file without merge tags or lookups; null if there is no such file. */
     public @Nullable ReadFile plain(String path) {
         return alone(path, new Inputs.Noting(this::asPlain));
     }
 
-    /** Reads the facts of a node: the file that suil writes, or else those of the first source that has them. */
+    /** Reads a node's facts from the file that suil writes, or else from the first source that has them. */
     public @Nullable ReadFile facts(String path) {
         return facts(path, new Inputs.Noting(this::asPlain));
     }
@@ -138,14 +140,14 @@ public final class WorkspaceFiles {
         return file;
     }
 
-    /** The layers with that path that are not YAML files of the workspace. */
+    /** The layers with that path that are not YAML files in the workspace. */
     private List<ReadFile> others(String path, Inputs.Noting noting) {
         List<ReadFile> others = sources.read(path, (bytes, name) -> read(bytes, name, noting));
         others.forEach(noting::found);
         return others;
     }
 
-    /** Notes the content of a file without parsing it. */
+    /** Records the content of a file without parsing it. */
     void note(String path, Inputs.Kind kind) {
         Inputs.Noting noting = new Inputs.Noting((bytes, name) -> UNPARSED);
         switch (kind) {
@@ -178,7 +180,7 @@ public final class WorkspaceFiles {
         return changed;
     }
 
-    /** Reads all layers below {@code folder} at once, from the sources that can do that. */
+    /** Reads all layers under {@code folder} at once, from the sources that support bulk reads. */
     public void readAhead(String folder) {
         sources.readAhead(folder);
     }
@@ -212,7 +214,7 @@ public final class WorkspaceFiles {
                 : reader.apply(bytes, name);
     }
 
-    /** The content of a file, perhaps cut off after {@link #LIMIT}; null if there is no such file. */
+    /** The content of a file, possibly truncated after {@link #LIMIT}; null if there is no such file. */
     byte @Nullable [] content(String path) throws IOException {
         Path checkout = checkout(path);
         Path file = resolve(path, checkout);
@@ -233,7 +235,7 @@ public final class WorkspaceFiles {
         }
     }
 
-    /** The name of a file in problems. */
+    /** The file name to show in problems. */
     String shown(String path) {
         Path checkout = checkout(path);
         return checkout == null ? path : resolve(path, checkout).toString();
@@ -271,7 +273,7 @@ public final class WorkspaceFiles {
         }
     }
 
-    /** Whether the parent of {@code file} is not a folder, which some systems report with errors of their own. */
+    /** Whether the parent of {@code file} is not a folder, which some systems report with platform-specific errors. */
     private static boolean isBelowFile(Path file) {
         Path parent = file.getParent();
         return parent != null && !Files.isDirectory(parent);
@@ -291,7 +293,7 @@ public final class WorkspaceFiles {
         return new ReadFile(null, List.of(Problem.of(code, Origin.file(path), message)));
     }
 
-    /** An interruption is not a problem of the data, and must not be remembered as one. */
+    /** An interruption is not a data problem, and must not be cached as one. */
     static void endIfInterrupted(IOException e) {
         if (e instanceof ClosedChannelException || Thread.currentThread().isInterrupted()) {
             throw new CancelledException(e);
@@ -315,7 +317,7 @@ public final class WorkspaceFiles {
         return names;
     }
 
-    /** The names in a folder, including the layers of other sources, sorted. */
+    /** The names in a folder, including the layers from other sources, sorted. */
     public List<String> layerNames(String folder) {
         List<String> names = names(folder);
         Set<String> others = sources.names(folder);
@@ -352,14 +354,14 @@ public final class WorkspaceFiles {
     /** Remembers what was read, by its path in the workspace, to find out if it has changed. Thread-safe. */
     private static final class Inputs {
 
-        /** How a file is read: alone, with the layers of other sources, or from these only if there is no file. */
+        /** How a file is read: alone, together with layers from other sources, or with those sources as a fallback. */
         enum Kind {
             FILE,
             LAYER,
             FACTS
         }
 
-        /** A file as it was read. The same content gives the same number. */
+        /** A file as it was read. The same content gives the same checksum. */
         private record Input(Kind kind, long content) {}
 
         private final Map<String, Input> files = new ConcurrentHashMap<>();
@@ -385,7 +387,7 @@ public final class WorkspaceFiles {
                 return reader.apply(bytes, name);
             }
 
-            /** Notes whether anything was found, even if it could not be read. */
+            /** Records whether anything was found, even if it could not be read. */
             <T> @Nullable T found(@Nullable T result) {
                 content = 31 * content + (result == null ? 0 : 1);
                 return result;

@@ -22,7 +22,7 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
 import org.snakeyaml.engine.v2.tokens.TagToken;
 import org.snakeyaml.engine.v2.tokens.Token;
 
-/** Reads a file with the YAML library. Adds places that its events lack, and converts its exceptions to problems. */
+/** Reads a file with the YAML library. Adds locations that its events lack, and converts its exceptions to problems. */
 final class EventSource {
 
     private static final int SMALL = 2 * 1024;
@@ -38,7 +38,7 @@ final class EventSource {
     private final ParserImpl parser;
     private Optional<Mark> lastEnd = Optional.empty();
     private int indexReached = Integer.MAX_VALUE;
-    /** The number of collections around the next event, counted from the outermost one in brackets. */
+    /** The number of collections around the next event, counted from the outermost flow collection. */
     private int flowDepth;
 
     EventSource(SourceText source, TagForms forms) {
@@ -50,7 +50,7 @@ final class EventSource {
         parser = new ParserImpl(settings, scanner);
     }
 
-    /** Returns the next event. An exception of the library ends the reading with a problem. */
+    /** Returns the next event. If the library throws, reading stops and a problem is reported. */
     Event next() {
         try {
             Event event = parser.next();
@@ -67,12 +67,12 @@ final class EventSource {
         }
     }
 
-    /** Whether the last event is inside a collection in brackets. */
+    /** Whether the last event is inside a flow collection. */
     boolean inFlow() {
         return flowDepth > 0;
     }
 
-    /** The place where the text starts. */
+    /** The location where the text starts. */
     Origin fileStart() {
         return places.at(0);
     }
@@ -81,12 +81,12 @@ final class EventSource {
         return places.of(event.getStartMark());
     }
 
-    /** The place of the tag that was read last. */
+    /** The location of the tag that was read last. */
     Origin tagPlace() {
         return places.of(scanner.tagMark());
     }
 
-    /** The place where the last node starts, if it has no tag. Leaves out the anchor. */
+    /** The location where the last node starts, if it has no tag. Skips the anchor. */
     Origin contentPlace(NodeEvent event) {
         if (event.getAnchor().isEmpty()) {
             return places.of(event.getStartMark());
@@ -127,7 +127,7 @@ final class EventSource {
         return forms.end(form);
     }
 
-    /** The text from the tag that was read last to the end of {@code event}, as two indexes in chars. */
+    /** The range from the tag that was read last to the end of {@code event}, as two indexes in chars. */
     int[] tagged(Event event) {
         int from = scanner.tagMark().map(Mark::getIndex).orElse(0);
         int to = event.getEndMark().map(Mark::getIndex).orElse(from);
@@ -171,8 +171,8 @@ final class EventSource {
     }
 
     /**
-     * Remembers positions that the events of the parser do not have: where the tag and the content of the last node
-     * start, and which hidden forms are tags.
+     * Remembers positions that the parser's events lack: where the tag and the content of the last node start, and
+     * which hidden forms are tags.
      */
     private static final class RecordingScanner implements Scanner {
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the problems of a file, and knows the path of keys that is being read. */
+/** Collects the problems in a file, and tracks the key path being read. */
 final class FileProblems {
 
     private static final int MAX_PROBLEMS = 1000;
@@ -42,14 +42,14 @@ final class FileProblems {
         add(Problem.of(code, place, message).withHint(hint));
     }
 
-    /** Adds a problem with {@code key} below the current path. */
+    /** Adds a problem with {@code key} under the current path. */
     void addAt(String key, Problem problem) {
         enter(key);
         add(problem);
         leave();
     }
 
-    /** Adds the problem that ended the reading, without changing its path. */
+    /** Adds the problem that stopped the reader, without changing its path. */
     void addLast(Problem problem) {
         found.add(problem);
     }

@@ -2,7 +2,7 @@ package dev.suil.internal.yaml;
 
 import dev.suil.problem.Problem;
 
-/** Thrown to end the reading of a file at a problem. Never leaves this package. */
+/** Thrown to stop reading a file after a fatal problem. Never leaves this package. */
 final class GiveUp extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

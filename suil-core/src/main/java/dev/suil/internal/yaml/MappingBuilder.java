@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the entries of a mapping. Refuses duplicate keys, and applies the merge key {@code <<}. */
+/** Collects the entries of a mapping. Rejects duplicate keys, and applies the merge key {@code <<}. */
 final class MappingBuilder {
 
     static final String MERGE_KEY = "<<";
@@ -42,7 +42,7 @@ final class MappingBuilder {
         this.findings = findings;
     }
 
-    /** Adds an entry. If the key already exists, reports this with the place of the first one. */
+    /** Adds an entry. If the key already exists, reports this with the location of the first one. */
     void add(String key, Origin origin, Written value) {
         int first = find(key);
         if (first >= 0) {
@@ -96,7 +96,7 @@ final class MappingBuilder {
         return plain ? new Mapping(this.<Value>entries(), origin) : new WrittenMapping(this.<Written>entries(), origin);
     }
 
-    @SuppressWarnings("unchecked") // called with Value only if all values are
+    @SuppressWarnings("unchecked") // T is Value only if every entry is a Value
     private <T extends Written> Entries<T> entries() {
         if (keys.isEmpty()) {
             return Entries.empty();

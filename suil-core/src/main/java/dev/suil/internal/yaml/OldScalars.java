@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Reads unquoted text by the rules of YAML 1.1, which Ansible uses: {@code yes} is a boolean, {@code 1_000} a number and
- * {@code 1e3} a string. The result means the same in YAML 1.2. Only numbers with a leading zero, such as {@code 0644},
- * and numbers to the base of 60, such as {@code 12:30}, stay as written: they are of the type {@link
- * Scalar.Type#INTEGER}, but their authors rarely mean the numbers that they are.
+ * Reads unquoted text by the rules of YAML 1.1, which Ansible uses: {@code yes} is a boolean, {@code 1_000} a number
+ * and {@code 1e3} a string. The result means the same in YAML 1.2. Only numbers with a leading zero, such as
+ * {@code 0644}, and base-60 numbers, such as {@code 12:30}, stay as written: they have type
+ * {@link Scalar.Type#INTEGER}, but their authors rarely intend those numeric values.
  */
 final class OldScalars {
 

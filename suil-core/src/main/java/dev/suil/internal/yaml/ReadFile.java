@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param root the data; an empty mapping for an empty file; null if reading ended early. There may be data and
  *     problems, because reading continues after most problems
- * @param problems the problems of the file
+ * @param problems the problems in the file
  */
 public record ReadFile(@Nullable Written root, List<Problem> problems) {
     public ReadFile {

@@ -6,12 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secrets of a file.
+ * The secrets in a file.
  *
  * @param text the text of the file, without its byte order mark; empty if it cannot be read
  * @param root the data; null if reading ended early
- * @param spans the secrets in the order of the text; only complete if the file has no problems
- * @param problems the problems of the file
+ * @param spans the secrets in order of appearance; only complete if the file has no problems
+ * @param problems the problems in the file
  */
 public record ReadSecrets(String text, @Nullable Written root, List<SecretSpan> spans, List<Problem> problems) {
 

@@ -2,7 +2,7 @@ package dev.suil.internal.yaml;
 
 import dev.suil.data.Scalar;
 
-/** Finds the type of unquoted text by YAML 1.2's core schema. Without regular expressions, to be fast. */
+/** Finds the type of unquoted text using YAML 1.2's core schema. Avoids regular expressions for speed. */
 final class ScalarTypes {
 
     private ScalarTypes() {}

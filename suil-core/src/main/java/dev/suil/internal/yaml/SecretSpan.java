@@ -7,10 +7,10 @@ import dev.suil.data.Secret;
 /** The position of a secret in the text of a file, so that only the secret is replaced. */
 public sealed interface SecretSpan {
 
-    /** The place of its tag. */
+    /** The location of its tag. */
     Origin place();
 
-    /** The path of keys, without list positions. */
+    /** The key path, without list positions. */
     KeyPath path();
 
     /** The index of its first char in the text, without the byte order mark. */
@@ -31,7 +31,7 @@ public sealed interface SecretSpan {
      * A secret in plain text, while the file is edited: {@code !SECRET} with a string after it. {@code toString} does
      * not show the string.
      *
-     * @param text the string that the YAML means
+     * @param text the parsed string
      */
     record Plain(Origin place, KeyPath path, int from, int to, String text) implements SecretSpan {
         @Override

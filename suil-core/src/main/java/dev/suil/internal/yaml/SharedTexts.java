@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares equal strings between files, such as keys. A large workspace has millions of strings, but few different ones.
- * Forgets a string when another one needs its slot. Thread-safe without a lock: if two threads create the same string,
+ * Shares equal strings between files, such as keys. A large workspace has millions of strings, but few distinct ones.
+ * Evicts a string when another one needs its slot. Thread-safe without a lock: if two threads create the same string,
  * this only costs memory.
  */
 public final class SharedTexts {

@@ -56,7 +56,7 @@ record SourceText(String file, String text, @Nullable Problem flaw) {
                             .withHint(Messages.text("SourceText.removeInvisibleCharacterU")));
         }
         if (!marked.isEmpty() && Character.isHighSurrogate(marked.charAt(marked.length() - 1))) {
-            // The library detects half a character too, but at the end of the text it reports the wrong place.
+            // The library detects an unpaired surrogate too, but at the end of the text it reports the wrong location.
             Origin place = placeAfter(marked.substring(0, marked.length() - 1), file);
             return flawed(
                     file,
@@ -88,7 +88,7 @@ record SourceText(String file, String text, @Nullable Problem flaw) {
         return new SourceText(file, text, null);
     }
 
-    /** The place after {@code before}, which is the start of the text. */
+    /** The location after {@code before}, which is the start of the text. */
     static Origin placeAfter(CharSequence before, String file) {
         int line = 1;
         int column = 1;

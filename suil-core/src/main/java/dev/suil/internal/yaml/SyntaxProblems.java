@@ -12,7 +12,7 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 
-/** Converts the exceptions of the YAML library to problems. */
+/** Converts YAML library exceptions to problems. */
 final class SyntaxProblems {
 
     private static final int MAX_WORDS = 200;
@@ -23,7 +23,7 @@ final class SyntaxProblems {
     private final Places places;
     private final Optional<Mark> reached;
 
-    /** @param reached the place that was read last, for exceptions without a place */
+    /** @param reached the location that was read last, for exceptions without a location */
     SyntaxProblems(Places places, Optional<Mark> reached) {
         this.places = places;
         this.reached = reached;
@@ -84,7 +84,7 @@ final class SyntaxProblems {
                 .withHint(hint(message, mark));
     }
 
-    /** Replaces messages of the library that only name the expected and the found token. */
+    /** Replaces library messages that only name the expected and actual tokens. */
     private static String inPlainWords(String message) {
         if (message.contains("(TAB)' that cannot start")) {
             return Messages.text("SyntaxProblems.tab");
@@ -127,7 +127,7 @@ final class SyntaxProblems {
         return null;
     }
 
-    /** Shortens a message of the library, because it may contain a string of any length from the file. */
+    /** Shortens a library message, because it may contain a string of any length from the file. */
     private static String shorten(String words) {
         return words.length() <= MAX_WORDS ? words : words.substring(0, MAX_WORDS) + "...";
     }
@@ -136,7 +136,7 @@ final class SyntaxProblems {
         return refusal.getProblemMark().or(refusal::getContextMark);
     }
 
-    /** Converts the marks of the library to places in the file. */
+    /** Converts the library's marks to locations in the file. */
     static final class Places {
 
         private final String file;
@@ -175,7 +175,7 @@ final class SyntaxProblems {
             return new Origin(file, low + 1, mark.getIndex() - lineStarts[low] + 1);
         }
 
-        /** The place of the code point at {@code index}, or the end of the text if it is shorter. */
+        /** The location of the code point at {@code index}, or the end of the text if it is shorter. */
         Origin at(int index) {
             return SourceText.placeAfter(text.substring(0, offset(index)), file);
         }

@@ -4,10 +4,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Finds tags that the scanner of the library refuses: {@code !ENC[...]}, which is not valid YAML, and {@code !delete}
+ * Finds tags that the library's scanner rejects: {@code !ENC[...]}, which is not valid YAML, and {@code !delete}
  * directly before a comma or a closing bracket.
  *
- * <p>Before the library reads the text, the refused part is replaced by spaces of the same length, so that all
+ * <p>Before the library reads the text, the rejected part is replaced by spaces of the same length, so that all
  * positions stay correct. The library then sees a tag {@code !ENC} or {@code !delet} without a value. If such a form is
  * not a tag, for example in a comment or a quoted string, it is restored, and the text is read again.
  */
@@ -23,7 +23,7 @@ final class TagForms {
     private int[] starts = {};
     /** The index of the last char to replace in each form. */
     private int[] ends = {};
-    /** The index of the {@code !} of each form in code points, as in the marks of the library. */
+    /** The index of the {@code !} of each form in code points, as in the library's marks. */
     private int[] startPoints = {};
 
     private final BitSet hidden = new BitSet();
@@ -114,7 +114,7 @@ final class TagForms {
         return masked.append(original, copied, original.length()).toString();
     }
 
-    /** Whether line breaks were replaced, so that the marks of the library have the right index but the wrong line. */
+    /** Whether line breaks were replaced, so that the library's marks have the right index but the wrong line. */
     boolean movesLines() {
         return acrossLines;
     }
@@ -152,7 +152,7 @@ final class TagForms {
         }
         int at = text.offsetByCodePoints(0, Math.min(index, text.codePointCount(0, text.length())));
         for (int form = 0; form < size; form++) {
-            // The scanner refuses {@code !delete} at the char after it.
+            // The scanner rejects {@code !delete} at the char after it.
             if (!hidden.get(form) && starts[form] <= at && at <= ends[form] + 1) {
                 return true;
             }
@@ -163,7 +163,7 @@ final class TagForms {
     /**
      * Restores the forms before {@code reached}, in code points, that are not in {@code seen}.
      *
-     * @return whether there are any
+     * @return whether any were restored
      */
     boolean restoreAllBut(BitSet seen, int reached) {
         boolean restored = false;

@@ -47,7 +47,7 @@ final class TagReader {
         this.spans = spans;
     }
 
-    /** Whether {@code tag} is a tag of suil that is allowed in this file. */
+    /** Whether {@code tag} is a suil tag that is allowed in this file. */
     boolean isOwn(@Nullable String tag) {
         return tag != null
                 && (tag.equals(ENC)
@@ -175,7 +175,7 @@ final class TagReader {
         };
     }
 
-    /** The type of a scalar with the core tag {@code tag}; null for a tag of collections. */
+    /** The type of a scalar with the core tag {@code tag}; null for a collection tag. */
     private static Scalar.@Nullable Type type(String tag) {
         return switch (asWritten(tag)) {
             case "!!str" -> Scalar.Type.TEXT;

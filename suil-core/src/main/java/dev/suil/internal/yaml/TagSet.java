@@ -5,13 +5,13 @@ import java.util.List;
 
 /** The tags that a file may contain, in addition to those of YAML's core schema. */
 enum TagSet {
-    /** Files that are merged: all tags of suil except {@code !SECRET}. */
+    /** Files that are merged: all suil tags except {@code !SECRET}. */
     LAYER,
     /** Files that are edited, with secrets in plain text: the tags of {@link #LAYER} and {@code !SECRET}. */
     EDITED,
     /** Files that are not merged: only encrypted secrets. */
     PLAIN,
-    /** Files of Ansible: tags that mark strings. Unquoted text is read by the rules of {@link OldScalars}. */
+    /** Ansible files: tags that mark strings. Unquoted text is read by the rules of {@link OldScalars}. */
     ANSIBLE;
 
     /** Marks a string that must be encrypted. */

@@ -25,19 +25,16 @@ import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 
-/** Builds the data of a file from the events of the YAML library. Limits its depth and size. */
+/** Builds a file's data from the YAML library's events. Limits its depth and size. */
 final class TreeBuilder {
 
     private static final int MAX_DEPTH = 200;
-    /**
-     * The maximum size of all aliases of a file when written out, in characters and nodes. The same limit as for a
-     * file.
-     */
+    /** The maximum expanded size of all aliases in a file, in characters and nodes. This equals the file size limit. */
     private static final long MAX_ALIASED = 16L * 1024 * 1024;
 
     /**
-     * The maximum number of values in a file, including aliases. No real file has so many, and they still need little
-     * memory. Files for {@link BlockReader} never have more.
+     * The maximum number of values in a file, including aliases. No real file has this many, yet this many still need
+     * little memory. Files for {@link BlockReader} never have more.
      */
     private static final int MAX_VALUES = 1 << 19;
 
@@ -47,7 +44,7 @@ final class TreeBuilder {
     private final KeyReader keys;
     private final boolean ofAnsible;
     private final Anchors anchors = new Anchors();
-    /** The size of all nodes so far, with aliases written out. A node adds its own size. */
+    /** The size of all nodes so far, with aliases expanded. A node adds its own size. */
     private long weight;
 
     private long aliased;
@@ -55,7 +52,7 @@ final class TreeBuilder {
     /** How many levels of collections the last node contains. */
     private int height;
 
-    /** @param spans receives the secrets of the file */
+    /** @param spans receives the secrets in the file */
     TreeBuilder(EventSource events, TagSet tags, List<SecretSpan> spans) {
         this.events = events;
         this.tags = new TagReader(this, events, findings, tags, spans);
@@ -263,7 +260,7 @@ final class TreeBuilder {
          * The value of an anchor.
          *
          * @param value null while it is being read, because an alias to it would contain itself
-         * @param weight its size when written out, in characters and nodes
+         * @param weight its size when expanded, in characters and nodes
          * @param height how many levels of collections it contains
          */
         record Anchored(@Nullable Written value, long weight, int height) {}

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads YAML files. Never throws because of the content of a file: the result contains its problems. */
 public final class YamlReader {
 
-    /** A file needs a second pass if {@code !ENC[...]} is in a comment or a string. Only artificial files need more. */
+    /** A file needs a second pass if {@code !ENC[...]} is in a comment or a string. Only contrived files need more. */
     private static final int MAX_PASSES = 10;
 
     private YamlReader() {}
@@ -75,7 +75,7 @@ public final class YamlReader {
     }
 
     /**
-     * Reads a file of Ansible, by the rules of YAML 1.1. Its top level can have any type. An encrypted value is a string
+     * Reads an Ansible file, by the rules of YAML 1.1. Its top level can have any type. An encrypted value is a string
      * that starts with {@code $ANSIBLE_VAULT;}.
      */
     public static ReadFile readAnsible(byte[] bytes, String file) {
@@ -86,15 +86,15 @@ public final class YamlReader {
      * Reads the value of {@code --set PATH=VALUE}. It can have any type, and contain merge tags, lookups and secrets.
      * An empty string is an empty value.
      *
-     * @param source the name that places have instead of a file
+     * @param source the name shown in locations instead of a file name
      */
     public static ReadFile readValue(String text, String source) {
         return read(SourceText.of(text, source), TagSet.LAYER);
     }
 
     /**
-     * Finds the secrets of any file, with their places in the text. They are encrypted, or marked with {@code !SECRET}
-     * while the file is edited.
+     * Finds the secrets in any file, with their locations in the text. They are encrypted, or marked with
+     * {@code !SECRET} while the file is edited.
      */
     public static ReadSecrets readSecrets(byte[] bytes, String file) {
         SourceText source = SourceText.decode(bytes, file);
@@ -113,7 +113,7 @@ public final class YamlReader {
         return read(source, tags, new ArrayList<>());
     }
 
-    /** @param spans receives the secrets of the file */
+    /** @param spans receives the secrets in the file */
     private static ReadFile read(SourceText source, TagSet tags, List<SecretSpan> spans) {
         @Nullable Problem flaw = source.flaw();
         if (flaw != null) {
@@ -129,8 +129,8 @@ public final class YamlReader {
             spans.clear();
             ReadFile read = new TreeBuilder(events, tags, spans).read();
             int reached = events.indexReached();
-            // An error inside a form that was just restored comes from restoring it. The error of the pass before is
-            // the real one.
+            // An error inside a form that was just restored comes from restoring it. The error from the previous pass
+            // is the real one.
             if (last != null && last.root() == null && reached != Integer.MAX_VALUE && forms.isRestored(reached)) {
                 return last;
             }

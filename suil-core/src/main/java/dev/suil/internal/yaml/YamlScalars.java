@@ -3,7 +3,7 @@ package dev.suil.internal.yaml;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Writes strings as YAML scalars. Readers of YAML 1.1 and 1.2 read the same string again. */
+/** Writes strings as YAML scalars that both YAML 1.1 and 1.2 parsers read back unchanged. */
 public final class YamlScalars {
 
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9/_.][^\\p{Cntrl}]*");
@@ -28,7 +28,7 @@ public final class YamlScalars {
     }
 
     /**
-     * The string on one line, or as a block over several lines if it has line breaks.
+     * The string on one line, or as a multiline block if it has line breaks.
      *
      * @param indent the number of spaces before each line of the block
      */

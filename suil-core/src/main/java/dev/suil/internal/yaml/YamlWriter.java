@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes data as YAML. The data consists of {@link Value}s, or of maps, lists, strings, numbers, booleans and null.
- * Readers of YAML 1.1 and 1.2 read the same data. Secrets are written as their digests.
+ * YAML 1.1 and 1.2 parsers read back the same data. Secrets are written as their digests.
  */
 public final class YamlWriter {
 
@@ -23,7 +23,7 @@ public final class YamlWriter {
     private final StringBuilder out = new StringBuilder();
     private final boolean blocks;
 
-    /** @param blocks whether strings with line breaks are written as blocks over several lines */
+    /** @param blocks whether strings with line breaks are written as multiline blocks */
     private YamlWriter(boolean blocks) {
         this.blocks = blocks;
     }
@@ -48,7 +48,7 @@ public final class YamlWriter {
         return writer.out.toString();
     }
 
-    /** Writes a value for use inside a document, without a line break at the end. A scalar is on one line. */
+    /** Writes a value for use inside a document, without a trailing line break. A scalar is on one line. */
     public static String fragment(@Nullable Object data) {
         return new YamlWriter(false).document(data).stripTrailing();
     }

@@ -9,7 +9,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** A list without a range of its items. */
+/** Tests a list view that omits a range of items. */
 class AllButTest {
 
     @Property

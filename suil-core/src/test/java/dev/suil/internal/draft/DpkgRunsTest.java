@@ -22,7 +22,7 @@ final class DpkgRunsTest {
 
     @Test
     void fileWrittenDuringADpkgRunComesFromAPackage() {
-        // The log has the time of New York, which is five hours behind.
+        // The log uses New York time, which is five hours behind UTC.
         DpkgRuns runs = runs(
                 "unpacked\tbase.list\t1700000000.5",
                 "unpacked\tnginx.list\t" + (NOON + 1) + ".25",

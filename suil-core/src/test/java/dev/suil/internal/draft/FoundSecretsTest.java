@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class FoundSecretsTest {
 
-    /** Each line has the secrets {@code S3cret} and {@code S3 cret}, or none of them. */
+    /** Masks the secrets in {@code text}. The test lines use only {@code S3cret} and {@code S3 cret} as secrets. */
     private static String hidden(String path, String text) {
         return FoundSecrets.replace(text, FoundSecrets.parts(path, text), part -> "***");
     }

@@ -53,7 +53,7 @@ final class HostDraftTest {
                 + "\n";
     }
 
-    /** {@code -Dsuil.draft=write} writes the modules again. Read them before you commit them. */
+    /** {@code -Dsuil.draft=write} regenerates the modules. Review them before you commit them. */
     @ParameterizedTest
     @ValueSource(strings = {"bookworm", "trixie"})
     void aHostThatWasConfiguredByHandBecomesAModule(String release) throws IOException {

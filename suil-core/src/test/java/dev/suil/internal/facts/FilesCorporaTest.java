@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Accounts, files and settings of real hosts. */
+/** Tests account, file and setting facts against samples from real hosts. */
 class FilesCorporaTest extends FactsCorpora {
 
     @Test
@@ -195,7 +195,7 @@ class FilesCorporaTest extends FactsCorpora {
                             .append('\n');
                 }
             }
-            // The source answers for a hundred paths at a time.
+            // The script reports paths in batches of 100.
             List<String> stated = states.toString().lines().toList();
             List<String> targets = links.toString().lines().toList();
             StringBuilder answer = new StringBuilder();
@@ -207,7 +207,7 @@ class FilesCorporaTest extends FactsCorpora {
                     answer.append(' ').append(i - from);
                 }
                 answer.append('\n');
-                // The targets of links (mode a000 and above) follow the states of all hundred paths.
+                // Link targets (mode a000 and above) come after the states of all paths in the batch.
                 StringBuilder tail = new StringBuilder();
                 for (int i = from; i < to; i++) {
                     answer.append(stated.get(i)).append('\n');
@@ -268,7 +268,7 @@ class FilesCorporaTest extends FactsCorpora {
         counted(99);
     }
 
-    /** As sysctl writes a name: dots for slashes, and slashes for dots. */
+    /** Converts a sysctl name to a path by swapping dots and slashes. */
     private static String path(String name) {
         StringBuilder path = new StringBuilder();
         name.chars().forEach(c -> path.append(c == '.' ? '/' : c == '/' ? '.' : (char) c));

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Packages of real hosts. */
+/** Tests package facts against samples from real hosts. */
 class PackagesCorporaTest extends FactsCorpora {
 
     private static final String PRINT = "BEGIN { for (i = 2; i < ARGC; i++) ARGV[i] = \"\" } { print }\n";
@@ -109,7 +109,7 @@ class PackagesCorporaTest extends FactsCorpora {
                             PRINT);
             shortened += installed(PackageList.DNF, file);
         }
-        // The other parser leaves out what follows an epoch.
+        // The other parser drops everything after the epoch.
         assertThat(shortened).isEqualTo(1);
         counted(153);
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Services of real hosts. */
+/** Tests service facts against samples from real hosts. */
 class ServicesCorporaTest extends FactsCorpora {
 
     /** systemctl show -p ... -- UNIT...: one block per unit, in the requested order. */

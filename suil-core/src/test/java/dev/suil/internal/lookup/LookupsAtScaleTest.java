@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every node of a fleet looks up every other node. The cost is counted, not timed. */
+/** Every node in a fleet looks up every other node. The tests count reads instead of measuring time. */
 class LookupsAtScaleTest {
 
     private static final Origin HERE = new Origin("f", 1, 1);

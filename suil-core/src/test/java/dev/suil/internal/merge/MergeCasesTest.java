@@ -49,7 +49,7 @@ class MergeCasesTest {
             "null-overrides",
             "type-conflict");
 
-    /** A case of real layers has a result for each of several strategies. */
+    /** Cases taken from real layers have one expected result per strategy. */
     private static final List<String> STRATEGIES = List.of(
             "deep, lists appended with duplicates (deep_merge keep_array_duplicates, low first)",
             "deep, lists replaced (deep_merge overwrite_arrays)");
@@ -146,7 +146,7 @@ class MergeCasesTest {
     /**
      * How our result differs; null if it does not.
      *
-     * @param expected null for an error
+     * @param expected null if an error is expected
      */
     private static @Nullable String difference(JsonNode merge, @Nullable JsonNode expected, TaggedCase tagged) {
         Problems problems = new Problems();

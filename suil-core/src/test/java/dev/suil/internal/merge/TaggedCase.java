@@ -21,13 +21,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Writes the layers of another tool with our tags.
+ * Translates another tool's layers to use our tags.
  *
- * @param replaceLists whether a list replaces the one below
- * @param prefixes whether {@code ~} before a key replaces
- * @param patches whether {@code $patch} says what to do, and null deletes
+ * @param replaceLists whether a list replaces the one in a lower layer
+ * @param prefixes whether {@code ~} before a key means "replace"
+ * @param patches whether {@code $patch} selects the merge strategy, and null deletes a key
  * @param byName the keys of lists whose items are merged by name
- * @param replacing the keys whose values replace those below
+ * @param replacing the keys whose values replace those in lower layers
  */
 record TaggedCase(boolean replaceLists, boolean prefixes, boolean patches, Set<String> byName, Set<String> replacing) {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Binding the fields of an item to the record of its type, and the errors for invalid fields. */
+/** Tests how an item's fields are bound to its type's record, and the errors for invalid fields. */
 class ItemBindingTest {
 
     @TempDir
@@ -52,7 +52,7 @@ class ItemBindingTest {
             run_handlers: later | later | 'run_handlers' takes yes or no, not 'later'
             authorized_key: ann | authorized_key | 'authorized_key' needs 'key'
             """)
-    void aWrongFieldIsReportedAtItsLocation(String fields, String at, String message) {
+    void invalidFieldIsReportedAtItsLocation(String fields, String at, String message) {
         List<Problem> problems = Workspace.problems(() -> declare("- {" + fields + "}", "word: many"));
 
         assertThat(problems).extracting(Problem::message).containsExactly(message);

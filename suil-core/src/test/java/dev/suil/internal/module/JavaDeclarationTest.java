@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a Java module declares resources, reports problems and asks for facts. */
+/** Tests how a Java module declares resources, reports problems and asks for facts. */
 class JavaDeclarationTest {
 
     @TempDir

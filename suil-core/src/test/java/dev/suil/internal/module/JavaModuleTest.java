@@ -176,7 +176,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void anExceptionOfTheModuleIsReportedAtItsLine() {
+    void moduleExceptionIsReportedAtItsLine() {
         module("        throw new IllegalArgumentException(\"odd: \" + configuration.get(\"a\"));");
 
         assertThat(workspace.problems("x", "a: 1.10"))

@@ -9,7 +9,7 @@ import dev.suil.resource.ResourceType;
 import java.util.List;
 import java.util.Map;
 
-/** A resource type with a required field, whose one name is a command. */
+/** A resource type that takes a single command as its name and has a required field. */
 @Description("A job.")
 record JobType(Command job, @Description("When it runs.") String at) implements ResourceType {
 

@@ -174,7 +174,7 @@ class ModuleLoaderTest {
     }
 
     @Test
-    void javaCodeOfARepositoryNeedsAPin() throws IOException {
+    void javaCodeFromARepositoryNeedsAPin() throws IOException {
         for (String pin : List.of("", ", commit: " + COMMIT)) {
             Path module = git(pin).folder(workspace.cache());
             Files.createDirectories(module);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples of {@code docs/reference/modules.md} work as described. */
+/** The examples in {@code docs/reference/modules.md} work as described. */
 class ModulesDocumentTest {
 
     private static final Path DOCUMENT = Path.of("..", "docs", "reference", "modules.md");

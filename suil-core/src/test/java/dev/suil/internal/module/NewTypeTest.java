@@ -26,7 +26,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The resource type that {@code docs/architecture.md} has as an example. */
+/** Tests the example resource type from {@code docs/architecture.md}. */
 class NewTypeTest {
 
     @TempDir

@@ -31,7 +31,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The modules that come with suil: their examples, their tests and their manual, {@code docs/reference/ready-modules.md}. */
+/**
+ * Checks the modules that come with suil: their examples, their tests and their manual,
+ * {@code docs/reference/ready-modules.md}.
+ */
 class ReadyModulesTest {
 
     private static final Path MODULES = Path.of("src/main/resources/dev/suil/modules");
@@ -82,7 +85,7 @@ class ReadyModulesTest {
     @MethodSource("modules")
     void testsOfTheModulePass(String module) throws IOException {
         write("data/common.yaml", "");
-        if (WRITE) { // suil only writes into modules of the workspace
+        if (WRITE) { // suil only writes to the workspace's own modules
             Files.createSymbolicLink(folder.resolve("modules"), MODULES.toAbsolutePath());
         } else {
             write("modules.yaml", "modules: {" + module + ": {builtin: true}}\n");
@@ -125,7 +128,7 @@ class ReadyModulesTest {
                 + (rows.isEmpty() ? "" : "| key | meaning | default |\n| --- | --- | --- |\n" + rows + "\n");
     }
 
-    /** Adds a row for each key of a mapping, and for the keys below it. */
+    /** Adds a row for each key in a mapping, including nested keys. */
     private static void addRows(
             String path, JsonNode given, JsonNode root, Map<String, String> defaults, StringBuilder rows) {
         JsonNode schema = given.has("$ref") ? root.at(given.get("$ref").asText().substring(1)) : given;
@@ -155,7 +158,7 @@ class ReadyModulesTest {
         }
     }
 
-    /** A short value as it is written; nothing for a mapping or a lookup. */
+    /** Formats a short value as written. Mappings and lookups are not shown. */
     private static String shown(Written value) {
         if (value instanceof Scalar scalar) {
             return scalar.isNull() || scalar.text().isEmpty()

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A module with the example of a resource type in {@code docs/reference/resources.md} can be tested without a host. */
+/** Each resource type's example in {@code docs/reference/resources.md} can be tested as a module, without a host. */
 class ResourcesPageTest {
 
     private static final Pattern EXAMPLE = Pattern.compile("(?ms)^## (\\w+)\n.*?```yaml\n(.*?)```");
 
-    /** These examples need more of the host than an empty one has, such as a file to edit. */
+    /** These examples need something that an empty host lacks, such as a file to edit. */
     private static final Set<String> MORE = Set.of("file", "line", "replace", "block", "timezone");
 
     @TempDir

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A resource type that records its fields, for tests of declarations. */
+/** A resource type that records its fields, for testing declarations. */
 @Description("A thing.")
 record ThingType(
         String name,

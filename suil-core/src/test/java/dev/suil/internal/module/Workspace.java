@@ -78,7 +78,7 @@ final class Workspace {
                 .toList();
     }
 
-    /** The problems of loading the module, or else of declaring it. */
+    /** The problems reported while loading the module or, if it loads, while declaring its resources. */
     List<Problem> problems(String module, String configuration) {
         return problems(() -> declare(module, configuration));
     }

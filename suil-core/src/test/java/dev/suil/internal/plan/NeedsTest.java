@@ -314,7 +314,7 @@ class NeedsTest {
         assertThat(plan(link, file("/srv/current/conf/f", ANY)).problems()).isEmpty();
     }
 
-    /** An archive, a Git tree and a mount create the missing folders above them, as a directory does. */
+    /** Archives, Git trees and mounts create missing parent folders, as a {@code directory} resource does. */
     @Test
     void missingParentsOfANewFolderAreNotAMistake() {
         for (Resource made : List.of(
@@ -371,7 +371,10 @@ class NeedsTest {
         return Planner.plan(List.of(desired), Facts.of(facts), Set.of());
     }
 
-    /** A node that has a few folders, one user and group with the number 1000, curl, and a tree that was changed by hand. */
+    /**
+     * Simulates a node that has a few folders, one user and group with ID 1000, curl, and a tree that was changed by
+     * hand.
+     */
     private static Object answer(Fact<?, ?> fact) {
         Object key = fact.key();
         if (key instanceof FileKey file) {

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A resource of tests: a name that should have a value, and a label that should be there.
+ * A test resource: a named setting with a desired value and a label that must exist.
  *
- * @param source whose value is read; mostly {@code name}
- * @param brings the name of another setting, whose later value is unknown; empty for none
+ * @param source the setting whose value is read; usually {@code name}
+ * @param brings the name of another setting whose value becomes unknown after the change; empty for none
  */
 record Setting(String name, String source, String value, String label, String brings) implements Resource {
 
@@ -67,7 +67,7 @@ record Setting(String name, String source, String value, String label, String br
         return new Fact<>(VALUES, name);
     }
 
-    /** Facts of alternating names and values. */
+    /** Builds facts from alternating names and values. */
     static Facts facts(String... pairs) {
         Map<Fact<?, ?>, Object> facts = new HashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {

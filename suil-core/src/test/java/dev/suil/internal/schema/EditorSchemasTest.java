@@ -66,7 +66,7 @@ class EditorSchemasTest {
         try (Stream<Path> all = Files.walk(WORKSPACE)) {
             files = all.filter(file -> file.toString().endsWith(".yaml"))
                     .filter(file -> !file.endsWith("schema.yaml"))
-                    .filter(file -> !file.toString().contains("/tests/")) // cases of modules' tests have no schema
+                    .filter(file -> !file.toString().contains("/tests/")) // module test cases have no schema
                     .toList();
         }
         assertThat(files).hasSizeGreaterThan(15).allSatisfy(file -> {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** suil and the program {@code age} can decrypt each other's secrets. */
+/** suil and the {@code age} program can decrypt each other's secrets. */
 @Tag("slow")
 class AgeProgramTest {
 

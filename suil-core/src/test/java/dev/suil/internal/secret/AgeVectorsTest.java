@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The age test vectors, in the folder {@code age-vectors} below {@code suil.corpora}. Only binary vectors for X25519
+ * The age test vectors, in the folder {@code age-vectors} under {@code suil.corpora}. Only binary vectors for X25519
  * keys are tested, because a workspace uses nothing else.
  */
 class AgeVectorsTest {

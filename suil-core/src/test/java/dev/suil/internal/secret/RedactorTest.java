@@ -127,7 +127,7 @@ class RedactorTest {
         for (String secret : SECRETS) {
             for (String program : new String[] {"bash", "sh"}) {
                 if (program.equals("sh") && (line.contains("%q") || line.contains("@Q") || line.contains("declare"))) {
-                    continue; // it has none of these
+                    continue; // sh supports none of these
                 }
                 ProcessBuilder builder = new ProcessBuilder(program, "-c", line).redirectErrorStream(true);
                 builder.environment().put("S", secret);

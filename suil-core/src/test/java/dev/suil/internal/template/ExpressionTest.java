@@ -158,7 +158,7 @@ class ExpressionTest {
                 "os.familly; 'os' has no 'familly'; did you mean 'family'?",
                 "tags | join(seperator); unknown variable 'seperator';"
             })
-    void anUnknownNameIsAProblemWithASuggestion(String expression, String message, String hint) {
+    void unknownNameIsReportedWithASuggestion(String expression, String message, String hint) {
         List<Problem> problems =
                 templates.expression(expression, PLACE).check(variables().names());
 

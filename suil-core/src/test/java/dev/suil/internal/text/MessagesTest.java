@@ -47,11 +47,11 @@ class MessagesTest {
 
     private static final Pattern SCRIPT = Pattern.compile("\\$|>&2|; then |IDENTIFIED |SELECT |\n(?s:.*)\n.*\n");
 
-    /** Errors of programmers, and searches in the output of other programs. */
+    /** Matches programming errors and searches in other programs' output. */
     private static final Pattern NOT_FOR_USERS = Pattern.compile(
             "(?s)(Illegal|Unsupported|Unchecked)\\w+Exception|AssertionError|.*\\.(requireNonNull|compile|contains|matches|startsWith)");
 
-    /** The starts of strings that only look like messages. */
+    /** Prefixes of strings that only look like messages. */
     private static final List<String> ALLOWED = List.of(
             // constants for @Description
             "A command that must succeed",
@@ -79,7 +79,7 @@ class MessagesTest {
             "This host is");
 
     @Test
-    void valuesReplacePlaceholdersAndOtherBracesStay() {
+    void valuesReplacePlaceholdersAndOtherBracesArePreserved() {
         assertThat(Messages.text("LayerPattern.unknownPlaceholder", "x")).isEqualTo("unknown placeholder {x}");
         assertThatThrownBy(() -> Messages.text("none")).hasMessage("no message has the key none");
     }
@@ -149,7 +149,7 @@ class MessagesTest {
         assertThat(found).as("texts that belong in messages.properties").isEmpty();
     }
 
-    /** The keys in the code, with the number of values. */
+    /** The message keys used in the code, each with its number of arguments. */
     private static Map<String, Integer> used() throws IOException {
         Map<String, Integer> used = new TreeMap<>();
         scan(new TreeScanner<>() {

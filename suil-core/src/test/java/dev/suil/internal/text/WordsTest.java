@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Messages, documents, comments and test names use plain words, which non-native readers know too. */
+/** Messages, documents, comments and test names use plain words that non-native readers know. */
 class WordsTest {
 
     private static final Pattern UNCLEAR = Pattern.compile(
@@ -23,7 +23,7 @@ class WordsTest {
                     + "|stands? behind|anew|apply holds the node|a text(?! file| editor| block)|thereof|whereby|hereby|lest)\\b",
             Pattern.CASE_INSENSITIVE);
 
-    /** Phrases that can be correct in a sentence, but make the name of a test a riddle. */
+    /** Phrases that can be correct in a sentence, but make a test name hard to understand. */
     private static final Pattern UNCLEAR_NAME = Pattern.compile(
             "(?<=^void |^ Arch Rule )(?:what(?:ever)?|who|those|they|it)\\b"
                     + "|\\b(?:But For|That (?:Is|Are) None|Gives? Way|Something To Do|Reckon\\w*|Also If|Taken For"
@@ -67,7 +67,7 @@ class WordsTest {
         assertThat(found).isEmpty();
     }
 
-    /** The sources and documents of the project, without test data and the output of the build. */
+    /** The project's sources and documents, excluding test data and build output. */
     private static List<Path> files(Path folder) throws IOException {
         List<Path> files = new ArrayList<>();
         try (Stream<Path> entries = Files.list(folder)) {

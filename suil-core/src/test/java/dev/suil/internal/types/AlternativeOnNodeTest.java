@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real {@code update-alternatives}, with links and a state of its own. */
+/** Runs the real {@code update-alternatives} with private link and state folders. */
 class AlternativeOnNodeTest {
 
     private static final Path PROGRAM = Path.of("/usr/bin/update-alternatives");
@@ -67,7 +67,10 @@ class AlternativeOnNodeTest {
                 .toList();
     }
 
-    /** The node with the alternatives {@code one} and {@code two} for {@code x}, and none of this machine. */
+    /**
+     * Returns a node that has the alternatives {@code one} and {@code two} for {@code x}, isolated from this machine's
+     * alternatives.
+     */
     private LocalNode withOwnAlternatives(LocalNode node) throws IOException {
         assumeTrue(Files.isExecutable(PROGRAM), "needs Debian's update-alternatives");
         String own = Sh.quote(folder.toString());

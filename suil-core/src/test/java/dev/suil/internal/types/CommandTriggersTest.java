@@ -22,15 +22,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When a command with triggers runs. */
+/** Tests when a command with triggers runs. */
 class CommandTriggersTest {
 
     private static final Command DONE = new Command(List.of("is-done"), true);
     private static final Command NEEDED = new Command(List.of("is-needed"), true);
 
     /**
-     * The recorded triggers, whether {@code unless} and {@code only_if} succeed (empty: not declared), and the expected
-     * result.
+     * Columns: the recorded triggers, whether {@code unless} and {@code only_if} succeed (empty if not declared), and
+     * the expected result.
      */
     @ParameterizedTest
     @CsvSource({

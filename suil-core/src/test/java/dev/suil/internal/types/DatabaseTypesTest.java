@@ -22,12 +22,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The SQL for database servers: hashed passwords, quoted names, and only the differences. */
+/** Tests the SQL sent to database servers: passwords are hashed, names are quoted, and only differences are applied. */
 class DatabaseTypesTest {
 
     private static final String PASSWORD = "p\u00e4ssw\u00f6rd \u20ac";
 
-    /** As PostgreSQL 15 and MariaDB 10.11 store this password. */
+    /** The password as stored by PostgreSQL 15 and MariaDB 10.11. */
     private static final String SCRAM = "SCRAM-SHA-256$4096:6qh4TR7FwEZFXnTZH46Yfw==$"
             + "P9NVO3UCYj2rfv/uMUxpYFvoMRgSqIW0YwwU3gc3iBQ=:WwoyvARt2pOHqAnBZe6Xbl+nRxEKMhAPfgVSnkeigsM=";
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The fields of an item become resources or errors. */
+/** Tests how an item's fields are turned into resources or errors. */
 class DeclareTest {
 
     private static final List<SshKey> KEY = List.of(SshKey.of("ssh-rsa AAAAone a", ""));
@@ -666,7 +666,7 @@ class DeclareTest {
                 "/a", content, Attributes.ANY, false, null, false, new FileResource.Existing(keep, follow));
     }
 
-    /** Executable files in a copied folder stay executable if a change of the mode does not say otherwise. */
+    /** Executable files in a copied folder stay executable unless the symbolic mode removes that permission. */
     @Test
     void relativeModeAppliesToTheDefaultOfEachCopiedFile() {
         assertThat(declare("directory", List.of("/srv"), Map.of("source", "www", "file_mode", "go-rwx"), "debian"))

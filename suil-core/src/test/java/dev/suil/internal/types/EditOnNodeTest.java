@@ -64,7 +64,7 @@ class EditOnNodeTest {
     }
 
     @OnEveryNode
-    void ownerModeAndBytesThatAreNotManagedStay(LocalNode node) throws IOException {
+    void unmanagedOwnerModeAndBytesArePreserved(LocalNode node) throws IOException {
         byte[] odd = {'\r', '\n', (byte) 0xff, (byte) 0xfe, '\t', '\n'};
         Files.write(file(), odd);
         Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString("rwxr-x--x"));
@@ -131,7 +131,7 @@ class EditOnNodeTest {
     }
 
     @OnEveryNode
-    void lineEndsOfTheFileStay(LocalNode node) throws IOException {
+    void lineEndingsArePreserved(LocalNode node) throws IOException {
         EditedFile edited = new EditedFile(file().toString(), false, null, false);
         Files.writeString(file(), "one\r\ntwo");
         assertThat(line("one", null).plan(node.read(line("one", null)), false)).isEqualTo(Plan.nothing());
@@ -275,7 +275,7 @@ class EditOnNodeTest {
         return Arbitraries.of("a", "^(#?)(a.*)$", "^#?", "(a|aa)", "[^a]+$", "( *)(a)( *)", "^$", "a*", "é|\\.");
     }
 
-    /** The edit, unless a module could not declare it. */
+    /** Returns the edit, or empty if it is invalid. */
     private static Optional<FileEdit> valid(Supplier<FileEdit> edit) {
         try {
             return Optional.of(edit.get());

@@ -38,10 +38,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Archives, Git trees and {@code wait_for}, in real shells. */
+/** Tests archives, Git trees and {@code wait_for} in real shells. */
 class FetchedOnNodeTest {
 
-    /** A repository of two commits, the first with the tag v1. */
+    /** A repository with two commits. The first is tagged v1. */
     private static final String ORIGIN = """
             export GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@b GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a@b HOME=$PWD
             git init -q -b main origin
@@ -111,11 +111,11 @@ class FetchedOnNodeTest {
         Bytes archive = Bytes.of(Files.readAllBytes(folder.resolve("x.tar")));
         applyAndCheck(node, archive(path("out"), null, archive, "tar", 0));
         assertThat(shell(node, "stat -c %a out")).isEqualTo("700");
-        // BusyBox leaves the first digit.
+        // BusyBox preserves the setuid bit.
         assertThat(shell(node, "stat -c %a out/tool")).endsWith("755").doesNotStartWith(isGnu(node) ? "4" : "-");
     }
 
-    /** The archive {@code bytes}, which is also at {@code url} unless that is null. */
+    /** An archive resource for {@code bytes}. If {@code url} is not null, the archive is downloaded from there. */
     private static ArchiveResource archive(String path, @Nullable String url, Bytes bytes, String format, long strip) {
         return new ArchiveResource(
                 path,
@@ -182,7 +182,7 @@ class FetchedOnNodeTest {
     }
 
     @Test
-    void filesBelowAChangedArchiveOrTreeAreUnknown() {
+    void filesUnderAChangedArchiveOrTreeAreUnknown() {
         FileResource file = FileResource.of("/srv/x/conf", Bytes.of("mine"), Attributes.ANY);
         for (Resource brings : List.of(
                 archive("/srv/x", "https://x/y.tar", Bytes.of(""), "tar", 0),
@@ -247,7 +247,9 @@ class FetchedOnNodeTest {
         assertThat(folder.resolve("t")).doesNotExist();
     }
 
-    /** The first commit is needed last: it is not in the shallow tree, so the rest of the history must be fetched. */
+    /**
+     * The first commit is requested last. It is not in the shallow clone, so the rest of the history must be fetched.
+     */
     @OnEveryNode
     void shallowTreeFollowsItsVersionToo(LocalNode node) {
         assumeFalse(node.name().equals("busybox"), "BusyBox has no Git");
@@ -349,7 +351,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void newKeyOfAHostReplacesTheOldOne(LocalNode node) throws IOException {
+    void newHostKeyReplacesTheOldOne(LocalNode node) throws IOException {
         Path file = Files.writeString(folder.resolve("known_hosts"), """
                 # git ssh-rsa AAAAold
                 other,GIT ssh-rsa AAAAold
@@ -427,7 +429,7 @@ class FetchedOnNodeTest {
         assertThat(known.get(Sysctls.of("no/such/setting")).exists()).isFalse();
     }
 
-    /** The kernel's own values are declared, or ones that it refuses, so nothing changes on this machine. */
+    /** Declares only the kernel's current values or values that it rejects, so nothing changes on this machine. */
     @OnEveryNode
     void settingsOfAFileAreWrittenTogetherIfTheKernelAcceptsThem(LocalNode node) throws IOException {
         Path file = folder.resolve("conf/x.conf");
@@ -456,7 +458,7 @@ class FetchedOnNodeTest {
         assertThat(folder.resolve("new")).doesNotExist();
     }
 
-    /** One operation for all resources, as an apply runs it. */
+    /** Combines all resources into one operation, as an apply does. */
     private static Operation together(LocalNode node, Resource... resources) {
         Facts facts = node.read(resources);
         Operation all = resources[0].plan(facts, true).operations().get(0);

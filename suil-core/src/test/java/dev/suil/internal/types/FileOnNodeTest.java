@@ -212,7 +212,7 @@ class FileOnNodeTest {
     }
 
     @OnEveryNode
-    void accessListOfAFileStaysAndGrantsNothingMore(LocalNode node) throws IOException {
+    void fileAclIsPreservedAndGrantsNothingMore(LocalNode node) throws IOException {
         assumeTrue(
                 Files.isExecutable(Path.of("/usr/bin/setfacl")) && !node.name().equals("busybox"));
         Files.createFile(folder.resolve("shared"));

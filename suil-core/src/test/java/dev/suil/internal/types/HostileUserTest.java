@@ -37,19 +37,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each type works in a folder of a user who wants to become root. Before one command of the script, the user replaces every
- * name there with a link to a folder that represents /etc. The script runs once for each of its commands, so the result does
- * not depend on timing. For types with files below /etc, the user owns a folder in place of /etc.
+ * Runs each resource type in a folder owned by a user who is trying to become root. Just before one of the script's
+ * commands, the user replaces every entry in the folder with a link to a stand-in for /etc. The script is run once per
+ * command, so the result does not depend on timing. For types that write under /etc, a folder owned by the user takes
+ * the place of /etc.
  */
 @Tag("slow")
 class HostileUserTest {
 
     private static final String USER = "4711";
 
-    /** Every command of a script is attacked with {@code -Dsuil.attacks=all}, which takes long. Otherwise every ninth is. */
+    /**
+     * By default, every ninth command in a script is attacked. {@code -Dsuil.attacks=all} attacks them all, which is
+     * slow.
+     */
     private static final int STEP = System.getProperty("suil.attacks", "").equals("all") ? 1 : 9;
 
-    /** These use no files themselves, only programs of the host or of the module. */
+    /** These types do not access files directly. They only run programs from the host or the module. */
     private static final Map<String, String> NO_FILES = new TreeMap<>(Map.of(
             "alternative", "only runs `update-alternatives`",
             "command", "only runs the command of the module, as root unless `as` names a user",
@@ -89,7 +93,7 @@ class HostileUserTest {
      * A change in the user's folder {@code home}.
      *
      * @param before a script that prepares the folder {@code $home}
-     * @param system if the files are below /etc, which the user's folder replaces
+     * @param system whether the files are under /etc, which the user's folder replaces
      */
     private record Work(String type, String what, String before, Function<String, Resource> resource, boolean system) {
         @Override
@@ -310,7 +314,7 @@ class HostileUserTest {
                                 FileResource.of("/etc/apt/sources.list.d/r.sources", Bytes.of("x"), Attributes.ANY))));
     }
 
-    /** One of each type, if possible with existing files, and one that follows links. */
+    /** One case per type, preferably with existing files, plus one that follows links. */
     static Collection<Work> readings() {
         List<Work> readings = new ArrayList<>(works().collect(Collectors.toMap(
                         Work::type, work -> work, (one, next) -> one.before().isEmpty() ? next : one, TreeMap::new))
@@ -319,7 +323,7 @@ class HostileUserTest {
         return readings;
     }
 
-    /** Replaces programs that use paths, or would change this machine. */
+    /** Stubs for programs that use paths or would change this machine. */
     private static final Map<String, String> PROGRAMS = Map.of(
             "useradd", """
                     home= make=
@@ -417,7 +421,10 @@ class HostileUserTest {
         assertThat(harmed).isEmpty();
     }
 
-    /** Here the user attacks at any time, as fast as possible. The result depends on luck, so this runs only by hand. */
+    /**
+     * Here the user attacks at any time, as fast as possible. The result depends on luck, so this test is only run
+     * manually.
+     */
     @ParameterizedTest
     @MethodSource("works")
     void rootActsInNoOtherFolderInARace(Work work) throws Exception {
@@ -483,7 +490,7 @@ class HostileUserTest {
         assertThat(state()).isEqualTo(before);
     }
 
-    /** Between two commands of the script, git itself uses the path of the current folder, which no test can interrupt. */
+    /** git resolves the working directory's path internally, at a point where a test cannot inject an attack. */
     @Test
     void gitUsesNoPathThatTheUserCanReplace() throws IOException {
         Path places = folder.resolve("places");
@@ -507,7 +514,7 @@ class HostileUserTest {
         assertThat(Files.readAllLines(places)).noneMatch(place -> place.startsWith(home.toString()));
     }
 
-    /** Some containers allow no mounts. */
+    /** Some containers do not allow mounts. */
     @Test
     void gitAsRootIsRefusedIfItCannotBeProtected() throws IOException {
         Path programs = Files.createDirectories(folder.resolve("bin"));
@@ -524,10 +531,12 @@ class HostileUserTest {
         assertThat(home.resolve("app")).doesNotExist();
     }
 
-    /** Content that was read can appear in a diff, so it must not come from a file of root that the user linked to. */
+    /**
+     * Content that was read can appear in a diff, so it must not come from a root-owned file that the user linked to.
+     */
     @ParameterizedTest
     @MethodSource("readings")
-    void filesOfRootAreNotRead(Work work) throws IOException {
+    void rootOwnedFilesAreNotRead(Work work) throws IOException {
         for (FactBatch<?, ?> batch :
                 FactBatch.of(work.resource().apply(home.toString()).reads())) {
             prepare(work, "home");
@@ -543,7 +552,7 @@ class HostileUserTest {
     }
 
     @Test
-    void pathThroughALinkOfTheUserIsNotRead() {
+    void pathThroughAUserOwnedLinkIsNotRead() {
         shell("mkdir -p home etc; echo secret >etc/shadow; ln -s $PWD/etc home/link; chown -hR " + USER + " home");
         FileKey file = FileKey.content(home + "/link/shadow", null);
         FileState state =
@@ -566,7 +575,7 @@ class HostileUserTest {
                 + " .\n");
     }
 
-    /** Everything that the user must not change, and the readable files of the user with a secret. */
+    /** A snapshot of everything that the user must not change, plus any of the user's files that contain a secret. */
     private String state() {
         return shell("find etc -printf '%p %m %U %G %s\\n' | sort; find etc -type f -exec cat {} +\n"
                 + "find home -user " + USER + " -type f -exec grep -l -e 'a secret' -e \"root's\" {} + || :");
@@ -582,7 +591,7 @@ class HostileUserTest {
         return commands;
     }
 
-    /** Operations of other users have only the rights of that user. */
+    /** The operations that run as root. The others have only their own user's privileges. */
     private static List<Operation> rootsOwn(Plan plan) {
         return plan.operations().stream()
                 .filter(operation -> operation.user() == null)
@@ -590,9 +599,9 @@ class HostileUserTest {
     }
 
     /**
-     * A host on which {@code base} replaces /etc if the work needs that.
+     * A host on which {@code base} replaces /etc if {@code work} requires it.
      *
-     * @param stop the first lines of the replaced programs
+     * @param stop the first lines of each stub program
      */
     private LocalNode host(Work work, String base, String stop) throws IOException {
         Path programs = Files.createDirectories(folder.resolve("system"));
@@ -602,7 +611,7 @@ class HostileUserTest {
                     stop + program.getValue().replace("/etc", base));
         }
         String etc = work.system() ? base : "/etc";
-        // The time zones may be missing here.
+        // This machine may have no time zone data.
         program(
                 programs.resolve("shell"),
                 "sed -i 's#\\(^\\|[^A-Za-z0-9_.]\\)/etc\\b#\\1" + etc
@@ -646,7 +655,7 @@ class HostileUserTest {
                 set -T
                 trap suil_stop DEBUG
                 """.formatted(count, at, USER, strike, Sh.quote(home.toString()), Sh.quote(etc.toString()), names);
-        // Also for the programs that find starts.
+        // Also attack before the programs that find starts.
         Path programs = Files.createDirectories(folder.resolve("bin"));
         program(
                 programs.resolve("sh"),

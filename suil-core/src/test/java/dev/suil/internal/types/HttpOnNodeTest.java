@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Answers of a real web server, with the program that each node has: curl, or BusyBox's wget. */
+/** Tests against a real web server, using each node's own client: curl or BusyBox wget. */
 class HttpOnNodeTest {
 
     private HttpServer server;
@@ -29,7 +29,7 @@ class HttpOnNodeTest {
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         url = "http://127.0.0.1:" + server.getAddress().getPort() + "/";
-        // The path is the status.
+        // The request path sets the response status.
         server.createContext("/", exchange -> {
             int status = Integer.parseInt(exchange.getRequestURI().getPath().substring(1));
             byte[] body = "all is ready\n".getBytes(UTF_8);
@@ -72,7 +72,7 @@ class HttpOnNodeTest {
                     try (Socket socket = plain.accept()) {
                         socket.getOutputStream().write("this is not TLS\n".getBytes(UTF_8));
                     } catch (IOException e) {
-                        // The client, or the test, has ended.
+                        // The client disconnected, or the test has ended.
                     }
                 }
             });

@@ -21,14 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Items of a module, declared from plain values: a list is a list, a map is lines of {@code NAME=value}. */
+/** Declares module items from plain Java values. Lists are passed as lists, and maps as {@code NAME=value} lines. */
 final class Items {
 
     private static final Origin PLACE = Origin.file("module.yaml");
 
     private Items() {}
 
-    /** The resources of an item; its first problem is thrown. */
+    /** Returns an item's resources, or throws its first problem. */
     static List<Resource> declare(String type, List<String> names, Map<String, Object> fields, NodeContext node) {
         TypeRecord found = TypeRecord.installed().stream()
                 .filter(any -> any.name().equals(type))

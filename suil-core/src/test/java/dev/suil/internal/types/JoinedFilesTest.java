@@ -92,7 +92,7 @@ class JoinedFilesTest {
         assertThat(elsewhere).isEmptyDirectory();
     }
 
-    /** The folder may be shared with other hosts, which make private folders there too. */
+    /** The folder may be shared with other hosts, which create private folders there too. */
     @OnEveryNode
     void onlyLeftoversFromThisHostAreRemoved(LocalNode node) throws IOException {
         LocalNode.Output prepared = node.run(Operation.of("prepare", "cd " + Sh.quote(folder.toString()) + """
@@ -192,7 +192,7 @@ class JoinedFilesTest {
                 .get(0);
     }
 
-    /** The operations that make {@code files}, joined as far as they can be. */
+    /** The operations that create {@code files}, batched as far as possible. */
     private static List<Operation> joined(LocalNode node, List<FileResource> files) {
         List<Operation> operations = new ArrayList<>();
         for (FileResource file : files) {

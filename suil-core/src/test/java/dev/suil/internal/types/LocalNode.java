@@ -51,7 +51,7 @@ record LocalNode(String name, List<String> shell, String searchPath) {
                 });
     }
 
-    /** Reads the facts of a resource in a real shell. */
+    /** Reads the facts for the resources in a real shell. */
     Facts read(Resource... resources) {
         Set<Fact<?, ?>> facts = new LinkedHashSet<>();
         for (Resource resource : resources) {
@@ -102,7 +102,7 @@ record LocalNode(String name, List<String> shell, String searchPath) {
         return run(script, input == null ? new byte[0] : input);
     }
 
-    /** Runs {@code script} like a file, so that the operation has standard input to itself. */
+    /** Runs {@code script} from a file, so that the operation has standard input to itself. */
     private Output run(String script, byte[] input) {
         try {
             Path file = Files.createTempFile("script", ".sh");

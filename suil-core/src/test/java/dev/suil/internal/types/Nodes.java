@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The nodes of this machine. They are detected once. */
+/** The nodes that this machine can simulate. They are detected once. */
 final class Nodes {
 
     private static final List<LocalNode> ALL = LocalNode.all(toolFolder());
@@ -34,7 +34,7 @@ final class Nodes {
             }
             Files.delete(folder);
         } catch (IOException e) {
-            // A folder of links left in the system's temporary folder.
+            // At worst, a folder of links remains in the system's temporary folder.
         }
     }
 }

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that are copied, downloaded, kept or behind a link, in real shells. */
+/** Uses real shells to test files that are copied, downloaded, preserved or reached through a link. */
 class OtherFilesOnNodeTest {
 
     private static final Attributes PRIVATE = new Attributes(null, null, "go-rwx");
@@ -141,7 +141,7 @@ class OtherFilesOnNodeTest {
     }
 
     @OnEveryNode
-    void linkOfAnotherUserIsNotFollowed(LocalNode node) throws IOException {
+    void linkOwnedByAnotherUserIsNotFollowed(LocalNode node) throws IOException {
         assumeTrue(FileOnNodeTest.isRoot(), "only root has files that others must not reach");
         Path home = Files.createDirectory(folder.resolve("home"));
         Files.writeString(folder.resolve("secret"), "secret");

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The files of a package are unknown before it is installed. */
+/** A package's files are unknown until it is installed. */
 class PackageBringsFilesTest {
 
     private static final String SITE = "/etc/nginx/sites-enabled/default";

@@ -57,7 +57,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Expected plans: the case, the resource, the facts, the changes as text, the operations' summaries. */
+/** Tests expected plans. Each case has a name, a resource, facts, the changes as text, and the operation summaries. */
 class PlanCasesTest {
 
     private static final Attributes MODE = new Attributes(null, null, "0600");
@@ -870,7 +870,7 @@ class PlanCasesTest {
         return with(user(Set.of(), null), ShadowSource.of("ann"), new ShadowSource.Entry(password, days));
     }
 
-    /** Facts of packages that apt knows and that no other package needs. */
+    /** Facts for packages that apt knows and that no other package needs. */
     private static Map<Fact<?, ?>, Object> apt(Map<String, PackageStatus> packages) {
         Map<Fact<?, ?>, Object> facts = new HashMap<>(Map.of(DpkgInterrupted.FACT, false));
         packages.forEach((name, status) -> {
@@ -882,7 +882,7 @@ class PlanCasesTest {
         return facts;
     }
 
-    /** curl, with the newest version from an index that is at most {@code age} seconds old. */
+    /** Facts for curl, with the newest version from an index that is at most {@code age} seconds old. */
     private static Map<Fact<?, ?>, Object> apt(PackageStatus curl, long age) {
         Fact<?, ?> fact = new Fact<>(AptPackages.INSTANCE, new AptKey("curl", new PackageIndex(age, null)));
         return with(apt(Map.of("curl", curl)), fact, curl);
@@ -924,7 +924,7 @@ class PlanCasesTest {
         return new FileResource("/etc/x", content, MODE, false, null, false, new FileResource.Existing(keep, follow));
     }
 
-    /** The file at {@code path}, to which a link leads. */
+    /** The state of a link's target file at {@code path}. */
     private static FileState linkTarget(String path) {
         FileState file = regular(0644, "old");
         return new FileState(
@@ -962,7 +962,7 @@ class PlanCasesTest {
                 operations);
     }
 
-    /** A port, on a host that has the folder for rules and {@code files}. */
+    /** A firewall port case. The host already has the rules folder and {@code files}. */
     private static Case firewall(
             String name, Map<String, FileState> files, List<String> changes, List<String> operations) {
         Ident root = new Ident("root", 0L);

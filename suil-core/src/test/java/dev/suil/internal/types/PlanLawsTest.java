@@ -35,11 +35,11 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 
-/** Properties of every resource of every type, on a node in any state. */
+/** Properties that hold for every resource, whatever its type and the node's state. */
 @Tag("slow")
 class PlanLawsTest {
 
-    /** Asks for nothing, so there is nothing to force either. */
+    /** These resources declare no desired state, so there is nothing to force. */
     private static final Set<Resource> UNASKED = Set.of(
             new SystemdServiceResource("nginx", null, null, null), new OpenRcServiceResource("nginx", null, null));
 
@@ -183,7 +183,7 @@ class PlanLawsTest {
                                 secret)));
     }
 
-    /** Files that are downloaded, keep their content, or are behind a link. */
+    /** Files that are downloaded, keep their content, or are reached through a link. */
     private static Arbitrary<States.Case> otherFiles() {
         Arbitrary<FileContent> contents = States.maybe(List.of(
                 new GivenContent(Bytes.of("one")),
@@ -204,7 +204,7 @@ class PlanLawsTest {
                 .filter(PlanLawsTest::hasItsSource);
     }
 
-    /** Without its source, a copy fails in any case. */
+    /** A copy always fails if its source is missing. */
     private static boolean hasItsSource(States.Case any) {
         Fact<FileKey, FileState> source = FollowedFiles.digest("/y");
         return !any.facts().has(source) || any.facts().get(source).type() == FileState.Type.FILE;

@@ -84,7 +84,7 @@ class ReferenceTest {
                         types().map(TypeRecord::name).toList());
     }
 
-    /** The types that are named by a string, except those of which a host has only one. */
+    /** The types that are named by a string, except those that exist only once per host. */
     static Stream<TypeRecord> namedTypes() {
         return types().filter(type -> {
             RecordComponent name = type.type().getRecordComponents()[0];

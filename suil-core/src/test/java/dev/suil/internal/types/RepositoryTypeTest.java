@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files for a repository and its key. */
+/** Tests the files written for a repository and its key. */
 class RepositoryTypeTest {
 
-    /** As gpg --armor --export prints it. */
+    /** Output from gpg --armor --export. */
     private static final String KEY = """
             -----BEGIN PGP PUBLIC KEY BLOCK-----
 

@@ -53,7 +53,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** Arbitrary states of a node: for each fact that a resource reads, any answer that its source could give. */
+/** Arbitrary node states: for each fact that a resource reads, any answer that its source could give. */
 final class States {
 
     private static final Map<String, Long> IDS = Map.of("root", 0L, "www-data", 33L, "ann", 1000L);
@@ -168,7 +168,7 @@ final class States {
         return databases(fact);
     }
 
-    /** Each entry has values of all kinds; a resource uses only its own. */
+    /** Each entry has values of all kinds; a resource uses only those that apply to it. */
     private static Arbitrary<?> databases(Fact<?, ?> fact) {
         if (!(fact.source() instanceof DatabaseEntries)) {
             throw new AssertionError("no states for " + fact.source().name());
@@ -195,7 +195,7 @@ final class States {
         return Arbitraries.oneOf(there, Arbitraries.of(Entry.ABSENT, Entry.MISSING, Entry.UNKNOWN));
     }
 
-    /** The content of a file with keys. */
+    /** The content of a key file. */
     private static Arbitrary<Bytes> keys() {
         return Arbitraries.of(
                         "ssh-rsa AAAAone a",
@@ -318,7 +318,7 @@ final class States {
         return Arbitraries.oneOf(there, Arbitraries.just(UserAccount.ABSENT));
     }
 
-    /** All resources of {@code all}, each on a node in any state. */
+    /** All resources in {@code all}, each on a node in any state. */
     static Arbitrary<Case> ofEach(Arbitrary<? extends Resource> all) {
         return all.flatMap(States::of);
     }

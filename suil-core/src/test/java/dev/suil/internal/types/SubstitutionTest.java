@@ -19,11 +19,11 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 
-/** This program and {@code sed} replace the same text, whatever the expression. */
+/** suil and {@code sed} replace the same text, whatever the expression. */
 @Tag("slow")
 class SubstitutionTest {
 
-    /** One run of {@code sed} tries many expressions, each on lines of its own. */
+    /** One run of {@code sed} tries many expressions, each on its own lines. */
     record Case(Substitution substitution, List<String> lines) {}
 
     @Property(tries = 5, edgeCases = EdgeCasesMode.NONE)
@@ -71,7 +71,7 @@ class SubstitutionTest {
         Arbitrary<String> lines = Arbitraries.strings().withChars("abc").ofMaxLength(6);
         return Combinators.combine(
                         Arbitraries.of("", "", "^"),
-                        expressions(1), // sed takes very long for deeper ones
+                        expressions(1), // sed is very slow with deeper nesting
                         Arbitraries.of("", "", "$"),
                         lines.list().ofSize(20))
                 .as((start, middle, end, texts) -> new Case(substitution(start + middle + end), texts))

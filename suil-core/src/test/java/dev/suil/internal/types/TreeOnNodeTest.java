@@ -458,7 +458,7 @@ class TreeOnNodeTest {
         return resource.plan(Facts.of(nothing), true);
     }
 
-    /** The dry run reports the same as the script, which checks again. */
+    /** Checks that the dry run reports the same refusal as the script, which repeats the check. */
     static String refused(LocalNode node, Resource resource) {
         String refusal = null;
         try {

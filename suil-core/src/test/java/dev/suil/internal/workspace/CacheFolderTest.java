@@ -14,7 +14,7 @@ final class CacheFolderTest {
     private Path cache;
 
     @Test
-    void anEntryThatAnotherProcessCreatedMeanwhileStays() throws IOException {
+    void entryCreatedConcurrentlyIsPreserved() throws IOException {
         Path entry = Files.createDirectory(cache.resolve("entry"));
         Files.writeString(entry.resolve("Module.class"), "theirs");
         Path complete = Files.createDirectory(cache.resolve(".new"));

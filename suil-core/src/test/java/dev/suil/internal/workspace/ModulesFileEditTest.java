@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Adding commits to {@code modules.yaml}. In the examples a {@code ^} marks what is added. */
+/** Tests adding commits to {@code modules.yaml}. In the examples, {@code ^} marks the added text. */
 class ModulesFileEditTest {
 
     private static final String COMMIT = "3f1c9a7e0b2d4c6f8a1e3b5d7c9f0a2b4d6e8f10";

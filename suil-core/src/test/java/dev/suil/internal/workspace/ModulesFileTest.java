@@ -151,7 +151,7 @@ class ModulesFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"[a]", "text", "modules: [a]"})
-    void wrongStructureIsAProblem(String yaml) {
+    void invalidStructureIsReported(String yaml) {
         assertThat(read(yaml).problems()).extracting(Problem::code).containsExactly(ProblemCode.MODULE_SOURCE);
     }
 }

@@ -46,7 +46,7 @@ class OsReleaseCorpusTest {
         entries = new ArrayList<>();
         for (JsonNode entry :
                 new ObjectMapper().readTree(folder.resolve("manifest.json").toFile())) {
-            // The manifest names a few files that a copy may lack.
+            // The manifest lists a few files that may be missing from a copy of the corpus.
             if (Files.exists(file(entry))) {
                 entries.add(entry);
             }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** If the fast reader accepts a document, its result must match the library's, including locations. */
 class BlockReaderTest {
 
-    /** Shared by all documents in this test, as by the files of a workspace. */
+    /** Shared by all documents in this test, just as it is shared by the files in a workspace. */
     private static final SharedTexts TEXTS = new SharedTexts();
 
     private static final List<String> PIECES = List.of(
@@ -207,7 +207,7 @@ class BlockReaderTest {
         return YamlReader.read(SourceText.decode(text.getBytes(StandardCharsets.UTF_8), "f"), TagSet.LAYER);
     }
 
-    /** A tree with types and locations. */
+    /** Describes a value tree, including types and locations. */
     private static String described(@Nullable Written value) {
         if (value == null) {
             return "nothing";

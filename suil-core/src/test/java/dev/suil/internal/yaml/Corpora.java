@@ -9,7 +9,7 @@ public final class Corpora {
 
     private Corpora() {}
 
-    /** The corpus of this name; without corpora the test is skipped. */
+    /** Returns the folder for the named corpus. Skips the test if no corpora are configured. */
     public static Path folder(String name) {
         String corpora = System.getProperty("suil.corpora", "");
         assumeFalse(corpora.isEmpty(), "no corpora: set -Dsuil.corpora to their folder");

@@ -10,10 +10,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A broken document is read, or refused with a location. All ways of reading it give the same result. */
+/** A broken document is either parsed or rejected with a location. All ways of reading it give the same result. */
 class DocumentFuzz {
 
-    /** Shared by all documents in this test, as by the files of a workspace. */
+    /** Shared by all documents in this test, just as it is shared by the files in a workspace. */
     private static final SharedTexts TEXTS = new SharedTexts();
 
     @Test

@@ -80,7 +80,7 @@ class PlacesTest {
     }
 
     @Test
-    void textAfterSecretsOfSeveralLinesKeepsItsLocation() {
+    void textAfterMultilineSecretsKeepsItsLocation() {
         String text = "a: !ENC[\n  Zm9v\n  YmFy\n  ]\n\"\uD83D\uDE00\": !ENC[x] # c\nb: !x 1\n";
         assertThat(Reads.problems(text))
                 .containsExactly(

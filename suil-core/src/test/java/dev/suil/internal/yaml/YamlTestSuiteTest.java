@@ -27,7 +27,7 @@ import org.junit.jupiter.api.TestReporter;
 /** The YAML test suite, in the corpus {@code yaml-test-suite}. Each case gives the correct value or a known problem. */
 class YamlTestSuiteTest {
 
-    /** The library is lenient about the indentation inside brackets and quotes, as most readers of YAML are. */
+    /** The library is lenient about the indentation inside brackets and quotes, as most YAML parsers are. */
     private static final Set<String> LENIENT = Set.of("9C9N", "QB6E", "Y79Y-003");
 
     /** The allowed reasons to refuse a document that the suite considers valid. */

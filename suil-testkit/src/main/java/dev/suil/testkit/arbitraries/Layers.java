@@ -114,7 +114,10 @@ public final class Layers {
         return item.list().ofMaxSize(3).map(items -> "[" + String.join(", ", items) + "]");
     }
 
-    /** A list of named mappings. It is merged by name, with deleted and replaced items, or replaces the lower one. */
+    /**
+     * A list of named mappings. It is merged by name, possibly deleting or replacing items, or it replaces the list in
+     * the lower layer.
+     */
     private static Arbitrary<String> namedItems(int depth) {
         Arbitrary<NamedItem> item = Combinators.combine(
                         Arbitraries.of("a", "b", "c"),

@@ -18,12 +18,12 @@ import org.apache.sshd.server.SshServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node in this process: an SSH server on a free port of 127.0.0.1. It runs each command with the real
- * {@code /bin/sh}, as the user of this process.
+ * An in-process node: an SSH server on a free port of 127.0.0.1. It runs each command with the real {@code /bin/sh}, as
+ * the user of this process.
  *
- * <p>Commands start in the node's root, a temporary folder. HOME is the folder {@code home} below it. Commands do not
- * see the environment of this process. The files that suil stores on a node are below the root too. This does not
- * protect against malicious commands: each command has all rights of this process.
+ * <p>Commands start in the node's root, a temporary folder. HOME is its {@code home} subfolder. Commands do not see the
+ * environment of this process. The files that suil stores on a node are under the root too. This does not protect
+ * against malicious commands: each command has the same privileges as this process.
  */
 public final class EmbeddedNode implements AutoCloseable {
 
@@ -43,7 +43,7 @@ public final class EmbeddedNode implements AutoCloseable {
         ownRoot = builder.root == null;
         root = builder.root == null ? Files.createTempDirectory("suil-node") : builder.root.toAbsolutePath();
         Files.createDirectories(root.resolve("home"));
-        // not below the root: these files belong to the client, not to the node
+        // outside the root: these files belong to the client, not to the node
         keys = Files.createTempDirectory("suil-node-keys");
         key = keys.resolve("id_ed25519");
         knownHosts = keys.resolve("known_hosts");
@@ -83,7 +83,10 @@ public final class EmbeddedNode implements AutoCloseable {
             return this;
         }
 
-        /** Sets a variable for commands, in addition to PATH, HOME, LANG and SUIL_NODE_STATE. It can replace them. */
+        /**
+         * Sets an environment variable for commands, in addition to PATH, HOME, LANG and SUIL_NODE_STATE. It can also
+         * override them.
+         */
         public Builder environment(String name, String value) {
             environment.put(name, value);
             return this;
@@ -110,7 +113,7 @@ public final class EmbeddedNode implements AutoCloseable {
         return builder().start();
     }
 
-    /** The {@code deployment} for a node's data, which connects to this node. */
+    /** Returns the {@code deployment} settings for connecting to this node. */
     public Map<String, String> deployment() {
         Map<String, String> deployment = new LinkedHashMap<>();
         deployment.put("ssh_host", "127.0.0.1");
@@ -155,12 +158,12 @@ public final class EmbeddedNode implements AutoCloseable {
         return execs.get();
     }
 
-    /** Accepts another key, which is a line of {@code authorized_keys}. */
+    /** Authorizes another key, given as an {@code authorized_keys} line. */
     public void authorize(String publicKey) throws IOException {
         accepted.add(Keys.parse(publicKey));
     }
 
-    /** Closes all connections at once, and ends their commands. */
+    /** Closes all connections immediately and terminates their commands. */
     public void drop() {
         server.getActiveSessions().forEach(session -> session.close(true));
     }

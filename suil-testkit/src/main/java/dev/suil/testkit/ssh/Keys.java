@@ -40,7 +40,7 @@ final class Keys {
         Files.write(file, bytes.toByteArray());
     }
 
-    /** Reads a line of {@code authorized_keys}. */
+    /** Parses an {@code authorized_keys} line. */
     static PublicKey parse(String line) throws IOException {
         try {
             return AuthorizedKeyEntry.parseAuthorizedKeyEntry(line).resolvePublicKey(null, null);
@@ -49,7 +49,7 @@ final class Keys {
         }
     }
 
-    /** A line of {@code known_hosts}. */
+    /** Formats a {@code known_hosts} line. */
     static String knownHost(String host, PublicKey key) {
         return host + " " + PublicKeyEntry.toString(key) + "\n";
     }

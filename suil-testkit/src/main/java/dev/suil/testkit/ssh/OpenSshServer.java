@@ -23,8 +23,9 @@ import java.util.stream.Stream;
 
 /**
  * This machine's own {@code sshd} on a free port of 127.0.0.1, with new keys, for the user that runs the tests. It does
- * not need root. Commands run as that user, in the user's real home folder: use only harmless ones. {@code HOME} is
- * another folder: shells run the login files there for each command, and those of a developer can take seconds.
+ * not need root. Commands run as that user, in the user's real home folder, so use only harmless ones. {@code HOME}
+ * points elsewhere, because shells run the login files for each command, and a developer's login files can take
+ * seconds.
  */
 public final class OpenSshServer implements AutoCloseable {
 
@@ -52,7 +53,7 @@ public final class OpenSshServer implements AutoCloseable {
         return find("sshd");
     }
 
-    /** Searches {@code PATH}, and the {@code sbin} folders next to its folders: normal users have no sbin in it. */
+    /** Searches each {@code PATH} entry and its sibling {@code sbin} folder, which is not on a normal user's path. */
     private static Optional<Path> find(String name) {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(Path::of)
@@ -78,7 +79,7 @@ public final class OpenSshServer implements AutoCloseable {
         return server;
     }
 
-    /** The {@code deployment} for a node's data, which connects to this server. */
+    /** Returns the {@code deployment} settings for connecting to this server. */
     public Map<String, String> deployment() {
         Map<String, String> deployment = new LinkedHashMap<>();
         deployment.put("ssh_host", "127.0.0.1");
@@ -110,7 +111,7 @@ public final class OpenSshServer implements AutoCloseable {
         return folder;
     }
 
-    /** Accepts a key, which is a line of {@code authorized_keys}. */
+    /** Authorizes a key, given as an {@code authorized_keys} line. */
     public void authorize(String publicKey) throws IOException {
         Path keys = folder.resolve("authorized_keys");
         Files.writeString(keys, Files.readString(keys) + publicKey.strip() + "\n");
@@ -127,7 +128,7 @@ public final class OpenSshServer implements AutoCloseable {
         process = run();
     }
 
-    /** Makes the server show a certificate for {@code host}, signed by the key in {@code authority}. */
+    /** Makes the server present a certificate for {@code host}, signed by the key in {@code authority}. */
     public void certify(Path authority, String host) throws IOException {
         stop();
         Path key = folder.resolve("host_ed25519.pub");
@@ -136,12 +137,12 @@ public final class OpenSshServer implements AutoCloseable {
         process = run();
     }
 
-    /** Kills the processes of all connections. */
+    /** Kills the processes that serve connections. */
     public void drop() {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
     }
 
-    /** Stops the processes of all connections with SIGSTOP: the connections stay open, but nothing answers. */
+    /** Suspends the processes that serve connections with SIGSTOP. The connections stay open but stop responding. */
     public void freeze() throws IOException {
         List<String> command = new ArrayList<>(List.of("kill", "-STOP"));
         process.descendants().forEach(each -> command.add(String.valueOf(each.pid())));
@@ -205,7 +206,7 @@ public final class OpenSshServer implements AutoCloseable {
                         separation, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
             }
         }
-        // for each command, sshd closes all possible file descriptors: with a high limit, that takes long
+        // for each command, sshd closes all possible file descriptors, which is slow if the limit is high
         Process started = new ProcessBuilder(
                         "/bin/sh",
                         "-c",

@@ -22,7 +22,7 @@ import org.apache.sshd.server.forward.ForwardingFilter;
 import org.apache.sshd.server.forward.TcpForwardingFilter;
 import org.jspecify.annotations.Nullable;
 
-/** Builds MINA's server. The algorithms are listed, because MINA needs almost a second to detect them. */
+/** Builds MINA's server. The algorithms are listed explicitly, because MINA takes almost a second to detect them. */
 final class Servers {
 
     private Servers() {}
@@ -59,7 +59,7 @@ final class Servers {
         return server;
     }
 
-    /** Allows a node to be a jump host, but only to this machine, which has the other test nodes. */
+    /** Allows a node to be a jump host, but only to this machine, where the other test nodes run. */
     private static final class ToThisMachine implements TcpForwardingFilter {
 
         @Override

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** A command on an embedded node. It runs in a {@code /bin/sh} process. */
 final class ShellCommand implements Command {
 
-    /** How long to wait for the end of the output after the shell has ended: a child process may still hold it open. */
+    /** How long to wait for remaining output after the shell exits. A child process may still hold the pipe open. */
     private static final int GRACE_SECONDS = 5;
 
     private final ProcessBuilder builder;
@@ -93,7 +93,7 @@ final class ShellCommand implements Command {
         thread.start();
     }
 
-    /** Copies {@code from} to the end, even if nothing reads {@code to} now: else the sender would wait forever. */
+    /** Copies {@code from} to {@code to}, draining it even if {@code to} is closed, so the sender never hangs. */
     private static void feed(InputStream from, OutputStream to) {
         byte[] buffer = new byte[8192];
         boolean open = true;

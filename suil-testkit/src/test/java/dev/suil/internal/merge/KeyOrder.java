@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A second definition of the order of keys, independent of the merge: for each key, what the layers contribute, lowest
- * first. A deletion removes the key and its position, and a replacement keeps the position.
+ * A reference model of key order, independent of the merge code. It tracks what each layer contributes to each key,
+ * lowest layer first. A deleted key loses its position, and a replaced key keeps it.
  */
 final class KeyOrder {
 
     private KeyOrder() {}
 
-    /** The keys that the result must have at the top and, below {@code m}-keys, in every mapping, as an outline. */
+    /** Returns an outline of the expected keys, at the top level and in every mapping under an {@code m} key. */
     static String expected(List<? extends Entries<? extends Written>> layers) {
         Map<String, List<Written>> contributions = new LinkedHashMap<>();
         for (Entries<? extends Written> layer : layers) {
@@ -52,7 +52,7 @@ final class KeyOrder {
         return outline.toString();
     }
 
-    /** The same outline of the result. */
+    /** Returns an outline of the actual keys, in the same format. */
     static String of(Entries<? extends Written> merged) {
         StringBuilder outline = new StringBuilder();
         for (int i = 0; i < merged.size(); i++) {

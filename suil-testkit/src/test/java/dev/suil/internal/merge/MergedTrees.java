@@ -15,7 +15,7 @@ final class MergedTrees {
 
     private MergedTrees() {}
 
-    /** Visits every value, parents before children, and every key, as its mapping and its position. */
+    /** Visits every value, parents before children. Also visits every key, passing its mapping and index. */
     static void all(
             Entries<? extends Written> entries,
             Consumer<Written> values,
@@ -39,7 +39,7 @@ final class MergedTrees {
         }
     }
 
-    /** The tree with the location of every key and value. */
+    /** Renders the tree with the location of every key and value. */
     static String withPlaces(Entries<? extends Written> entries) {
         StringBuilder text = new StringBuilder();
         all(

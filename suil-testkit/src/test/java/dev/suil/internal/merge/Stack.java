@@ -19,7 +19,7 @@ import java.util.Objects;
 /**
  * Layers, lowest first, with the text that each was read from.
  *
- * @param texts of files that are called 0, 1, 2, ...
+ * @param texts the contents of the files, which are named 0, 1, 2, ...
  */
 record Stack(List<String> texts, List<Layer> layers) {
 

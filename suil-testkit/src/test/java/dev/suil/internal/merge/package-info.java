@@ -1,4 +1,4 @@
-/** The laws of merging, tried on generated layers. */
+/** Property tests for the merge laws, using generated layers. */
 @NullMarked
 package dev.suil.internal.merge;
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** End-to-end tests: from the files of a workspace, over SSH, to the files of a node. */
+/** End-to-end tests that apply a workspace over SSH and check the files on the node. */
 @Tag("slow")
 final class ApplyTest {
 

@@ -88,7 +88,7 @@ final class DryRunLawsTest {
             return;
         }
         List<ResourcePlanned> planned = of(dry, ResourcePlanned.class);
-        // A command may create a path that must be absent. These do not, but only the apply can know that.
+        // A command may create a path that must be absent. These commands do not, but only the apply can know that.
         List<ResourcePlanned> certain =
                 planned.stream().filter(one -> !one.undecided()).toList();
         assertThat(of(made, OperationStarted.class).stream()
@@ -222,7 +222,7 @@ final class DryRunLawsTest {
         }
     }
 
-    /** Everything below a folder: its kind, mode and content. */
+    /** Returns the type, mode and content of everything under a folder. */
     private static Map<String, String> tree(Path root) throws IOException {
         Map<String, String> tree = new TreeMap<>();
         try (Stream<Path> all = Files.walk(root)) {
@@ -238,7 +238,7 @@ final class DryRunLawsTest {
         return tree;
     }
 
-    /** The path in a resource's name: {@code /root/one: red}, {@code touch /root/one}. */
+    /** Extracts the path from a resource name such as {@code /root/one: red} or {@code touch /root/one}. */
     private static String path(Path root, String name) {
         return name.substring(name.indexOf(root.toString()) + root.toString().length() + 1)
                 .replaceFirst(": .*", "");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys that an ssh agent holds, with the real ssh-agent. */
+/** Tests agent authentication with a real ssh-agent. */
 @Timeout(60)
 @Tag("slow")
 class AgentTest {
@@ -134,7 +134,7 @@ class AgentTest {
         assertThat(process.waitFor()).as(output).isZero();
     }
 
-    /** The agent is named by the configuration: a test cannot set a variable of its own process. */
+    /** Selects the agent through the ssh configuration, because a test cannot set its own environment variables. */
     private TestSettings way() throws IOException {
         return TestSettings.of(node.deployment()).config(configuration());
     }

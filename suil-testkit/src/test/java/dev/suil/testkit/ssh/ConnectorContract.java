@@ -170,8 +170,8 @@ abstract class ConnectorContract {
                 assertThat(exec.stdout().read()).isEqualTo('u');
             }
             assertThat(connection.isOpen()).isTrue();
-            // The command reports its own end, or was killed. Either way, no process has its name any more.
-            // The pattern must not match the process that searches.
+            // The command either reports its exit or is killed. Either way, no process has its name any more. The
+            // pattern must not match the searching process itself.
             String name = gone.resolveSibling("[g]one") + "; exit";
             SshResult.run(
                             connection,

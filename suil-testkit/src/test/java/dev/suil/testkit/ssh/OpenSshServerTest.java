@@ -85,7 +85,7 @@ class OpenSshServerTest extends ConnectorContract {
     }
 
     @Test
-    void aCertificateIsForTheNameOfAHostAndNotForItsAddress() throws Exception {
+    void certificateMatchesTheHostNameNotTheAddress() throws Exception {
         Path authority = folder.resolve("ca");
         OpenSshServer.keygen(authority, "ed25519", "");
         server.certify(authority, "web.example.com");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The ssh configuration applies if the data has no value. */
+/** Tests that the ssh configuration supplies any settings missing from the node's data. */
 @Timeout(60)
 @Tag("slow")
 class SshConfigurationTest {

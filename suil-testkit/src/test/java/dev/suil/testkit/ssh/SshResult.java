@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Runs a command to its end. Reads both outputs concurrently, so that neither blocks. */
+/** Runs a command to completion. Reads both outputs concurrently, so that neither blocks. */
 final class SshResult {
 
     static final Duration LIMIT = Duration.ofSeconds(60);

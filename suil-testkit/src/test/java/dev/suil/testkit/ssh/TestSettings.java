@@ -56,7 +56,7 @@ final class TestSettings {
         return new TestSettings(host, null, null);
     }
 
-    /** The same settings with a host name from an ssh configuration. */
+    /** Uses a host name from the ssh configuration. */
     TestSettings named(String name) {
         host = name;
         port = null;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Hosts that disconnect, stop responding or refuse sessions. */
+/** Tests hosts that disconnect, stop responding or refuse sessions. */
 @Timeout(60)
 @Tag("slow")
 class UnreachableTest {
@@ -109,7 +109,7 @@ class UnreachableTest {
     }
 
     @Test
-    void aCommandBeyondTheHostsLimitOfSessionsIsRefusedAndTheConnectionStaysOpen() throws Exception {
+    void commandOverTheSessionLimitIsRefusedAndTheConnectionStaysOpen() throws Exception {
         assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start("MaxSessions 1");
                 Connection connection = connect(TestSettings.of(server.deployment()));

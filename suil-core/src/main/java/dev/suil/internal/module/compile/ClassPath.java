@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The class path for compiling the sources of a module: the application's own class path. */
+/** The class path for compiling a module's sources: the application's own class path. */
 public record ClassPath(List<Path> entries) {
 
     public ClassPath {
         entries = List.copyOf(entries);
     }
 
-    /** The class path of this process, and the location of {@code type} if it is not part of that. */
+    /** The class path of this process, and the location of {@code type} if it is not already included. */
     public static ClassPath ofProcess(Class<?> type) {
         Set<Path> entries = new LinkedHashSet<>();
         for (String property : List.of("java.class.path", "jdk.module.path")) {
@@ -39,7 +39,9 @@ public record ClassPath(List<Path> entries) {
         return new ClassPath(entries.stream().filter(Files::exists).toList());
     }
 
-    /** Changes with the names, sizes and times of the files: reading them would take longer than compiling. */
+    /**
+     * A fingerprint of the files' names, sizes and timestamps. Reading their contents would take longer than compiling.
+     */
     public String stamp() throws IOException {
         StringBuilder stamp = new StringBuilder();
         for (Path entry : entries) {
@@ -55,7 +57,7 @@ public record ClassPath(List<Path> entries) {
         return stamp.toString();
     }
 
-    /** The class path as an option of the compiler. */
+    /** The class path as a compiler argument. */
     String argument() {
         return String.join(
                 File.pathSeparator, entries.stream().map(Path::toString).toList());

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Compiles the Java sources of a module. Annotation processors do not run: compiling must not execute code.
  *
  * @param root the module's folder
- * @param shown the folder as problems show it
+ * @param shown the folder as shown in messages
  * @param sources the files, relative to the folder
  */
 public record SourceCompiler(Path root, String shown, List<String> sources) {

@@ -38,15 +38,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts data to Java objects: the configuration of a module, and the fields of a resource. It supports records,
- * lists, sets, maps, {@link Optional}, strings, numbers, booleans, enums, {@link dev.suil.resource.Mode},
- * {@link Command}, {@link Bytes}, a {@link Value} with its place, and all other types that Jackson can convert. It is
- * strict: keys without a record component and values of a wrong type are problems. It finds all of them.
+ * Converts data to Java objects: a module's configuration, and the fields of a resource. It supports records, lists,
+ * sets, maps, {@link Optional}, strings, numbers, booleans, enums, {@link dev.suil.resource.Mode}, {@link Command},
+ * {@link Bytes}, a {@link Value} with its location, and all other types that Jackson can convert. It is strict: it
+ * reports every key without a record component and every value of the wrong type.
  *
  * <p>A missing value or null becomes null, an empty list, set or map, or false. A primitive number is required.
  */
 public final class Binder {
-    /** Text that is not the name of a program, such as {@code -f /tmp/x}. The path of a program may have spaces. */
+    /** Matches text that is not a program name, such as {@code -f /tmp/x}. A program path may contain spaces. */
     private static final Pattern SHELL_LINE = Pattern.compile("^[^/\\s]+\\s|\\s(-[a-z]+|[!=]?=)\\s");
 
     private static final Pattern WHOLE_NUMBER = Pattern.compile("-?\\d{1,18}");
@@ -61,9 +61,9 @@ public final class Binder {
     /**
      * A binder for one configuration.
      *
-     * @param module the module's name, with which paths start
+     * @param module the module's name, used as the first path segment
      * @param reveal returns the string to use for a secret
-     * @param confidential whether that string is the plain text; if so, messages of other code are not shown
+     * @param confidential whether that string is the plain text; if so, messages from other code are not shown
      * @param problems receives the problems
      */
     public Binder(String module, Function<Secret, String> reveal, boolean confidential, Problems problems) {
@@ -100,7 +100,7 @@ public final class Binder {
         return problems.list().size() > before ? Optional.empty() : Optional.ofNullable((C) bound);
     }
 
-    /** Converts a value. The result is null also if there is a problem. */
+    /** Converts a value. A null result can also mean that a problem was reported. */
     public @Nullable Object value(@Nullable Value written, Type type, KeyPath path, Origin place) {
         Class<?> raw = raw(type);
         Value value = written == null || !rendered ? written : shaped(written, raw);
@@ -138,7 +138,7 @@ public final class Binder {
                 .orElseGet(() -> wrong(value, path, raw, Messages.text("Binder.valid", raw.getSimpleName())));
     }
 
-    /** Whether a template left a list or a mapping empty. An empty list that is written as one is a value. */
+    /** Whether a template left a list or a mapping empty. An explicit empty list counts as a value. */
     private boolean isLeftEmpty(Value value, Class<?> raw) {
         return rendered
                 && value instanceof Scalar scalar
@@ -280,7 +280,10 @@ public final class Binder {
                 : Object.class;
     }
 
-    /** Empty if Jackson cannot convert the value. Its message is not shown, because it may contain the value. */
+    /**
+     * Converts the value with Jackson, or returns empty if that fails. Jackson's message is not shown, because it may
+     * contain the value.
+     */
     private static Optional<Object> byJackson(@Nullable Object plain, Type type) {
         try {
             return Optional.ofNullable(Jackson.MAPPER.convertValue(plain, Jackson.MAPPER.constructType(type)));
@@ -304,7 +307,7 @@ public final class Binder {
         return value;
     }
 
-    /** Lines of {@code NAME=value} as a mapping; any other value is returned unchanged. */
+    /** Converts {@code NAME=value} lines to a mapping. Any other value is returned unchanged. */
     private static Value variables(Value value) {
         Map<String, Value> variables = new LinkedHashMap<>();
         for (Value line : value instanceof Sequence sequence ? sequence.items() : List.of(value)) {
@@ -320,7 +323,7 @@ public final class Binder {
         return new Mapping(entries.build(), value.origin());
     }
 
-    /** The problem that a field of {@code type} does not accept a value. */
+    /** Creates the problem for a value that a field of the given {@code type} does not accept. */
     private static Problem notRendered(Value value, KeyPath path, Class<?> type, boolean confidential) {
         String field = path.segments().get(path.segments().size() - 1);
         String not = value instanceof Scalar scalar && !confidential

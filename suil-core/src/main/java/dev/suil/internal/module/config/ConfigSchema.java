@@ -32,8 +32,8 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code schema.yaml} of a module: a JSON Schema 2020-12 of its configuration. References to other files are never
- * followed. Thread-safe.
+ * The {@code schema.yaml} of a module: a JSON Schema (2020-12) for its configuration. References to other files are
+ * never followed. Thread-safe.
  */
 public final class ConfigSchema {
 
@@ -54,8 +54,8 @@ public final class ConfigSchema {
     /**
      * Reads a schema.
      *
-     * @param file the file as problems show it
-     * @return empty if the schema is invalid, which is then a problem
+     * @param file the file as shown in messages
+     * @return empty if the schema is invalid; the errors are reported
      */
     public static Optional<ConfigSchema> read(String module, byte[] bytes, String file, Problems problems) {
         ReadFile read = YamlReader.readPlain(bytes, file);
@@ -103,8 +103,8 @@ public final class ConfigSchema {
     }
 
     /**
-     * {@code configuration} as templates see it: a key that the schema knows is never missing there. Without a value in
-     * the data it has the {@code default} of the schema, or is null.
+     * Returns {@code configuration} as templates see it, with every key that the schema defines. A key that the data
+     * does not set gets the schema's {@code default}, or null.
      */
     public Map<String, @Nullable Object> completed(Map<String, @Nullable Object> configuration) {
         return new SchemaDefaults(new Subschemas(tree)).completed(configuration);
@@ -118,7 +118,7 @@ public final class ConfigSchema {
 
     /**
      * Converts the words yes, no, on and off to booleans if a schema requires a boolean, for validation and for JSON
-     * output. If the schema also allows a string, the word stays.
+     * output. If the schema also allows a string, the word is left unchanged.
      *
      * @param parts the schema
      */
@@ -172,13 +172,13 @@ public final class ConfigSchema {
     }
 
     /**
-     * Finds invalid regular expressions and references in a schema, for which the library reports no place.
+     * Finds invalid regular expressions and references in a schema, for which the library reports no location.
      *
      * @param tree the schema as JSON
      */
     private record SchemaFlaws(JsonNode tree) {
 
-        /** The problems of {@code schema}, which the library rejected with {@code e}. */
+        /** The problems found in {@code schema}, which the library rejected with {@code e}. */
         List<Problem> of(Mapping schema, SchemaException e) {
             List<Problem> problems = new ArrayList<>();
             look(schema, KeyPath.ROOT, problems);

@@ -92,7 +92,10 @@ public record RecordBinding(Binder binder, Class<?> type, Mapping mapping, KeyPa
         return constructor;
     }
 
-    /** Reports why the record's constructor refused. Its message may contain a value, even a secret. */
+    /**
+     * Reports why the record's constructor rejected the values. The exception's message may contain a value, even a
+     * secret.
+     */
     private void refused(@Nullable Throwable cause) {
         String message = cause == null || cause.getMessage() == null || binder.confidential()
                 ? Messages.text("RecordBinding.invalidValues", type.getSimpleName())

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Converts single values to Java. A string stays as it was written: {@code 1.10} does not become {@code 1.1}. */
+/** Converts scalars to Java. A string is preserved as written: {@code 1.10} does not become {@code 1.1}. */
 final class Scalars {
 
     private static final Map<Class<?>, Function<BigInteger, Object>> WHOLE = Map.of(
@@ -43,7 +43,7 @@ final class Scalars {
                 || type.isEnum();
     }
 
-    /** What {@code type} accepts, with an article, for messages. */
+    /** Describes the values that {@code type} accepts, for messages. Includes the article ("a" or "an"). */
     String wanted(Class<?> type) {
         if (isBoolean(type)) {
             return Messages.text("Scalars.yesNo");

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Adds the keys that a schema knows to plain values. See {@link ConfigSchema#completed}. */
+/** Fills in missing keys that a schema defines. See {@link ConfigSchema#completed}. */
 record SchemaDefaults(Subschemas parts) {
 
     Map<String, @Nullable Object> completed(Map<String, @Nullable Object> configuration) {

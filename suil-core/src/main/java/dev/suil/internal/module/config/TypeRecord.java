@@ -55,7 +55,7 @@ public final class TypeRecord {
         return new TypeRecord(type.getName(), type.getClassLoader());
     }
 
-    /** The types that are part of suil, and those of other jars on its class path. */
+    /** The built-in types, and those from other jars on suil's class path. */
     public static List<TypeRecord> installed() {
         ClassLoader loader = ResourceType.class.getClassLoader();
         Set<String> names = new LinkedHashSet<>();
@@ -103,7 +103,7 @@ public final class TypeRecord {
         return description == null ? "" : description.value();
     }
 
-    /** The fields without the key itself. */
+    /** The fields, excluding the key that names the type. */
     public List<RecordField> fields() {
         return components().subList(1, components().size());
     }
@@ -145,10 +145,10 @@ public final class TypeRecord {
     /**
      * The records that an item declares; none if there are problems.
      *
-     * @param about the value of the key that is the type's name
+     * @param about the value of the key that names the type
      * @param given the other fields
      * @param path the path of the item
-     * @param place the place of the item
+     * @param place the location of the item
      */
     public List<ResourceType> bind(
             Value about,
@@ -195,7 +195,7 @@ public final class TypeRecord {
         return records;
     }
 
-    /** The problem that a required field has no value. */
+    /** Creates the problem for a required field that has no value. */
     public Problem missing(RecordField field, @Nullable Origin place, KeyPath path) {
         return Problem.of(
                         ProblemCode.MODULE_RESOURCE,
@@ -227,7 +227,7 @@ public final class TypeRecord {
     /**
      * How a record is created.
      *
-     * @param parts for each component the name of its field, or its own shape if it is a record of fields itself
+     * @param parts each component's field name, or its shape if it is a nested record of fields
      */
     private record Shape(Constructor<?> constructor, List<Object> parts) {
 

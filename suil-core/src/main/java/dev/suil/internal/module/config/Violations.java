@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the errors of the schema validator to problems, in the order of the files. If a value fits none of several
- * alternatives of a schema, it reports the errors of the alternative that the user probably meant.
+ * Converts schema validation errors to problems, in file order. If a value matches none of a schema's alternatives,
+ * only the errors for the most likely alternative are reported.
  *
  * @param data the validated data
  * @param above the path of the data
@@ -86,7 +86,10 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
         return null;
     }
 
-    /** The problems of one choice, by alternatives. Violations outside of a choice count as one alternative. */
+    /**
+     * Returns the problems for one choice, given the violations for each alternative. Violations outside a choice count
+     * as one alternative.
+     */
     private static List<Problem> chosen(Collection<List<Violation>> alternatives) {
         int top = alternatives.stream()
                 .flatMap(List::stream)
@@ -107,7 +110,10 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
         return List.of(Problem.of(first.code(), first.place(), message).withPath(first.path()));
     }
 
-    /** The alternatives that were probably meant: with errors only inside the value, or else of its type. */
+    /**
+     * The alternatives that the user probably meant: those with only nested errors, or else those that match the
+     * value's type.
+     */
     private static List<List<Violation>> meant(Collection<List<Violation>> alternatives, int top) {
         List<Predicate<Violation>> farFromIt =
                 List.of(one -> one.depth() == top, one -> one.depth() == top && one.isOfType());
@@ -123,7 +129,7 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
     }
 
     /**
-     * An error of the validator, as a problem.
+     * Converts one validation error to a problem.
      *
      * @param data the validated data
      * @param above the path of the data
@@ -131,12 +137,15 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
      */
     private record Violation(Error error, Value data, KeyPath above, JsonNode schema) {
 
-        /** Whether it concerns the content of a secret, which is unknown here. */
+        /** Whether the error concerns the content of a secret, which is unknown here. */
         boolean isOfUnknownText() {
             return at(data, error.getInstanceLocation()) instanceof Secret && !isOfType();
         }
 
-        /** Whether it only says that no alternative fits. The errors of each alternative are reported separately. */
+        /**
+         * Whether the error only says that no alternative matches. The errors for each alternative are reported
+         * separately.
+         */
         boolean isOfNoAlternative() {
             return error.getKeyword().equals("oneOf") && "0".equals(error.getArguments()[0]);
         }
@@ -145,7 +154,7 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
             return error.getKeyword().equals("type");
         }
 
-        /** How deep in the data the value is. */
+        /** The value's nesting depth in the data. */
         int depth() {
             return error.getInstanceLocation().getNameCount();
         }

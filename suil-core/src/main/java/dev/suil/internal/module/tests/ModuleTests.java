@@ -53,7 +53,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the tests in {@code tests/*.yaml} of a module. */
+/** Runs a module's tests from {@code tests/*.yaml}. */
 public final class ModuleTests {
 
     private final ModuleHomes.Home home;
@@ -69,16 +69,15 @@ public final class ModuleTests {
     /**
      * Runs the tests of the module {@code name}.
      *
-     * @param update whether to write golden files instead of comparing with them; those of a module from a repository
-     *     are never written
+     * @param update whether to write golden files instead of comparing with them; ignored for modules from a repository
      * @return the results in order; none if the module has no tests or no code
-     * @throws SuilException if the module or a test file is wrong
+     * @throws SuilException if the module or a test file is invalid
      */
     public static List<TestResult> run(Path workspace, Path cache, String name, boolean update) {
         return run(ModuleHomes.read(workspace, cache), name, update);
     }
 
-    /** The same for a module in {@code homes}. */
+    /** Runs the tests of a module in {@code homes}. */
     public static List<TestResult> run(ModuleHomes homes, String name, boolean update) {
         Problems problems = new Problems();
         Optional<ModuleHomes.Home> home = homes.find(name, problems);
@@ -179,7 +178,7 @@ public final class ModuleTests {
         Problems found = new Problems();
         Mapping configuration = configuration(test, found);
         if (!found.isEmpty()) {
-            // a mistake in the test file is not a result of the module
+            // a mistake in the test file does not count as module output
             found.list().stream()
                     .filter(problem -> problem.code() == ProblemCode.MODULE_TEST)
                     .forEach(problems::add);
@@ -215,7 +214,7 @@ public final class ModuleTests {
         return module.assuming(named).declare(configuration, Secret::digest, node, test.force());
     }
 
-    /** Reports the facts of the test that the module does not name. */
+    /** Reports facts that the test sets but the module does not declare. */
     private void unknownFacts(TestCase test, Mapping configuration, Problems problems) {
         Set<String> known = module.facts(configuration, test.node()).keySet();
         TestCase.unknown(test.facts().entries(), List.copyOf(known), KeyPath.of(test.name(), "facts"), problems);
@@ -226,7 +225,7 @@ public final class ModuleTests {
         return new StubFacts(test.state(), KeyPath.of(test.name(), "state"), problems).facts(asked, applied);
     }
 
-    /** The configuration: the module's own data, its data for the OS, and on top the {@code config} of the case. */
+    /** Merges the module's own data, its OS data and the test case's {@code config}, in that order. */
     private Mapping configuration(TestCase test, Problems found) throws IOException {
         Merged merged = Merged.nothing();
         for (Path file : files(home.folder().resolve("data"))) {
@@ -283,9 +282,9 @@ public final class ModuleTests {
     }
 
     /**
-     * The golden file of a test file, with a section for each case. Cases without {@code want} are compared with it.
+     * The golden file for a test file, with a section for each case. Cases without {@code want} are compared with it.
      *
-     * @param plans by the name of the case
+     * @param plans the plans by test case name
      */
     private record Golden(Path file, Map<String, String> plans) {
 

@@ -41,7 +41,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The facts of a node that does not exist. The test case states them; everything else is absent on the node. */
+/** The facts for a simulated node. Anything that the test case does not specify is absent from the node. */
 final class StubFacts {
 
     private static final List<String> OWN = List.of("from", "outputs");
@@ -61,7 +61,7 @@ final class StubFacts {
     }
 
     /**
-     * The answers of the node.
+     * Returns the simulated node's facts.
      *
      * @param wanted the facts that are asked for
      * @param resources the resources that were applied, if the case says {@code from: applied}
@@ -89,8 +89,8 @@ final class StubFacts {
 
     /** The state of an empty node after everything was applied. */
     private static Facts applied(Facts nothing, List<DeclaredResource> resources) {
-        // After a package is installed, any file may exist. Those that no resource has then changed are missing, so a
-        // second apply creates what the resources declare.
+        // After a package is installed, any file may exist. Files that no resource has changed then count as missing,
+        // so a second apply creates what the resources declare.
         return appliedOnce(appliedOnce(nothing, resources), resources);
     }
 
@@ -131,7 +131,7 @@ final class StubFacts {
         }
     }
 
-    @SuppressWarnings("unchecked") // the key of a fact belongs to the source of the fact
+    @SuppressWarnings("unchecked") // a fact's key type matches its source
     private static <K> K key(Fact<?, ?> fact) {
         return (K) fact.key();
     }
@@ -235,7 +235,7 @@ final class StubFacts {
     }
 
     /**
-     * Reads the answers of a fact source from a test, by the components of their record. It uses reflection, so that it
+     * Reads the answers of a fact source from a test, using their record components. It uses reflection, so that it
      * also works for sources in jars. The answers only have to be booleans, strings or records.
      *
      * @param type the type of the answers
@@ -263,7 +263,7 @@ final class StubFacts {
             return new AnswerShape(type);
         }
 
-        /** The name of a key in tests: the key itself, or its first part. */
+        /** The name that tests use for a key: the key itself, or its first part. */
         static String name(Object key) {
             if (key instanceof Collection<?> words) {
                 return words.stream().map(String::valueOf).collect(Collectors.joining(" "));

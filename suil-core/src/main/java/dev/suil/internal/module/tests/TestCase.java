@@ -26,13 +26,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One case of a test file.
+ * One case in a test file.
  *
  * @param config the configuration on top of the module's own data; may be empty
  * @param node what the module can read about the node
- * @param facts facts of the host, by the names that the module gives them; the others follow from the state
+ * @param facts host facts, by the names that the module gives them; the others are derived from the state
  * @param force whether to plan operations even if the state is already correct
- * @param state the state of the node; empty if nothing exists on it
+ * @param state the node's state; empty if nothing exists on it
  * @param want the expected result; null if it is in a golden file
  */
 record TestCase(

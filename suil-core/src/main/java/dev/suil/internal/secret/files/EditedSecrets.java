@@ -24,10 +24,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file in plain text, for an editor. Each secret is written as {@code !SECRET} and a YAML string. After editing,
- * changed secrets are encrypted again. A secret with the same text keeps its ciphertext, even if it was moved. A secret
- * that no key can decrypt, or that is not text, stays {@code !ENC[...]} in the editor too. This object contains plain
- * texts, so discard it soon.
+ * A file decrypted for editing. Each secret is written as {@code !SECRET} and a YAML string. After editing, changed
+ * secrets are encrypted again. A secret with the same text keeps its ciphertext, even if it was moved. A secret that no
+ * key can decrypt, or that is not text, stays {@code !ENC[...]} in the editor too. This object contains plaintext
+ * values, so discard it soon.
  */
 public final class EditedSecrets {
 
@@ -49,10 +49,10 @@ public final class EditedSecrets {
     }
 
     /**
-     * The result of encrypting an edited text.
+     * The result of encrypting the edited text.
      *
      * @param bytes the new content of the file
-     * @param encrypted how many secrets are new or have another text
+     * @param encrypted how many secrets are new or changed
      * @param kept how many secrets did not change
      */
     public record Encrypted(byte[] bytes, int encrypted, int kept) {
@@ -69,9 +69,9 @@ public final class EditedSecrets {
     }
 
     /**
-     * Decrypts the secrets of a file.
+     * Decrypts the secrets in a file.
      *
-     * @throws SuilException if the file is wrong
+     * @throws SuilException if the file is invalid
      */
     public static EditedSecrets open(SecretFile file, Identities identities) {
         if (!file.problems().isEmpty()) {
@@ -117,7 +117,7 @@ public final class EditedSecrets {
         });
     }
 
-    /** Whether a block can be written there: not inside brackets, and only if nothing follows on the line. */
+    /** Whether a block scalar can replace {@code span}. The span must be outside brackets and last on its line. */
     private static boolean hasLineToItself(String text, SecretSpan span) {
         int end = span.to();
         while (end < text.length() && (text.charAt(end) == ' ' || text.charAt(end) == '\t')) {
@@ -128,7 +128,7 @@ public final class EditedSecrets {
                 && (end == text.length() || text.charAt(end) == '\n' || text.charAt(end) == '\r');
     }
 
-    /** Two more than the column of the key or value that the line starts with. */
+    /** The block indentation: two columns past the first key or value on the line. */
     private static int indent(String text, int at) {
         int start = Math.max(text.lastIndexOf('\n', at - 1), text.lastIndexOf('\r', at - 1)) + 1;
         int column = start;
@@ -151,7 +151,7 @@ public final class EditedSecrets {
                 && read.spans().stream().map(EditedSecrets::text).toList().equals(expected);
     }
 
-    /** The text of a secret; for one that stays encrypted its path, which is enough to compare two files. */
+    /** Returns a secret's text, or its path if it stays encrypted. The path is enough to compare two files. */
     private static String text(SecretSpan span) {
         return span instanceof SecretSpan.Plain plainSpan ? plainSpan.text() : String.valueOf(span.path());
     }
@@ -169,7 +169,7 @@ public final class EditedSecrets {
     /**
      * Encrypts the values that are marked as secrets in {@code edited}.
      *
-     * @throws SuilException if the edited text is wrong; places are those in {@code edited}
+     * @throws SuilException if the edited text is invalid; locations refer to {@code edited}
      */
     public Encrypted encrypt(String edited, Recipients recipients) {
         ReadSecrets read = YamlReader.readSecrets(edited.getBytes(StandardCharsets.UTF_8), file.name());
@@ -201,7 +201,7 @@ public final class EditedSecrets {
         return new Encrypted(file.encode(text.toString()), encrypted, kept);
     }
 
-    /** For each unchanged secret the original one: at the same path if possible, otherwise anywhere in the file. */
+    /** Maps each unchanged secret to its original, preferring one at the same path over one elsewhere in the file. */
     private Map<SecretSpan.Plain, Opened> unchanged(List<SecretSpan> spans) {
         List<Opened> left = new ArrayList<>(opened);
         Map<SecretSpan.Plain, Opened> same = new HashMap<>();
@@ -228,7 +228,7 @@ public final class EditedSecrets {
         return null;
     }
 
-    /** Messages quote invalid YAML, which may contain a secret. */
+    /** Redacts the problems, because their messages quote invalid YAML that may contain a secret. */
     private List<Problem> redacted(List<Problem> problems) {
         List<String> texts = new ArrayList<>();
         opened.forEach(secret -> {
@@ -251,13 +251,14 @@ public final class EditedSecrets {
     /**
      * Replaces the file with a result.
      *
-     * @throws IOException if the file cannot be written, or if another process changed it; then it stays as it is
+     * @throws IOException if the file cannot be written, or if another process changed it; the file is then left
+     *     unchanged
      */
     public void write(Encrypted result) throws IOException {
         Replacements.put(List.of(file), List.of(result.bytes()));
     }
 
-    /** Never contains the text, which has secrets. */
+    /** Omits the text, because it contains secrets. */
     @Override
     public String toString() {
         return file.name() + ": " + opened.size() + " secrets";

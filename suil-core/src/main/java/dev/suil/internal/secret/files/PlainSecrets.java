@@ -19,14 +19,14 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds strings that look like secrets and are not encrypted: by the last word of their key, or by their own form. */
+/** Finds unencrypted strings that look like secrets, based on their format or the last word of their key. */
 public final class PlainSecrets {
 
     private static final Set<String> WORDS =
             Set.of("password", "passwd", "passphrase", "secret", "token", "apikey", "credential", "credentials");
     private static final Set<String> KEYS = Set.of("private", "secret", "api", "access", "encryption", "signing");
 
-    /** Keys and tokens that can be recognized by their form. */
+    /** Keys and tokens that can be recognized by their format. */
     private static final Pattern FORM = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----|AGE-SECRET-KEY-1"
             + "|\\b(?:ghp|gho|ghs|ghu|glpat|github_pat|xox[abprs]|sk_live|rk_live)[_-][A-Za-z0-9_-]{12,}"
             + "|\\bAKIA[0-9A-Z]{16}\\b"
@@ -44,7 +44,7 @@ public final class PlainSecrets {
         return List.copyOf(search.found);
     }
 
-    /** Finds the starts of keys and tokens that can be recognized by their form. */
+    /** Finds the starts of keys and tokens that can be recognized by their format. */
     public static Matcher tokens(String text) {
         return FORM.matcher(text);
     }
@@ -105,7 +105,10 @@ public final class PlainSecrets {
         }
     }
 
-    /** Whether it can be a secret: not a yes or no, empty, a path, a template, or the mark of a locked account. */
+    /**
+     * Whether {@code text} could be a secret. Excludes booleans, empty strings, paths, templates and locked-account
+     * markers.
+     */
     private static boolean isText(String text) {
         return !text.isBlank()
                 && !text.startsWith("/")

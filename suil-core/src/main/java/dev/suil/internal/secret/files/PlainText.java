@@ -3,12 +3,12 @@ package dev.suil.internal.secret.files;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Writes plain text as YAML that people can edit: as a block if it has several lines, otherwise in quotes. */
+/** Writes plain text as YAML that people can edit: as a block if it is multiline, otherwise in quotes. */
 final class PlainText {
 
     private PlainText() {}
 
-    /** In quotes, on one line. */
+    /** Formats {@code text} as a quoted, single-line string. */
     static String quoted(String text) {
         boolean awkward = text.indexOf('"') >= 0 || text.indexOf('\\') >= 0;
         if (awkward && text.indexOf('\'') < 0 && text.codePoints().allMatch(PlainText::isPrintable)) {
@@ -35,7 +35,7 @@ final class PlainText {
     }
 
     /**
-     * As a block of lines, each indented by {@code indent} spaces.
+     * Formats {@code text} as a block scalar indented by {@code indent} spaces.
      *
      * @return null if the text has only one line, or if a block would not keep every byte of it
      */
@@ -61,7 +61,7 @@ final class PlainText {
         return c == '\t' || isPrintable(c);
     }
 
-    /** Whether YAML can contain the character without escaping it. Line ends of any kind are excluded. */
+    /** Whether YAML can contain the character without escaping it. Line endings of any kind are excluded. */
     private static boolean isPrintable(int c) {
         return (c >= ' ' && c <= '~')
                 || (c >= 0xA0 && c <= 0xD7FF && c != 0x2028 && c != 0x2029)

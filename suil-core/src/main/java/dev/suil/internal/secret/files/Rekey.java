@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Encrypts every secret of a workspace again, for other recipients. Secrets with the same ciphertext get the same new
- * one. Each secret is written on one line; nothing else in a file changes. Nothing is written before {@link #write}.
+ * Re-encrypts every secret in a workspace for new recipients. Secrets with the same ciphertext get the same new one.
+ * Each secret is written on one line; nothing else in a file changes. Nothing is written before {@link #write}.
  */
 public final class Rekey {
 
@@ -31,9 +31,9 @@ public final class Rekey {
     }
 
     /**
-     * Decrypts all secrets of {@code found} and encrypts them again.
+     * Decrypts all secrets in {@code found} and encrypts them again.
      *
-     * @throws SuilException if a file is wrong or a secret cannot be decrypted, with all problems
+     * @throws SuilException if a file is invalid or a secret cannot be decrypted, with all problems
      */
     public static Rekey of(SecretFiles found, Identities identities, Recipients recipients) {
         List<SecretFile> files = found.files().stream()
@@ -50,12 +50,12 @@ public final class Rekey {
         return new Rekey(files, renewed);
     }
 
-    /** The files that have secrets, in the order of their names. */
+    /** The files that have secrets, sorted by name. */
     public List<SecretFile> files() {
         return files;
     }
 
-    /** Whether a key of {@code identities} can decrypt the new secrets. */
+    /** Whether a key in {@code identities} can decrypt the new secrets. */
     public boolean opensWith(Identities identities) {
         return renewed.isEmpty() || identities.opens(renewed.values().iterator().next());
     }

@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * New content for a file, written to a temporary file next to it, so that the file always has the old or the new
- * content, and never a part of one. Owner, group and mode stay. Closing deletes the temporary file if it was not used.
+ * Replaces a file atomically, using a temporary file next to it. Owner, group and mode are preserved. Closing deletes
+ * the temporary file if it was not used.
  */
 final class Replacement implements AutoCloseable {
 
@@ -36,7 +36,7 @@ final class Replacement implements AutoCloseable {
         this.beside = beside;
     }
 
-    /** Whether {@code name} is a temporary file of a process that ended before it could replace the file. */
+    /** Whether {@code name} is a temporary file left by a process that ended before it could replace the file. */
     static boolean isLeftover(String name) {
         return LEFTOVER.matcher(name).matches();
     }

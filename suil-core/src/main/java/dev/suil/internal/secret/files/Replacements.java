@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Replaces the content of several files: of all of them, or of none. */
+/** Replaces the content of several files. Either all are replaced or none is. */
 final class Replacements {
 
     private Replacements() {}
 
     /**
      * Replaces the content of files. All new content is on the disk before the first file is replaced, so that all
-     * files change within a moment. If one cannot be replaced, those before it are restored.
+     * files change at almost the same time. If one cannot be replaced, those before it are restored.
      *
      * @throws ChangedMeanwhileException if another process changed a file after it was read; then none is replaced
      * @throws IOException if a file cannot be written; then none is replaced
@@ -21,7 +21,7 @@ final class Replacements {
         put(files, contents, () -> {});
     }
 
-    /** A step for tests, right before the files are replaced. */
+    /** A test hook that runs just before the files are replaced. */
     interface Before {
         void run() throws IOException;
     }

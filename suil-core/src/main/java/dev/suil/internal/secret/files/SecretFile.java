@@ -54,12 +54,12 @@ public final class SecretFile {
         return name;
     }
 
-    /** The file's path, without links. */
+    /** The file's path, with links resolved. */
     Path path() {
         return path;
     }
 
-    /** The secrets, in the order of the file. */
+    /** The secrets, in file order. */
     public List<SecretSpan> spans() {
         return read.spans();
     }

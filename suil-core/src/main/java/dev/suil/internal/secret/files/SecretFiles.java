@@ -23,13 +23,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The files of a workspace that may contain secrets: all files below {@code data/}, and the YAML files of modules. The
- * folders {@code files/} and {@code templates/} of a module are left out, because hosts get their content as it is.
+ * The workspace files that may contain secrets: all files under {@code data/}, and the YAML files in modules. The
+ * folders {@code files/} and {@code templates/} of a module are left out, because hosts get their content unchanged.
  * Hidden files and folders, Markdown, Nix trees in modules and {@code data/recipients.txt} are left out too.
  *
  * @param files by name
- * @param problems the files that cannot be read, and all problems of the others
- * @param leftovers temporary files of writes that were interrupted; their secrets are encrypted, and nothing needs them
+ * @param problems the files that cannot be read, and all problems in the other files
+ * @param leftovers temporary files left by interrupted writes; their secrets are encrypted, and nothing needs them
  */
 public record SecretFiles(List<SecretFile> files, List<Problem> problems, List<String> leftovers) {
 
@@ -61,7 +61,7 @@ public record SecretFiles(List<SecretFile> files, List<Problem> problems, List<S
         return new SecretFiles(files, problems, walk.leftovers);
     }
 
-    /** The problems of secrets that cannot be decrypted, at each place. This decrypts the secrets completely. */
+    /** Fully decrypts the secrets, and returns a problem for each location where that fails. */
     public List<Problem> check(Identities identities) {
         return Secrets.checkWhole(
                 files.stream()

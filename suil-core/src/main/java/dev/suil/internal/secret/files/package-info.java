@@ -1,5 +1,5 @@
 /**
- * The secrets in the files of a workspace. {@link dev.suil.internal.secret.files.SecretFiles} finds them.
+ * Handles secrets in workspace files. {@link dev.suil.internal.secret.files.SecretFiles} finds them.
  * {@link dev.suil.internal.secret.files.SecretFile} replaces them and changes nothing else.
  * {@link dev.suil.internal.secret.files.Rekey} does this for all files or none,
  * {@link dev.suil.internal.secret.files.EditedSecrets} for one file that is edited in plain text.

@@ -197,7 +197,7 @@ class BinderTest {
     }
 
     @Test
-    void errorOfARecordIsReportedAtItsMapping() {
+    void recordErrorIsReportedAtItsMapping() {
         bind("low: 2\nhigh: 1", Checked.class);
 
         assertThat(problems.list())
@@ -206,7 +206,7 @@ class BinderTest {
     }
 
     @Test
-    void errorOfARecordIsHiddenIfItMayContainASecret() {
+    void recordErrorIsHiddenIfItMayContainASecret() {
         new Binder("m", secret -> "hunter2", true, problems).bind(configuration("low: 2\nhigh: 1"), Checked.class);
 
         assertThat(problems.list()).extracting(Problem::message).containsExactly("Checked rejects these values");

@@ -95,7 +95,7 @@ final class RekeyTest {
         SecretFile second = site.file("data/b.yaml", "a: " + site.secret("two") + "\n");
         SecretFile first = SecretFile.read(folder.resolve("data/a.yaml"), "data/a.yaml");
         byte[] before = first.bytes();
-        // Between the check and the renaming, the second file becomes a folder with something in it.
+        // Between the check and the rename, the second file becomes a non-empty folder.
         assertThatThrownBy(() ->
                         Replacements.put(List.of(first, second), List.of(new byte[] {'x'}, new byte[] {'y'}), () -> {
                             Files.delete(second.path());

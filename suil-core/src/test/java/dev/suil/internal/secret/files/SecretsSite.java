@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** Files with secrets, and the key that opens them. */
+/** Files with secrets, and the key that decrypts them. */
 record SecretsSite(Path root, Age.NewKey key) {
 
     static SecretsSite in(Path root) {
@@ -26,7 +26,7 @@ record SecretsSite(Path root, Age.NewKey key) {
         return Identities.parse(key.identity());
     }
 
-    /** {@code !ENC[...]}. */
+    /** Encrypts {@code plain} as an {@code !ENC[...]} value. */
     String secret(String plain) {
         return EncryptedValue.write(Age.encrypt(plain.getBytes(StandardCharsets.UTF_8), recipients()));
     }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of updating the modules from repositories to their newest versions.
+ * The result of updating Git modules to their newest versions.
  *
  * @param moved the modules that have a new version in {@code modules.yaml}
  * @param problems the errors that prevented the update
@@ -39,11 +39,12 @@ public record AutoUpdate(List<Moved> moved, List<Problem> problems) {
     public record Moved(String name, String from, String to, String commit) {}
 
     /**
-     * Changes each version that is a tag to the highest tag by semantic version, and also its pinned commit.
-     * Pre-releases count only for a module that already uses one. If a repository cannot be read, nothing is written.
+     * Updates each tagged module to the tag with the highest semantic version, and updates its pinned commit.
+     * Pre-releases are considered only if the module already uses one. If a repository cannot be read, nothing is
+     * written.
      *
      * @param environment the environment variables for git
-     * @throws SuilException if {@code modules.yaml} is wrong, or cannot be edited
+     * @throws SuilException if {@code modules.yaml} is invalid or cannot be edited
      */
     public static AutoUpdate of(Path workspace, Map<String, String> environment) {
         ModulesFile file = ModulesFile.read(workspace);
@@ -93,7 +94,7 @@ public record AutoUpdate(List<Moved> moved, List<Problem> problems) {
         }
     }
 
-    /** The tag to update to; empty if there is none above {@code current}. */
+    /** The tag to update to; empty if none is newer than {@code current}. */
     static Optional<String> highest(String current, Remote remote) {
         Optional<SemanticVersion> now = SemanticVersion.parse(current);
         boolean releasesOnly = now.isEmpty() || now.get().isRelease();

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One version of a repository in the cache. Its folder appears in one step, so two installations at once do not
+ * One version of a repository in the cache. Its folder is created atomically, so concurrent installations do not
  * conflict.
  *
  * @param cache suil's cache folder
@@ -94,7 +94,7 @@ record Checkout(GitProgram git, Path cache, ModuleSource.Git source) {
         try {
             git.run(made, "fetch", "-q", "--no-tags", "--depth=1", "origin", commit);
         } catch (GitException e) {
-            // not every server allows the fetch of a single commit
+            // not every server allows fetching a single commit
             git.run(made, "fetch", "-q", "origin", "+refs/heads/*:refs/remotes/origin/*", "+refs/tags/*:refs/tags/*");
         }
         try {

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The {@code git} program of this machine, with the configuration and credentials of the user. It cannot ask for input,
- * run hooks, or use protocols other than https, ssh, git and file.
+ * Runs the local {@code git} program with the user's configuration and credentials. It cannot ask for input, run hooks,
+ * or use protocols other than https, ssh, git and file.
  *
  * @param environment its environment variables
  */
@@ -41,7 +41,7 @@ record GitProgram(Map<String, String> environment) {
             "GIT_SHALLOW_FILE",
             "GIT_CONFIG_PARAMETERS");
 
-    /** Thrown if git fails. The message is the last message of git. */
+    /** Thrown if git fails. The message is the last one that git printed. */
     static final class GitException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -50,14 +50,17 @@ record GitProgram(Map<String, String> environment) {
         }
     }
 
-    /** Runs git and returns its output. If it fails, the exception has its message, without passwords in addresses. */
+    /**
+     * Runs git and returns its output. On failure, the exception contains git's message, with passwords removed from
+     * URLs.
+     */
     String run(Path folder, String... arguments) throws GitException {
         return runOver(PROTOCOLS + ":file", folder, arguments);
     }
 
     /**
-     * Fetches the submodules of a repository. The repository chooses their addresses, so a folder on this machine is
-     * not allowed: it could be a private repository.
+     * Fetches a repository's submodules. The repository controls their URLs, so local paths are not allowed: they could
+     * point to a private repository.
      */
     void fetchSubmodules(Path folder) throws GitException {
         runOver(PROTOCOLS, folder, "submodule", "--quiet", "update", "--init", "--recursive");
@@ -160,7 +163,7 @@ record GitProgram(Map<String, String> environment) {
         return withoutPassword(before + lines.get(fatal).replaceFirst("^(fatal|error): ", ""));
     }
 
-    /** Removes user name and password from addresses, and control characters. */
+    /** Removes user names and passwords from URLs, and replaces control characters with spaces. */
     static String withoutPassword(String text) {
         return text.replaceAll("://[^/@\\s]*:[^/@\\s]*@", "://").replaceAll("[\\p{Cntrl}]", " ");
     }

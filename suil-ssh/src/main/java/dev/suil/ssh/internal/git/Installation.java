@@ -22,11 +22,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of installing the modules that {@code modules.yaml} takes from repositories.
+ * The result of installing the Git modules listed in {@code modules.yaml}.
  *
  * @param installed the modules that are installed now
- * @param problems the errors of the other modules, including repositories that cannot be reached
- * @param warnings the modules without a pinned commit, whose tag can be moved to other code
+ * @param problems the errors for the other modules, including repositories that cannot be reached
+ * @param warnings the modules without a pinned commit, whose tag could be moved to different code
  */
 public record Installation(List<Installed> installed, List<Problem> problems, List<Problem> warnings) {
 
@@ -45,11 +45,11 @@ public record Installation(List<Installed> installed, List<Problem> problems, Li
     public record Installed(String name, String url, String version, String commit, boolean fresh) {}
 
     /**
-     * Clones the modules that are not in the cache. The others need no repository and no git program.
+     * Clones the modules that are not in the cache. Cached modules need neither repository access nor git.
      *
      * @param environment the environment variables for git
-     * @param pin whether to first write the commit of each module that has none into {@code modules.yaml}
-     * @throws SuilException if {@code modules.yaml} is wrong, or cannot be edited
+     * @param pin whether to first write each unpinned module's commit to {@code modules.yaml}
+     * @throws SuilException if {@code modules.yaml} is invalid or cannot be edited
      */
     public static Installation of(Path workspace, Path cache, Map<String, String> environment, boolean pin) {
         GitProgram git = new GitProgram(environment);
@@ -66,8 +66,9 @@ public record Installation(List<Installed> installed, List<Problem> problems, Li
     }
 
     /**
-     * The missing pins. If a commit is installed, it is used instead of the commit of the tag, so that a tag that was
-     * moved since then is refused. A module whose repository cannot be read gets no pin; the installation reports it.
+     * Finds the commits for unpinned modules. An installed commit takes precedence over the tag's commit, so a tag that
+     * has moved since installation is rejected. A module whose repository cannot be read gets no pin; the installation
+     * reports it.
      */
     private static Map<String, ModulesFileEdit.Move> pins(
             ModulesFile file, Path workspace, Path cache, GitProgram git) {

@@ -19,7 +19,7 @@ record Remote(Map<String, String> tags, Set<String> branches) {
     private static final String BRANCH = "refs/heads/";
     private static final String PEELED = "^{}";
 
-    /** Reads them from the repository at {@code url}. */
+    /** Reads the tags and branches from the repository at {@code url}. */
     static Remote read(GitProgram git, Path folder, String url) throws GitException {
         Map<String, String> tags = new LinkedHashMap<>();
         Set<String> branches = new LinkedHashSet<>();

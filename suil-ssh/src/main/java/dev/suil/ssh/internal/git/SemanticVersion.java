@@ -67,7 +67,7 @@ record SemanticVersion(List<String> numbers, List<String> preRelease) implements
         return Integer.compare(preRelease.size(), other.preRelease.size());
     }
 
-    /** Compares two identifiers of a pre-release. Numbers come before words. */
+    /** Compares two pre-release identifiers. Numbers come before words. */
     private static int identifier(String a, String b) {
         boolean numeric = isNumber(a);
         if (numeric != isNumber(b)) {

@@ -19,10 +19,10 @@ public record WorkspaceCommit(String id, boolean dirty) {
     private static final String HEAD = "# branch.oid ";
     private static final int SHORT = 7;
 
-    /** Runs {@code git} to find the commit; empty without that program, or if the workspace has no commit. */
+    /** Runs {@code git} to find the commit; empty if git is not installed or the workspace has no commit. */
     public static Optional<WorkspaceCommit> of(Path workspace) {
         Map<String, String> environment = new HashMap<>(System.getenv());
-        // Nothing connects here, so there is no need to run git for its ssh command.
+        // No connection is made, so skip the git call that looks up the ssh command.
         environment.put("GIT_SSH_COMMAND", "false");
         try {
             return parse(new GitProgram(environment)
@@ -52,7 +52,10 @@ public record WorkspaceCommit(String id, boolean dirty) {
                 .findFirst();
     }
 
-    /** A short form for the user: {@code 3f1c9a7}, and whether there are uncommitted changes. */
+    /**
+     * A short form for display: the abbreviated commit, such as {@code 3f1c9a7}, and whether there are uncommitted
+     * changes.
+     */
     @Override
     public String toString() {
         return id.substring(0, Math.min(SHORT, id.length()))

@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Builds derivations. A garbage collection does not remove the results until {@code program} is closed. */
+/** Builds derivations. The results are protected from garbage collection until {@code program} is closed. */
 public record NixBuild(NixProgram program) {
 
     private static final Pattern DERIVATION = Pattern.compile("/nix/store/[^'\\s]+\\.drv");
@@ -28,14 +28,14 @@ public record NixBuild(NixProgram program) {
     private static final Pattern STARTED =
             Pattern.compile("(building|copying path) '/nix/store/[a-z0-9]{32}-([^']+?)(?:\\.drv)?'.*");
 
-    /** An error that only follows from another one. */
+    /** Matches errors that are only a consequence of another error. */
     private static final Pattern CONSEQUENCE =
             Pattern.compile("\\Aerror: (build of '|[0-9]+ dependencies of)|Reason: [0-9]+ dependenc");
 
     /**
      * Builds all derivations in one process, and continues after failures.
      *
-     * @return for each derivation that failed, the errors that caused it, with the end of their logs
+     * @return for each derivation that failed, the errors that caused the failure, with the end of their logs
      */
     public Map<String, List<String>> build(Set<String> derivations, Consumer<String> progress) {
         ProcessBuilder nix = new ProcessBuilder("nix-store", "--realise", "--keep-going", "--no-build-output");
@@ -124,7 +124,7 @@ public record NixBuild(NixProgram program) {
             throw new NixException(Messages.text("NixBuild.notASystem", path));
         }
         Map<String, Long> closure = new TreeMap<>();
-        // Hosts share most of their paths, so each is kept in memory once.
+        // Hosts share most of their paths, so each path is stored in memory only once.
         program.run(NixProgram.nix("path-info", "--recursive", "--size", path))
                 .lines()
                 .map(line -> line.split("\\s+"))

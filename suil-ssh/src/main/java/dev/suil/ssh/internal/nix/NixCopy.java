@@ -27,20 +27,24 @@ import java.util.function.Consumer;
 
 /**
  * Copies a system to a host over suil's own connection. {@code nix copy} talks to a socket on this machine, and the
- * socket leads to a Nix daemon in a root shell on the host. Root needs no signatures. Use an object only once.
+ * socket is forwarded to a Nix daemon in a root shell on the host. Root needs no signatures. Each instance can be used
+ * only once.
  */
 public final class NixCopy {
 
     private static final int BUFFER = 1 << 18;
 
-    /** The most bytes from a host. Most of them report the progress of its downloads. */
+    /** The maximum number of bytes accepted from a host. Most of them are download progress reports. */
     private static final int ANSWERS = 64 << 20;
 
     private final NixProgram program;
     private final RootShell shell;
     private final Consumer<String> notice;
 
-    /** When the last bytes were sent, in nanoseconds. Answers do not count: a host could answer forever. */
+    /**
+     * When the last bytes were sent, in nanoseconds. Received bytes do not count, because a host could keep sending
+     * forever.
+     */
     private volatile long moved = System.nanoTime();
 
     /** @param shell reads a {@linkplain RootShell.Input#STREAM stream}; closed by the caller */
@@ -51,10 +55,10 @@ public final class NixCopy {
     }
 
     /**
-     * Copies the system and protects it from the garbage collector of the host.
+     * Copies the system and protects it from the host's garbage collector.
      *
      * @param missing the paths that the host lacks
-     * @param limit how long nothing may move; a slow copy can take longer
+     * @param limit the idle timeout; a slow copy can take longer in total
      */
     public void copy(NixosResource resource, List<String> missing, Duration limit)
             throws NixException, TransportException {
@@ -72,7 +76,7 @@ public final class NixCopy {
             ProcessBuilder nix =
                     NixProgram.nix("copy", "--no-check-sigs", "--to", "unix://" + socket + "?max-connections=1", path);
             if (resource.fields().substitute().orElse(true)) {
-                // Older versions of Nix ignore the flag without the option.
+                // Older Nix versions ignore --substitute-on-destination unless builders-use-substitutes is set.
                 nix.command()
                         .addAll(List.of(
                                 "--substitute-on-destination",
@@ -85,8 +89,7 @@ public final class NixCopy {
             try {
                 await(background(() -> program.run(nix)), limit);
             } finally {
-                // The host removes incomplete paths before its output ends. A lost connection explains any error of
-                // Nix.
+                // The host removes incomplete paths before its output ends. A lost connection explains any Nix error.
                 if (!server.isOpen()) {
                     await(bridge, limit);
                 }
@@ -107,7 +110,9 @@ public final class NixCopy {
         }
     }
 
-    /** Serves one client. It uses the channel itself, because its two streams block each other on Java 17. */
+    /**
+     * Serves one client. It uses the channel directly, because the channel's two streams block each other on Java 17.
+     */
     private void bridge(ServerSocketChannel server) throws IOException, NixException {
         try (SocketChannel client = server.accept()) {
             server.close();
@@ -122,7 +127,7 @@ public final class NixCopy {
                 try {
                     client.write(ByteBuffer.wrap(bytes, 0, n));
                 } catch (IOException e) {
-                    // Nix has ended, and reports why.
+                    // Nix has exited and reports the reason itself.
                 }
             }
         }
@@ -143,7 +148,7 @@ public final class NixCopy {
         void run() throws IOException, TransportException, NixException;
     }
 
-    /** Reading and writing have no time limit of their own, so other threads do it. */
+    /** Reads and writes have no timeout, so they run on background threads. */
     private static Future<?> background(Transfer work) {
         return NixProgram.background(() -> {
             work.run();

@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluates Nix files and flakes with the public data of all nodes. Each call is a process. Thread-safe. */
+/** Evaluates Nix files and flakes with the public data of all nodes. Each call starts a process. Thread-safe. */
 public final class NixEvaluation {
 
     private static final long MEMORY_EACH = 2L << 30;
@@ -49,7 +49,7 @@ public final class NixEvaluation {
      */
     public record Evaluated(String derivation, String path, Map<String, String> tests) {}
 
-    /** @param whole all nodes of the workspace */
+    /** @param whole all nodes in the workspace */
     public NixEvaluation(NixProgram program, Directory whole) {
         this.program = program;
         this.data = program.file();
@@ -71,7 +71,7 @@ public final class NixEvaluation {
         }
     }
 
-    /** How many evaluations the cores and the memory of this machine allow at once. */
+    /** The number of parallel evaluations that this machine's cores and memory can support. */
     public static int workers() {
         long memory =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
@@ -97,7 +97,7 @@ public final class NixEvaluation {
     }
 
     /**
-     * The results of those {@code exports} that name a Nix file.
+     * Evaluates the {@code exports} that refer to a Nix file.
      *
      * @throws SuilException with a problem for each export that fails
      */
@@ -125,7 +125,7 @@ public final class NixEvaluation {
         return results;
     }
 
-    /** The problem for the errors of an evaluation. Nix prints the cause last, after the calls that led to it. */
+    /** Converts evaluation errors to a {@code Problem}. Nix prints the cause last, after the calls that led to it. */
     public static Problem problem(@Nullable Origin place, String errors) {
         List<String> lines = new ArrayList<>(
                 errors.lines().map(line -> line.replaceFirst("^ {7}", "")).toList());

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the programs of Nix on this machine, with the user's own settings. It has a private folder for their input,
- * sockets and garbage collector roots; closing removes it. Thread-safe.
+ * Runs Nix commands on this machine with the user's own settings. Their input, sockets and garbage collector roots are
+ * kept in a private folder, which is removed on close. Thread-safe.
  */
 public final class NixProgram implements AutoCloseable {
 
@@ -32,7 +32,7 @@ public final class NixProgram implements AutoCloseable {
     private final Path folder;
     private final AtomicInteger files = new AtomicInteger();
 
-    /** @param stopped whether to end all programs */
+    /** @param stopped whether to terminate all running programs */
     public NixProgram(BooleanSupplier stopped) {
         this.stopped = stopped;
         try {
@@ -42,7 +42,7 @@ public final class NixProgram implements AutoCloseable {
         }
     }
 
-    /** A program failed. The message has its errors. */
+    /** Thrown if a Nix command fails. The message contains its error output. */
     public static final class NixException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -55,12 +55,12 @@ public final class NixProgram implements AutoCloseable {
         }
     }
 
-    /** A new name in the private folder. */
+    /** Returns an unused path in the private folder. */
     Path file() {
         return folder.resolve(Integer.toString(files.incrementAndGet()));
     }
 
-    /** A subcommand of {@code nix}. */
+    /** Prepares a {@code nix} subcommand. */
     static ProcessBuilder nix(String... words) {
         ProcessBuilder nix = new ProcessBuilder("nix", "--extra-experimental-features", "nix-command flakes");
         nix.command().addAll(List.of(words));
@@ -130,7 +130,7 @@ public final class NixProgram implements AutoCloseable {
         }
     }
 
-    /** Keeps the first MiB: the messages of a copy come from a host, and may never end. */
+    /** Keeps only the first MiB, because messages during a copy come from the host and may never end. */
     private static String read(BufferedReader lines, Consumer<String> progress) throws IOException {
         StringBuilder all = new StringBuilder();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {

@@ -1,4 +1,4 @@
-/** Evaluates and builds NixOS systems with the Nix of this machine, and copies them to their hosts. */
+/** Evaluates and builds NixOS systems with the local Nix installation, and copies them to their hosts. */
 @NullMarked
 package dev.suil.ssh.internal.nix;
 

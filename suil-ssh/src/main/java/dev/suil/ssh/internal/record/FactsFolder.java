@@ -21,8 +21,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The folder {@code facts/}: what was last read from each node. {@code suil.yaml} has its OS, {@code host.yaml} the
- * facts about the machine, {@code modules/<module>.yaml} the facts of a module. It contains no secrets.
+ * The {@code facts/} folder, which caches the facts last read from each node. The OS is in {@code suil.yaml}, host
+ * facts are in {@code host.yaml}, and module facts are in {@code modules/<module>.yaml}. The folder contains no
+ * secrets.
  */
 public final class FactsFolder {
 
@@ -43,20 +44,20 @@ public final class FactsFolder {
     }
 
     /**
-     * Writes the facts of a module.
+     * Writes a module's facts.
      *
-     * @param facts by resource, made of maps, lists, strings, numbers and booleans
+     * @param facts the facts for each resource, as maps, lists, strings, numbers and booleans
      */
     public void writeModule(String node, String module, Map<String, Object> facts) throws IOException {
         PrivateFiles.write(folder.resolve(node).resolve("modules").resolve(module + ".yaml"), YamlWriter.write(facts));
     }
 
-    /** Writes the facts that modules use by name, by module. */
+    /** Writes each module's named facts. */
     public void writeNamed(String node, Map<String, Map<String, @Nullable Object>> facts) throws IOException {
         PrivateFiles.write(folder.resolve(node).resolve(NAMED), YamlWriter.write(facts));
     }
 
-    /** The cached facts that modules use by name, by module; empty if there are none, or if they cannot be read. */
+    /** Returns each module's cached named facts, or an empty map if they are missing or unreadable. */
     public Map<String, Map<String, @Nullable Object>> named(String node) {
         Map<String, Map<String, @Nullable Object>> facts = new LinkedHashMap<>();
         read(node, NAMED).ifPresent(mapping -> {
@@ -69,7 +70,7 @@ public final class FactsFolder {
         return facts;
     }
 
-    /** The cached facts about the machine; empty if they cannot be read, because every run reads them again. */
+    /** Returns the cached host facts. An unreadable cache counts as empty, because every run refreshes it. */
     public Map<String, Object> host(String node) {
         return read(node, "host.yaml").map(FactsFolder::plain).orElse(Map.of());
     }

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes that lookups saw, from the records of this machine that exist when this is created. Thread-safe. */
+/**
+ * Finds the nodes that lookups used in earlier runs. Reads only the local run records that existed when this instance
+ * was created. Thread-safe.
+ */
 public final class LastLookups {
 
     private final List<Path> newestFirst;
@@ -24,8 +27,8 @@ public final class LastLookups {
     }
 
     /**
-     * The nodes that the values on {@code node} were built from, by the path of the lookup. They are from the last run
-     * that reached the node, even if that failed. Empty if no record has them.
+     * Returns, for each lookup path, the nodes that supplied the current values on {@code node}. Uses the last run that
+     * reached the node, even if that run failed. The map is empty if there is no such record.
      */
     public Map<String, Set<String>> of(String node) {
         for (Path run : newestFirst) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The lock of one node in the workspace: {@code .runs/.locks/<node>}. It always ends with the process. */
+/** A workspace lock for one node, stored in {@code .runs/.locks/<node>}. It never outlives the process. */
 public final class NodeLock implements AutoCloseable {
 
     private final Path file;
@@ -28,14 +28,14 @@ public final class NodeLock implements AutoCloseable {
     /**
      * Takes the lock.
      *
-     * @param holder who takes it, in one line
-     * @return empty if another apply has it: see {@link #holder}
+     * @param holder a one-line description of the lock holder
+     * @return the lock, or empty if another apply holds it; see {@link #holder}
      */
     public static Optional<NodeLock> take(Path workspace, String node, String holder) throws IOException {
         return take(file(workspace, node), holder);
     }
 
-    /** Takes the lock that a run holds while it runs. Its name starts with a dot, unlike the names of nodes. */
+    /** Takes the lock that marks a run as active. Its name starts with a dot, so it cannot clash with a node name. */
     static Optional<NodeLock> ofRun(Path workspace, String run, String holder) throws IOException {
         return take(file(workspace, "." + run), holder);
     }
@@ -87,12 +87,12 @@ public final class NodeLock implements AutoCloseable {
         return RunFolder.runs(workspace).resolve(".locks").resolve(node);
     }
 
-    /** Releases the lock and deletes its file. Only for a lock that is not taken again. */
+    /** Releases the lock and deletes its file. Use this only for a lock that will not be taken again. */
     void closeAndDelete() {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            // The file stays, which does no harm.
+            // A leftover file is harmless.
         }
         close();
     }

@@ -17,7 +17,7 @@ final class PrivateFiles {
 
     private PrivateFiles() {}
 
-    /** Writes a temporary file and renames it to {@code file}, which is therefore always complete: old or new. */
+    /** Writes a temporary file and renames it to {@code file}, so readers never see a partial file. */
     static void write(Path file, String text) throws IOException {
         Path folder = parent(file);
         folders(folder);
@@ -41,7 +41,7 @@ final class PrivateFiles {
         Files.createDirectory(folder, permissions("rwx------"));
     }
 
-    /** Creates {@code folder}. If the name exists, it gets a suffix. */
+    /** Creates {@code folder}, adding a suffix if the name is taken. */
     static Path freeFolder(Path folder) throws IOException {
         for (int i = 1; ; i++) {
             Path candidate = i == 1 ? folder : folder.resolveSibling(folder.getFileName() + "-" + i);
@@ -56,13 +56,13 @@ final class PrivateFiles {
         }
     }
 
-    /** The folder of {@code file}; for a root, the root itself. */
+    /** Returns the parent folder of {@code file}, or {@code file} itself if it is a file system root. */
     static Path parent(Path file) {
         Path absolute = file.toAbsolutePath();
         return Objects.requireNonNullElse(absolute.getParent(), absolute);
     }
 
-    /** Moves within a folder, in one step if the file system supports that. */
+    /** Moves a file or folder within its parent, atomically if the file system supports it. */
     static void move(Path from, Path to) throws IOException {
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -19,10 +19,9 @@ public final class Pruning {
     private Pruning() {}
 
     /**
-     * Deletes old runs. Keeps the {@code keep} newest runs, those with the last success of a node, and those that still
-     * run.
+     * Deletes old runs. Keeps the {@code keep} newest runs, each node's last successful run, and runs in progress.
      *
-     * @return how many were deleted
+     * @return the number of runs deleted
      */
     public static int prune(Path workspace, int keep) throws IOException {
         List<Path> folders = RunFolders.newestFirst(workspace);
@@ -30,7 +29,7 @@ public final class Pruning {
         int removed = 0;
         sweep(workspace);
         for (int i = 0; i < folders.size(); i++) {
-            // The newest run comes first, so the first success of a node in this loop is its last one.
+            // Runs are sorted newest first, so the first success found for a node is its most recent one.
             boolean success = spared.addAll(successes(folders.get(i)));
             if (i >= keep && !success && remove(workspace, folders.get(i))) {
                 removed++;
@@ -39,7 +38,7 @@ public final class Pruning {
         return removed;
     }
 
-    /** Deletes folders that an earlier pruning renamed, but did not delete because it was killed. */
+    /** Deletes leftover folders that an earlier process renamed for deletion before it was killed. */
     private static void sweep(Path workspace) throws IOException {
         try (Stream<Path> aside = Files.list(RunFolder.runs(workspace))) {
             for (Path folder : aside.filter(
@@ -79,7 +78,7 @@ public final class Pruning {
         String name = run.getFileName().toString();
         Optional<NodeLock> lock = NodeLock.ofRun(workspace, name, "pruning");
         if (lock.isEmpty()) {
-            return false; // it still runs
+            return false; // the run is still in progress
         }
         // Rename first, so that no reader sees an incomplete run.
         Path aside = run.resolveSibling("." + name + ".old");

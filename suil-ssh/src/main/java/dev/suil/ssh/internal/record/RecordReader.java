@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 
-/** Reads Java records from JSON. An apply only writes them, so it does not load this class and Jackson's databind. */
+/** Reads Java records from JSON. An apply only writes them, so it loads neither this class nor Jackson databind. */
 public final class RecordReader {
 
     private static final ObjectMapper JSON =

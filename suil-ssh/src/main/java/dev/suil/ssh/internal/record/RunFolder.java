@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** The folder of one run, {@code .runs/<UTC timestamp>/}. Thread-safe. */
 public final class RunFolder implements AutoCloseable {
 
-    /** The format {@code 20261201T081500Z}: it sorts by time, and is a valid file name on every system. */
+    /** Formats names like {@code 20261201T081500Z}, which sort by time and are valid file names on every system. */
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -37,11 +37,12 @@ public final class RunFolder implements AutoCloseable {
     }
 
     /**
-     * Creates the folder of a run that starts at {@code time}. If the name exists, it gets a suffix. The folder is not
-     * deleted before it is closed.
+     * Creates the folder for a run that starts at {@code time}, adding a suffix if the name is taken. The folder is
+     * protected from pruning until it is closed.
      *
-     * @param shard the shard, so that the folders of all shards can be copied to one place; null for a whole run
-     * @param holder who runs it
+     * @param shard added to the name, so that the folders of all shards can be copied to one place; null for an
+     *     unsharded run
+     * @param holder identifies the user who started the run
      */
     public static RunFolder create(Path workspace, Instant time, @Nullable Shard shard, String holder)
             throws IOException {
@@ -56,7 +57,7 @@ public final class RunFolder implements AutoCloseable {
         return NAME.format(time.truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /** Allows others to delete the folder. */
+    /** Releases the lock, so that the folder can be pruned. */
     @Override
     public void close() {
         lock.ifPresent(NodeLock::closeAndDelete);
@@ -74,7 +75,7 @@ public final class RunFolder implements AutoCloseable {
         PrivateFiles.write(folder.resolve("run.json"), text(record));
     }
 
-    /** Writes the folder of a node, completely or not at all. */
+    /** Writes a node's folder atomically. */
     public void write(NodeRecord record, Mapping config) throws IOException {
         Path temporary = folder.resolve("." + record.node() + ".new");
         PrivateFiles.newFolder(temporary);

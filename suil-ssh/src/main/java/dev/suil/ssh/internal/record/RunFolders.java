@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The folders of past runs below {@code .runs/}. */
+/** The folders of past runs under {@code .runs/}. */
 public final class RunFolders {
 
     /** How far the clock of another machine may be ahead. */
@@ -18,8 +18,8 @@ public final class RunFolders {
     private RunFolders() {}
 
     /**
-     * The folders, newest first; empty if there is no {@code .runs/} or it cannot be read. Runs with a time in the
-     * future come last. Their clock was wrong, and they would otherwise be the newest for years.
+     * Returns the folders, newest first, or an empty list if {@code .runs/} is missing or unreadable. Runs dated in the
+     * future by a wrong clock come last. Otherwise they could count as the newest for years.
      */
     public static List<Path> newestFirst(Path workspace) {
         String now = RunFolder.name(Instant.now().plus(AHEAD));

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param from the older run
  * @param to the newer run
- * @param nodes all nodes of both runs, by name, also those without differences
+ * @param nodes all nodes in either run, including unchanged ones, sorted by name
  */
 public record RunsDiff(PastRun from, PastRun to, List<Node> nodes) {
 
@@ -29,10 +29,10 @@ public record RunsDiff(PastRun from, PastRun to, List<Node> nodes) {
     }
 
     /**
-     * A node in two runs.
+     * The differences for one node.
      *
-     * @param before its result in the older run; null if that run does not have it
-     * @param after its result in the newer run; null if that run does not have it
+     * @param before its result in the older run; null if that run did not include it
+     * @param after its result in the newer run; null if that run did not include it
      * @param config the unified diff of its public configuration; empty if there is none
      * @param added the resources that only the newer run declared, as {@code module: resource}
      * @param removed the resources that only the older run declared
@@ -71,7 +71,7 @@ public record RunsDiff(PastRun from, PastRun to, List<Node> nodes) {
                 from, to, names.stream().map(name -> node(name, from, to)).toList());
     }
 
-    /** The same differences, but only for these nodes. */
+    /** Returns a copy restricted to the given nodes. */
     public RunsDiff of(List<String> names) {
         return new RunsDiff(
                 from,

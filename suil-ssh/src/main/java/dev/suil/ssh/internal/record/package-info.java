@@ -1,6 +1,6 @@
 /**
- * Writes and reads the files of runs in the workspace: {@code facts/} has what was last read from each node,
- * {@code .runs/} what each run did. Only their owner can read them. Each file is complete or does not exist.
+ * Reads and writes the files that runs leave in the workspace. {@code facts/} caches the facts last read from each
+ * node, and {@code .runs/} records what each run did. Files are written atomically, and only their owner can read them.
  */
 @NullMarked
 package dev.suil.ssh.internal.record;

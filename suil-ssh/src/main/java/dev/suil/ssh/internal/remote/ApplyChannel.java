@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
 public final class ApplyChannel implements AutoCloseable {
 
     private static final Duration LOCK = Duration.ofSeconds(30);
-    /** Extra time after the limit of an operation, for a node that cannot end late operations itself. */
+    /** The grace period added to an operation's timeout, for nodes that cannot enforce the timeout themselves. */
     private static final Duration GRACE = Duration.ofSeconds(30);
 
     private static final Duration DELAY = Duration.ofSeconds(2);
 
     private static final int OUTPUT = 16 * 1024;
 
-    /** How often suil sends a sign of life to the host. */
+    /** How often suil sends a heartbeat to the host. */
     private static final Duration SIGN = Duration.ofSeconds(10);
 
     private static final Duration UNDO_LIMIT = Duration.ofMinutes(10);
@@ -49,7 +49,7 @@ public final class ApplyChannel implements AutoCloseable {
     private final Mark mark;
     private final int kept;
     private final Queue<Request> sent = new ArrayDeque<>();
-    /** Sends signs of life to the host; null if the apply needs no confirmation. */
+    /** Sends heartbeats to the host; null if the apply needs no confirmation. */
     private @Nullable Thread signs;
 
     private boolean unconfirmed;
@@ -64,7 +64,7 @@ public final class ApplyChannel implements AutoCloseable {
     /**
      * Opens the channel and takes the node's lock.
      *
-     * @param holder who applies; shown to users whose apply is refused because of this lock
+     * @param holder identifies the user running the apply; shown to users whose apply is refused because of this lock
      * @throws ApplyRefusedException if another apply holds the lock, or if it cannot be taken
      */
     public static ApplyChannel open(Connection connection, Elevation elevation, String holder)
@@ -75,7 +75,7 @@ public final class ApplyChannel implements AutoCloseable {
     /**
      * Opens a channel without taking the lock, for commands that are not an apply.
      *
-     * @param kept how many bytes of a command's output are kept, from its end
+     * @param kept how many bytes to keep from the end of a command's output
      * @throws ApplyRefusedException if something that the channel needs is missing on the node
      */
     public static ApplyChannel unlocked(Connection connection, Elevation elevation, int kept)
@@ -90,7 +90,7 @@ public final class ApplyChannel implements AutoCloseable {
         ApplyChannel channel = new ApplyChannel(shell, mark, kept);
         boolean ok = false;
         try (Deadline deadline = new Deadline(LOCK, shell::close)) {
-            // Two more bytes than are kept: one shows that the beginning is missing, one is the newline of relay.
+            // Ask for two extra bytes: one to detect truncation, and one for the newline that relay adds.
             shell.send("m=" + mark.text() + " n=" + (kept + 2) + "\n" + Bundled.text(ApplyChannel.class, "apply.sh")
                     + begin);
             String answer = channel.frame(new Tail(OUTPUT));
@@ -119,9 +119,10 @@ public final class ApplyChannel implements AutoCloseable {
     }
 
     /**
-     * Makes the host save everything that operations change, so that it can undo the changes until {@link #confirm}.
+     * Makes the host save everything that operations change, so that it can undo the changes until {@link #confirm} is
+     * called.
      *
-     * @param limit the host undoes the changes by itself after this time without a sign of life from suil
+     * @param limit how long the host waits for a heartbeat before it undoes the changes automatically
      */
     public void protect(Duration limit) throws TransportException {
         if (signs != null) {
@@ -178,7 +179,7 @@ public final class ApplyChannel implements AutoCloseable {
         return outcome;
     }
 
-    /** Sends an operation. It runs after the operations that were sent before. */
+    /** Sends an operation. Operations run in the order they are sent. */
     public void send(Request request) throws TransportException {
         sent.add(request);
         unconfirmed |= signs != null && !request.saves().isEmpty();
@@ -203,7 +204,7 @@ public final class ApplyChannel implements AutoCloseable {
     /**
      * Removes pending handlers without running them. Call this only while no operation is running.
      *
-     * @throws ApplyRefusedException if the host cannot record that
+     * @throws ApplyRefusedException if the host cannot record the removal
      */
     public void forget(Collection<HandlerRef> handlers) throws TransportException, ApplyRefusedException {
         for (HandlerRef handler : handlers) {
@@ -212,19 +213,18 @@ public final class ApplyChannel implements AutoCloseable {
     }
 
     /**
-     * Replaces the host's memory of its applies. Call this only while no operation is running.
+     * Replaces the host's stored {@link HostMemory}. Call this only while no operation is running.
      *
-     * @throws ApplyRefusedException if the host cannot write it; the old memory then stays
+     * @throws ApplyRefusedException if the host cannot write it; the previous state is then preserved
      */
     public void remember(HostMemory memory) throws TransportException, ApplyRefusedException {
         keep("remember " + Sh.quote(memory.json()));
     }
 
     /**
-     * Adds an entry to the host's log of applies and a line to its journal. Call this only while no operation is
-     * running.
+     * Adds an entry to the host's apply log and a line to its journal. Call this only while no operation is running.
      *
-     * @param entry one line that starts with its time; it replaces the last entry if that has the same time
+     * @param entry one line that starts with a timestamp; it replaces the last entry if the timestamps match
      * @param journal the line for the journal; empty for none
      * @throws ApplyRefusedException if the host cannot write the log
      */
@@ -253,17 +253,17 @@ public final class ApplyChannel implements AutoCloseable {
      * @param limit the time limit for all sections together
      */
     public List<Answer> read(List<Section> sections, Duration limit) throws TransportException {
-        // Without descriptor 9, no process that the sections start can keep the lock.
+        // Close descriptor 9, so that processes started by the sections cannot hold the lock.
         send("busy\n( " + Sections.script(mark.text(), sections) + ") 9>&-\nidle\n");
         return Reading.answers(shell, new Frames(shell.out(), mark), sections, limit);
     }
 
-    /** The first sent operation with an unknown outcome; null if there is none. */
+    /** Returns the oldest operation still awaiting its outcome, or null if there is none. */
     public @Nullable Request inFlight() {
         return sent.peek();
     }
 
-    /** The number of sent operations with an unknown outcome. */
+    /** Returns the number of operations still awaiting their outcomes. */
     public int pending() {
         return sent.size();
     }

@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.remote;
 
 import org.jspecify.annotations.Nullable;
 
-/** Thrown if a node accepts no apply now: another apply has its lock, or something that an apply needs is missing. */
+/** Thrown if a node refuses an apply because another apply holds its lock or a prerequisite is missing. */
 public final class ApplyRefusedException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -25,7 +25,7 @@ public final class ApplyRefusedException extends Exception {
         return holder;
     }
 
-    /** What the user can do. */
+    /** Suggests how to fix the problem. */
     public String hint() {
         return hint;
     }

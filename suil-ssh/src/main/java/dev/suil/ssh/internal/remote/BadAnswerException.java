@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.remote;
 import dev.suil.internal.text.Messages;
 import java.io.IOException;
 
-/** Thrown if suil does not accept the answer of a host. The message continues "the host answered with". */
+/** Thrown if a host's response is invalid. The message completes the sentence "the host answered with ...". */
 final class BadAnswerException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -12,7 +12,7 @@ final class BadAnswerException extends IOException {
         super(what);
     }
 
-    /** For an answer that is longer than any valid one. */
+    /** Creates the exception for a response that exceeds the size limit. */
     static BadAnswerException endless() {
         return new BadAnswerException(Messages.text("BadAnswerException.moreThanMib", Frames.ANSWER >> 20));
     }

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Ends work that takes too long. Close it when the work is done in time. */
+/** Aborts work that times out. Close the deadline when the work finishes. */
 final class Deadline implements AutoCloseable {
 
     private final CompletableFuture<Void> timer = new CompletableFuture<>();
@@ -13,7 +13,7 @@ final class Deadline implements AutoCloseable {
 
     /**
      * @param limit how long the work may take
-     * @param end makes the waiting thread give up; called on another thread
+     * @param end unblocks the waiting thread; called on another thread
      */
     Deadline(Duration limit, Runnable end) {
         CompletableFuture<Void> unused = timer.whenCompleteAsync((done, failure) -> {

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How commands get the rights that they need.
+ * The privilege escalation settings for commands.
  *
  * @param sudo whether they run through sudo, or through doas if there is no sudo
  * @param user the user that runs them; null for root
@@ -23,7 +23,7 @@ public record Elevation(
     }
 
     /**
-     * Creates it from the settings in {@code deployment}.
+     * Creates an instance from the settings in {@code deployment}.
      *
      * @param loginUser the user that the connection logged in as
      */
@@ -37,7 +37,7 @@ public record Elevation(
     }
 
     /**
-     * The words before a command that give it the rights. Every login shell understands them.
+     * Returns the command prefix that elevates privileges. It works in every login shell.
      *
      * @param terminal whether to create a terminal on the node for sudo or doas. The command's input and output do not
      *     go through it
@@ -48,7 +48,7 @@ public record Elevation(
         }
         String to = user == null ? "" : " -u " + user;
         String asSudo = "sudo " + (password == null ? "-n" : "-S -p " + prompt.text()) + to;
-        // English messages in every locale, because Refusal searches for their words
+        // Force English messages, because Refusal matches on their text.
         return "/bin/sh -c 'LC_ALL=C; export LC_ALL; "
                 + (terminal ? inTerminal(asSudo, "doas" + to) : inPlace(asSudo, "doas -n" + to))
                 + "' suil ";
@@ -58,7 +58,10 @@ public record Elevation(
         return "command -v sudo >/dev/null && exec " + asSudo + " -- \"$@\"; exec " + asDoas + " -- \"$@\"";
     }
 
-    /** sudo reads the password from standard input. doas reads its terminal, so one line of the input goes there. */
+    /**
+     * sudo reads the password from standard input. doas reads it from the terminal, so one line of input is forwarded
+     * there.
+     */
     private static String inTerminal(String asSudo, String asDoas) {
         String rest = " -- /bin/sh -c \\\"\\$suil_command\\\" <&3 >&4 2>&5 3<&- 4>&- 5>&-\" /dev/null";
         return "SHELL=/bin/sh; suil_command=$3; export SHELL suil_command; exec 3<&0 4>&1 5>&2; "
@@ -67,7 +70,7 @@ public record Elevation(
                 + " >&2";
     }
 
-    /** Whether sudo or doas refused only because it had no terminal, so that another try with a terminal may work. */
+    /** Whether sudo or doas refused only because it had no terminal, so that a retry with a terminal may work. */
     boolean wantsTerminal(String output) {
         return output.contains("must have a tty")
                 || (password != null && output.contains("doas: Auth") && output.contains("required"));

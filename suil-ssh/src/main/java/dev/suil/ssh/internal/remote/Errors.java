@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the standard error of a shell, keeps the end of it, and answers sudo's password prompt once. A second prompt
- * means that the password was wrong.
+ * Reads a shell's standard error, keeps its tail, and answers sudo's password prompt once. A second prompt means that
+ * the password was wrong.
  */
 final class Errors implements Runnable {
 
@@ -90,7 +90,7 @@ final class Errors implements Runnable {
         listening = false;
     }
 
-    /** Whether the shell was ended because it printed too much. */
+    /** Whether the shell was terminated for exceeding the output limit. */
     boolean isEndless() {
         return endless;
     }
@@ -99,7 +99,9 @@ final class Errors implements Runnable {
         return wrongPassword;
     }
 
-    /** The end of the output, without prompts. Waits a moment for it, because it may arrive after standard output. */
+    /**
+     * Returns the tail of standard error, without prompts. Waits briefly, because it may lag behind standard output.
+     */
     String text() {
         try {
             boolean unused = end.await(2, TimeUnit.SECONDS);

@@ -8,19 +8,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Splits the answer of a shell into frames and the output between them. A frame is a line that starts with the mark.
- * The newline before it belongs to the frame, so the output between frames is exactly what was printed. The length of a
- * frame and of the whole answer is limited, because the host is not trusted.
+ * Splits a shell's response into frames and the output between them. A frame is a line that starts with the mark. The
+ * newline before it belongs to the frame, so the output between frames is exactly what was printed. The length of a
+ * frame and of the whole response is limited, because the host is not trusted.
  */
 final class Frames {
 
-    /** Long lines of output are passed on in pieces of this size, to limit the memory. */
+    /** Long output lines are passed on in chunks of this size, to limit memory use. */
     private static final int PIECE = 1 << 16;
 
-    /** The longest frame, in bytes. */
+    /** The maximum frame size, in bytes. */
     private static final int FRAME = 4 << 10;
 
-    /** The longest answer, in bytes. */
+    /** The maximum response size, in bytes. */
     static final int ANSWER = 16 << 20;
 
     private final InputStream in;
@@ -87,7 +87,7 @@ final class Frames {
         line.reset();
     }
 
-    /** A buffer for a line that gives access to its bytes without a copy. */
+    /** A line buffer that exposes its bytes without copying them. */
     private static final class Line extends ByteArrayOutputStream {
         boolean startsWith(byte[] prefix) {
             if (count < prefix.length) {

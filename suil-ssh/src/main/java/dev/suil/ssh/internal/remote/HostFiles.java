@@ -11,12 +11,12 @@ import dev.suil.ssh.TransportException;
 import java.time.Duration;
 import java.util.List;
 
-/** Reads the log of applies and the pending handlers from {@code /var/lib/suil} on a host. */
+/** Reads the apply log and the pending handlers from {@code /var/lib/suil} on a host. */
 public final class HostFiles {
 
     private HostFiles() {}
 
-    /** The lines of the log of applies from the time {@code since} on, the oldest first. */
+    /** Returns the apply log lines written at or after {@code since}, oldest first. */
     public static List<String> log(Connection connection, Elevation elevation, String since, Duration limit)
             throws TransportException {
         String script = "since=" + Sh.quote(since) + "\n" + Bundled.text(HostFiles.class, "history.sh");

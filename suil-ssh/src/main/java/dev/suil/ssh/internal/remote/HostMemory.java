@@ -17,15 +17,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a host remembers of earlier applies: its file {@code /var/lib/suil/state.json}. So a run does the same from
- * every machine. It contains no secrets, only names and digests. Memories with the same content are equal and have the
- * same JSON.
+ * The state from earlier applies, stored on the host in {@code /var/lib/suil/state.json} so that a run behaves the same
+ * from any machine. It contains only names and digests, never secrets. Instances with the same content are equal and
+ * produce the same JSON.
  *
  * @param digests the digest of each module's code when it was last applied successfully, by module
  * @param resources the names of the resources that each module declared, by module
  * @param secrets the names of the resources that may have left a secret on the host
- * @param lookups the nodes that the last written value of each lookup was built from, by the path of the lookup in the
- *     data
+ * @param lookups for each lookup path, the nodes that supplied the host's current values
  * @param after whether the {@code after} command of the host's phase is pending
  */
 public record HostMemory(
@@ -35,13 +34,13 @@ public record HostMemory(
         Map<String, Set<String>> lookups,
         boolean after) {
 
-    /** The memory of a host without earlier applies. */
+    /** The state of a host before its first apply. */
     public static final HostMemory NONE = new HostMemory(Map.of(), Map.of(), Set.of(), Map.of(), false);
 
-    /** The most nodes of all lookups together. This limits the memory that an untrusted host can use here. */
+    /** The maximum total number of nodes across all lookups. It stops an untrusted host from exhausting the heap. */
     private static final long MOST = 10_000_000;
 
-    /** The size at which {@code memory.sh} cuts the file. */
+    /** The size at which {@code memory.sh} truncates the file. */
     private static final int LARGEST = 4 << 20;
 
     public HostMemory {
@@ -63,7 +62,7 @@ public record HostMemory(
     /**
      * Parses the output of {@link #json}. Unknown fields are ignored, because a newer suil may have written them.
      *
-     * @throws IOException if {@code json} is not a valid memory
+     * @throws IOException if {@code json} is not a valid state file
      */
     static HostMemory parse(byte[] json) throws IOException {
         if (json.length > LARGEST) {
@@ -117,7 +116,7 @@ public record HostMemory(
         return expanded;
     }
 
-    /** The same memory, but with this value of {@link #after}. */
+    /** Returns a copy with {@link #after} set to {@code pending}. */
     public HostMemory withAfter(boolean pending) {
         return new HostMemory(digests, resources, secrets, lookups, pending);
     }
@@ -156,10 +155,10 @@ public record HostMemory(
     }
 
     /**
-     * The JSON form of a memory. Each set of nodes is stored once: most lookups see the same nodes, and these may be
-     * thousands.
+     * The JSON representation. Each set of nodes is stored once, because most lookups share the same set, which may
+     * contain thousands of nodes.
      *
-     * @param lookups the position of its set in {@code nodes}, by the path of the lookup
+     * @param lookups for each lookup path, the index of its set in {@code nodes}
      */
     public record Stored(
             Map<String, String> digests,
@@ -169,7 +168,7 @@ public record HostMemory(
             Map<String, Integer> lookups,
             boolean after) {}
 
-    /** The memory as JSON, on one line without a line end. */
+    /** Returns the state as a single line of JSON, without a trailing newline. */
     String json() {
         Map<Set<String>, Integer> nodes = new LinkedHashMap<>();
         Map<String, Integer> positions = new LinkedHashMap<>();

@@ -15,14 +15,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every run reads first from a node.
+ * The basic information that every run reads from a node first.
  *
- * @param memory what the host remembers of earlier applies; {@link HostMemory#NONE} if there is nothing or it is
- *     damaged
- * @param damage a message for the user if the memory is damaged; otherwise null
- * @param unconfirmed whether the last apply was not confirmed: the host will undo it unless another apply starts, or
- *     already did
- * @param undone the host's report if it undid the last apply by itself; otherwise null
+ * @param memory the state from earlier applies; {@link HostMemory#NONE} if it is missing or corrupt
+ * @param damage a message for the user if that state is corrupt; otherwise null
+ * @param unconfirmed whether the last apply is unconfirmed. If so, the host has undone it, or will do so unless another
+ *     apply starts
+ * @param undone the host's report if it undid the last apply automatically; otherwise null
  */
 public record Probe(
         Machine machine,
@@ -39,14 +38,14 @@ public record Probe(
         return sections;
     }
 
-    /** Reads whether the host will undo the last apply, or already did, because it was not confirmed. */
+    /** Returns the section that checks whether the host has undone, or will undo, an unconfirmed apply. */
     public static Section lastApply() {
         return new Section(Messages.text("Probe.confirmation"), Bundled.text(Probe.class, "unconfirmed.sh"));
     }
 
     /**
-     * The time at which the host undid the last apply, followed by a line for each thing that it could not undo; null
-     * if it did not undo it.
+     * Returns the time at which the host undid the last apply, followed by one line for each change it could not undo.
+     * Returns null if the apply was not undone.
      *
      * @param answer the answer to {@link #lastApply}
      */
@@ -58,7 +57,7 @@ public record Probe(
     /**
      * Parses the answers to {@link #sections}. More answers may follow them.
      *
-     * @throws dev.suil.SuilException if the name of the OS cannot be used
+     * @throws dev.suil.SuilException if the OS name is invalid
      */
     public static Probe parse(List<Answer> answers) {
         HostMemory memory = HostMemory.NONE;

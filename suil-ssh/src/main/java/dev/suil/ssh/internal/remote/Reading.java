@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads from a node and changes nothing there. All sections are sent as one script through one exec. */
+/** Reads from a node without changing it. All sections are sent as one script through one exec. */
 public final class Reading {
 
     private Reading() {}
@@ -24,7 +24,7 @@ public final class Reading {
      *
      * @param limit the time limit for all sections together
      * @return the answer to each section, in order
-     * @throws TransportException if the node cannot be read, but not if only a section fails
+     * @throws TransportException if the node cannot be read; a failed section alone does not cause this
      */
     public static List<Answer> read(Connection connection, Elevation elevation, List<Section> sections, Duration limit)
             throws TransportException {

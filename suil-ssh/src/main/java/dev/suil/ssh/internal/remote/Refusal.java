@@ -5,7 +5,7 @@ import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import java.util.Locale;
 
-/** Creates the error for a shell that did not start: the reason, and what the user can do. */
+/** Builds the error message and hint for a shell that failed to start. */
 final class Refusal {
 
     private static final String GIVE_PASSWORD = Messages.text("Refusal.setPassword");
@@ -16,7 +16,7 @@ final class Refusal {
 
     /**
      * @param instead the last line on standard output, which did not come from the shell
-     * @param late whether the time limit has passed
+     * @param late whether startup timed out
      * @param status the exit status; -1 for none
      */
     static TransportException of(
@@ -78,7 +78,7 @@ final class Refusal {
         return new TransportException(Kind.SUDO, message, hint, null);
     }
 
-    /** The host's output as the end of a message. Only the end of a long output is used. */
+    /** Formats the host's output for appending to a message. Long output is truncated to its tail. */
     static String quoted(String output) {
         return output.isEmpty() ? "" : ": " + output.substring(Math.max(0, output.length() - LONGEST));
     }

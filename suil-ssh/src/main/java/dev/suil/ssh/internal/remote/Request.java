@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * An operation to send to a node.
  *
  * @param number identifies the operation in the host's answers
- * @param kind what a failure means for later operations
+ * @param kind determines how a failure affects later operations
  * @param limit the time limit if the operation has none of its own
  * @param notified handlers that the host marks as pending before the operation runs, as {@code module/handler}
  * @param completed handlers that are no longer pending after the operation has succeeded
- * @param saves what the host saves before the operation if it can undo the apply: calls of functions of {@code undo.sh}
+ * @param saves calls to {@code undo.sh} functions that back up state before the operation, if undo is enabled
  */
 public record Request(
         int number,
@@ -31,7 +31,7 @@ public record Request(
         List<String> completed,
         Collection<String> saves) {
 
-    /** Longer scripts are sent with the input, because one argument of a process can have at most 128 KiB. */
+    /** Longer scripts are sent on standard input, because a process argument is limited to 128 KiB. */
     private static final int LONG_SCRIPT = 96 * 1024;
 
     private static final String READ_SCRIPT =
@@ -43,7 +43,7 @@ public record Request(
         RESOURCE,
         /** If it fails, nothing is skipped. */
         OPTIONAL,
-        /** It also runs after a failure. */
+        /** Runs even after a failure. */
         HANDLER
     }
 
@@ -53,19 +53,19 @@ public record Request(
         saves = List.copyOf(saves);
     }
 
-    /** A request for which the host saves nothing. */
+    /** Creates a request that backs up nothing for undo. */
     public Request(
             int number, Kind kind, Operation operation, Duration limit, List<String> notified, List<String> completed) {
         this(number, kind, operation, limit, notified, completed, List.of());
     }
 
-    /** The time limit of the operation. */
+    /** Returns the operation's timeout. */
     public Duration timeout() {
         Duration own = operation.timeout();
         return own == null ? limit : own;
     }
 
-    /** The commands that run the operation in the shell of {@code apply.sh}. */
+    /** The commands that run the operation in the {@code apply.sh} shell. */
     String script() {
         String script = operation.script();
         byte @Nullable [] input = operation.input();
@@ -83,12 +83,12 @@ public record Request(
                 + " g=" + Sh.quote(triggered(operation.trigger()))
                 + " b=" + Sh.quote(String.join("\n", saves))
                 + "\ns=" + Sh.quote(script)
-                // Empty input is still input, but its base64 is empty too. The added newline marks it.
+                // Empty input encodes to an empty string. The added newline distinguishes it from no input.
                 + "\nd='" + (input == null ? "" : inPieces(Base64.getEncoder().encodeToString(input)) + "\n")
                 + "'\nrun\n";
     }
 
-    /** Between the pieces of a long input are signs of life. Otherwise the host would undo the apply on a slow network. */
+    /** Splits long input into chunks with heartbeats between them, so that a slow network does not trigger an undo. */
     private static String inPieces(String input) {
         return input.replaceAll("(.{1048576})", "$1'\nalive\nd=\\$d'");
     }

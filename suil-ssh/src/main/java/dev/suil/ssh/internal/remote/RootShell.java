@@ -14,15 +14,15 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shell on a node, with the rights that operations need. The script is sent only after the shell has printed a random
- * mark. So a password prompt never reads the script, and the output of login files is skipped.
+ * A shell on a node, with the privileges that operations need. The script is sent only after the shell has printed a
+ * random mark. This way, a password prompt never reads the script, and the output of login files is skipped.
  */
 public final class RootShell implements AutoCloseable {
 
     /** How long a shell may take to start. It is long because sudo may have to ask a directory service. */
     private static final Duration START = Duration.ofSeconds(40);
 
-    /** From this exit status on, a signal ended the shell, for example because the host shuts down. */
+    /** An exit status at or above this value means that a signal killed the shell, for example during a shutdown. */
     private static final int SIGNALLED = 128;
 
     private final Exec exec;
@@ -37,9 +37,11 @@ public final class RootShell implements AutoCloseable {
 
     /** How the shell reads its script. */
     public enum Input {
-        /** The whole script, up to the end of the stream. Nothing runs if the stream breaks before its end. */
+        /**
+         * Reads the whole script first, up to the end of the stream. Nothing runs if the stream breaks before its end.
+         */
         WHOLE,
-        /** Command by command. Each command runs as soon as it is complete. */
+        /** Reads one command at a time. Each command runs as soon as it is complete. */
         STREAM
     }
 
@@ -93,7 +95,10 @@ public final class RootShell implements AutoCloseable {
         }
     }
 
-    /** Skips the output up to the line with the mark. Returns null, or the last line if the mark does not appear. */
+    /**
+     * Skips the output up to the line with the mark. Returns null on success, or the last line if the mark does not
+     * appear.
+     */
     private static @Nullable String awaitMark(InputStream out, String mark) throws TransportException {
         StringBuilder recent = new StringBuilder();
         String last = "";
@@ -118,12 +123,12 @@ public final class RootShell implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // The stream was closed here or the connection is lost; the caller finds out which.
+            // The stream was closed locally or the connection is lost; the caller finds out which.
         }
         return recent.isEmpty() ? last : recent.toString();
     }
 
-    /** The exit status; -1 if there is none, because the shell was closed here or the connection is lost. */
+    /** The exit status; -1 if there is none, because the shell was closed locally or the connection is lost. */
     private static int status(Exec exec) {
         try {
             return exec.await(Duration.ofSeconds(2)).orElse(-1);
@@ -132,12 +137,12 @@ public final class RootShell implements AutoCloseable {
         }
     }
 
-    /** The output of the shell after its mark. */
+    /** The shell's standard output, starting after the mark. */
     public InputStream out() {
         return out;
     }
 
-    /** The input of the shell, for a program that the script has started. */
+    /** The shell's standard input, for a program that the script has started. */
     public OutputStream in() {
         return exec.stdin();
     }
@@ -153,7 +158,7 @@ public final class RootShell implements AutoCloseable {
         }
     }
 
-    /** Closes the input of the shell, which ends the script. */
+    /** Closes the shell's standard input, which ends the script. */
     void endInput() throws TransportException {
         try {
             exec.stdin().close();
@@ -162,7 +167,7 @@ public final class RootShell implements AutoCloseable {
         }
     }
 
-    /** The reason why the shell's answer ended too early: the connection was lost, or the shell itself ended. */
+    /** Creates the exception for an incomplete response: either the connection was lost or the shell exited. */
     public TransportException ended() {
         String output = errors.text();
         int status = status(exec);
@@ -178,7 +183,7 @@ public final class RootShell implements AutoCloseable {
                 null);
     }
 
-    /** The reason why reading from the shell or writing to it failed. */
+    /** Creates the exception for a failed read from, or write to, the shell. */
     public TransportException broken(IOException cause) {
         return lost(errors.isEndless() ? BadAnswerException.endless() : cause);
     }

@@ -4,8 +4,8 @@ import dev.suil.internal.text.Messages;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Keeps the end of an output of any length, in whole lines. A line without its beginning is left out: it could be the
- * rest of a secret, which could then not be recognized. Thread-safe.
+ * Keeps the last lines of arbitrarily long output. A partial first line is dropped, because it could contain the end of
+ * a secret that redaction would miss. Thread-safe.
  */
 final class Tail {
 
@@ -23,7 +23,7 @@ final class Tail {
         total += length;
     }
 
-    /** The kept text. Invalid UTF-8 is replaced. */
+    /** Returns the buffered text. Invalid UTF-8 is replaced. */
     synchronized String text() {
         int kept = (int) Math.min(total, ring.length);
         byte[] bytes = new byte[kept];

@@ -1,8 +1,8 @@
 /**
- * Runs scripts on a node. A {@link dev.suil.ssh.internal.remote.RootShell} is a shell with root's rights at the other
+ * Runs scripts on a node. A {@link dev.suil.ssh.internal.remote.RootShell} is a shell with root privileges at the other
  * end of an exec. A {@link dev.suil.ssh.internal.remote.Reading} sends it one script that reads everything that a run
  * needs. An {@link dev.suil.ssh.internal.remote.ApplyChannel} sends it operations, one after the other. Answers start
- * with a random {@link dev.suil.ssh.internal.remote.Mark}, so that the output of a command is never taken for an
+ * with a random {@link dev.suil.ssh.internal.remote.Mark}, so that the output of a command is never mistaken for an
  * answer.
  */
 @NullMarked

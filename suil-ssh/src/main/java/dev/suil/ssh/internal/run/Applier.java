@@ -37,12 +37,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the plan of one node, in order. After a failure, no later module is applied. If earlier operations may have
- * changed the facts of a resource, it is read again before it is changed. Use an object only once.
+ * Applies one node's plan, in order. After a failure, no later module is applied. If earlier operations may have
+ * changed a resource's facts, they are read again before the resource is changed. Use each instance only once.
  */
 final class Applier implements AutoCloseable {
 
-    /** How many operations are sent at once: one runs, and the next waits on the node, to save the network delay. */
+    /** How many operations are in flight at once. One runs while the next is queued on the node, to hide latency. */
     private static final int WINDOW = 2;
 
     private final String node;
@@ -76,7 +76,7 @@ final class Applier implements AutoCloseable {
         this.confirmation = confirmation;
     }
 
-    /** Reads the facts of resources again, and plans those that still differ. */
+    /** Rereads the resources' facts, and plans the resources that still differ from their desired state. */
     interface SecondLook {
         List<PlannedResource> at(List<PlannedResource> resources) throws TransportException, NodeFailure;
     }
@@ -147,7 +147,7 @@ final class Applier implements AutoCloseable {
         }
     }
 
-    /** Call this after all facts of the node were read again. */
+    /** Call this after rereading all of the node's facts. */
     void readAgain() {
         stale.clear();
     }
@@ -179,7 +179,7 @@ final class Applier implements AutoCloseable {
         }
     }
 
-    /** Reads and plans resources again. An error counts as a failed operation: due handlers still run. */
+    /** Reads and plans resources again. An error counts as a failed operation, so notified handlers still run. */
     private List<PlannedResource> look(List<PlannedResource> resources, SecondLook look) throws TransportException {
         try {
             return look.at(resources);
@@ -245,10 +245,10 @@ final class Applier implements AutoCloseable {
     }
 
     /**
-     * Runs the handlers of the changed resources. Handlers that do not run because of a failure stay pending for the
-     * next apply.
+     * Runs the handlers notified by the changed resources. Handlers that do not run because of a failure stay pending
+     * for the next apply.
      *
-     * @return whether there were any
+     * @return whether there were any handlers to run
      */
     private boolean handlers(ModulePlan module) throws TransportException, ApplyRefusedException, NodeFailure {
         List<Task> tasks = new ArrayList<>();
@@ -269,7 +269,7 @@ final class Applier implements AutoCloseable {
         }
         stream(tasks, true);
         if (reboot != null && failure == null && !context.interruption().asked()) {
-            // Confirm before the reboot. After it, suil must log in again in any case.
+            // Confirm before rebooting. Afterwards, suil has to log in again anyway.
             confirmation.confirm(channel);
             try {
                 channel = rebooter.reboot(channel, reboot.handler(), module.module(), operations);
@@ -309,7 +309,7 @@ final class Applier implements AutoCloseable {
         Set<Integer> started = new HashSet<>();
         while (true) {
             try {
-                // Wait for the end of an optional operation: if it fails, the rest of its resource is skipped.
+                // Wait for an optional operation to finish: if it fails, the rest of its resource is skipped.
                 while (!waiting.isEmpty()
                         && sent.size() < WINDOW
                         && (sent.isEmpty() || !sent.getLast().optional())

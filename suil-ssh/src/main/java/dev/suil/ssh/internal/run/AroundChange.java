@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the commands of a phase on other hosts, before and after one node is changed. From the first change until
- * {@code after} has succeeded, it is pending: the host remembers that, and the next successful apply of the node runs
- * it.
+ * Runs a phase's {@code before} and {@code after} commands on other hosts when a node is changed. The {@code after}
+ * command is pending from the first change until it succeeds. The host records this, so the node's next successful
+ * apply can run the command.
  */
 final class AroundChange {
 
@@ -42,7 +42,7 @@ final class AroundChange {
         state.afterPending = wasPending;
     }
 
-    /** Writes to the host whether {@code after} is pending. */
+    /** Records on the host whether {@code after} is pending. */
     @FunctionalInterface
     interface Remembering {
         void write() throws TransportException, ApplyRefusedException;
@@ -53,7 +53,7 @@ final class AroundChange {
         report("before", before);
     }
 
-    /** Reports what will run, or would run, after the node was changed. */
+    /** Reports what will run, or would run, after the node is changed. */
     void reportAfter() {
         report("after", after);
     }
@@ -69,7 +69,7 @@ final class AroundChange {
      * Runs {@code before} on every host, unless it has run already. If it fails on one host, {@code after} runs on the
      * hosts where it succeeded, and the node is not changed.
      *
-     * @throws NodeFailure if it failed, or the run was interrupted meanwhile
+     * @throws NodeFailure if the command failed, or the run was interrupted meanwhile
      */
     void before(Remembering host) throws NodeFailure, TransportException, ApplyRefusedException {
         if (begun) {
@@ -81,7 +81,7 @@ final class AroundChange {
         List<Node> done = new ArrayList<>();
         @Nullable NodeFailure failure = before == null ? null : before(before, done);
         if (failure != null) {
-            // If 'after' was pending, a failed apply may have broken the node. Then the node stays out of service.
+            // If 'after' was already pending, a failed apply may have broken the node, so keep it out of service.
             state.afterPending =
                     wasPending || after != null && !run(after, done).isEmpty();
             host.write();
@@ -105,7 +105,8 @@ final class AroundChange {
     /**
      * Runs {@code after} on every host, even if it fails on one.
      *
-     * @throws NodeFailure if it failed; then no more nodes start, because this one may still be out of service
+     * @throws NodeFailure if the command failed. No more nodes are started, because this one may still be out of
+     *     service
      */
     void after() throws NodeFailure {
         if (after == null) {

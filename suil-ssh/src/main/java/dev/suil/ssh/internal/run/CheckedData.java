@@ -32,7 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves the nodes of a run, and checks everything about them that needs no connection. */
+/** Resolves the nodes of a run, and runs all checks that need no connection. */
 final class CheckedData {
 
     private final Path workspace;
@@ -62,18 +62,18 @@ final class CheckedData {
     }
 
     /**
-     * The nodes of the run.
+     * Resolves and checks the run's nodes.
      *
-     * @throws SuilException if anything is wrong, with all errors
+     * @throws SuilException if the data is invalid; it lists all errors
      */
     Directory beforeConnecting() {
         return factsOnly ? forFacts() : forApply();
     }
 
     /**
-     * The same nodes, after the OS of some was read from their hosts.
+     * Resolves the same nodes again, using the OS facts just read from their hosts.
      *
-     * @throws SuilException if anything is wrong
+     * @throws SuilException if the data is invalid
      */
     Directory with(Preparation probed, Directory before) {
         Directory known = resolve(touching(before), probed.os());
@@ -84,7 +84,10 @@ final class CheckedData {
         return inParallel(known);
     }
 
-    /** Fixes the nodes of a shard or phase. If a node's OS moves it to another phase, no other process may run it. */
+    /**
+     * Pins the nodes selected by a shard or phase. A node stays in this run even if its OS moves it to another phase,
+     * because another process might not pick it up.
+     */
     Run touching(Directory first) {
         return (run.shard() == null && run.phase() == null) || first.nodes().isEmpty()
                 ? run
@@ -107,7 +110,7 @@ final class CheckedData {
         return inParallel(directory);
     }
 
-    /** Collects all errors. {@code found} has only those of the first step that failed. */
+    /** Collects all errors. {@code found} contains only those from the first step that failed. */
     private SuilException together(SuilException found) {
         if (found.problems().stream().allMatch(problem -> problem.code() == ProblemCode.SELECTOR_NOTHING)) {
             return found;
@@ -115,12 +118,12 @@ final class CheckedData {
         ProblemCollector all = new ProblemCollector();
         all.addAll(found.problems());
         all.addAll(inputs.problems(run).stream()
-                .filter(problem -> problem.code() != ProblemCode.LOOKUP_EMPTY) // an OS layer may have the value
+                .filter(problem -> problem.code() != ProblemCode.LOOKUP_EMPTY) // an OS layer may supply the value
                 .toList());
         return new SuilException(all.list());
     }
 
-    /** Errors in the data do not stop the reading of facts. They are part of the result. */
+    /** Resolves a facts-only run. Data errors are reported in the result but do not stop facts from being read. */
     private Directory forFacts() {
         Directory directory = inputs.reachable(run);
         report(inputs.problems(run));
@@ -149,7 +152,10 @@ final class CheckedData {
         return settings.parallel() > 0 ? ResolvedRun.of(directory).inParallel(settings.parallel()) : directory;
     }
 
-    /** Resolves the run. While a node's OS is unknown, lookups may find nothing: the OS's layer may have the value. */
+    /**
+     * Resolves the run. While a node's OS is unknown, lookups may find nothing, because the OS layer may supply the
+     * value.
+     */
     private Directory resolve(Run run, Map<String, OsFacts> probed) {
         try {
             return inputs.resolve(run, probed);
@@ -167,7 +173,10 @@ final class CheckedData {
         }
     }
 
-    /** Whether all problems are empty lookups that only Nix reads. For Nix, they search the whole workspace. */
+    /**
+     * Whether all problems are empty lookups that only Nix reads. When resolved for Nix, lookups search the whole
+     * workspace.
+     */
     static boolean onlyNixLookups(SuilException found, Collection<LoadedModule> modules) {
         return found.problems().stream()
                 .allMatch(problem -> problem.code() == ProblemCode.LOOKUP_EMPTY
@@ -176,7 +185,7 @@ final class CheckedData {
                                         && module.name().equals(Narrowed.module(String.valueOf(problem.path())))));
     }
 
-    /** Checks everything that needs no connection, for all nodes together. */
+    /** Runs all checks that need no connection, across all nodes. */
     private void check(Directory directory, Map<String, Map<String, Object>> hosts) {
         FactsFolder facts = new FactsFolder(workspace);
         ProblemCollector problems = new ProblemCollector();

@@ -14,12 +14,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
-/** The hosts that run the commands of phases. Each host has one connection for the whole run. Thread-safe. */
+/**
+ * The hosts that run the phases' {@code before} and {@code after} commands. Each host has one connection for the whole
+ * run. Thread-safe.
+ */
 final class CommandHosts implements AutoCloseable {
 
-    /** How many bytes of a command's output are kept, from its end. */
+    /** How many bytes to keep from the end of a command's output. */
     private static final int OUTPUT = 16 * 1024;
-    /** How many commands run on a host at once. By default, an SSH server allows ten sessions for each connection. */
+    /** How many commands run on a host at once. By default, an SSH server allows ten sessions per connection. */
     private static final int AT_ONCE = 8;
 
     private final RunContext context;
@@ -32,10 +35,11 @@ final class CommandHosts implements AutoCloseable {
     private record Host(Deployment deployment, NodeLink link, Semaphore free) {}
 
     /**
-     * Runs {@code command} on {@code node} with the rights of an apply, and returns its outcome without secrets.
+     * Runs {@code command} on {@code node} with the same privileges as an apply, and returns its outcome with secrets
+     * redacted.
      *
-     * @param started called when the host is ready to run the command; if an exception comes before that, nothing has
-     *     run
+     * @param started called when the host is ready to run the command; if an exception is thrown before that, nothing
+     *     has run
      */
     Outcome run(Node node, String command, Runnable started) throws TransportException, ApplyRefusedException {
         Host host = hosts.computeIfAbsent(node.name(), name -> host(node));

@@ -16,18 +16,18 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Confirms the apply of a node. Before suil closes its root shell, it logs in again, as the next run would. If that
+ * Confirms an apply on one node. Before suil closes its root shell, it logs in again, as the next run would. If that
  * fails, the host undoes the apply, and no more nodes start, because the same change would lock suil out of them too.
  */
 final class Confirmation {
 
-    /** How long the login is tried again: a host may be busy, and sshd may restart. */
+    /** How long to keep retrying the login. The host may be busy, or sshd may be restarting. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration READING = Duration.ofSeconds(30);
 
-    /** As the host writes its own times. */
+    /** Matches the time format that the host uses. */
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -39,10 +39,10 @@ final class Confirmation {
     private boolean undone;
     private boolean undoneAlone;
 
-    /** When the confirmation began. The host lost a broken connection no later than that. */
+    /** When confirmation began. If the connection is broken, the host lost it no later than this. */
     private Instant noticed = Instant.now();
 
-    /** @param limit the host undoes the apply by itself after this time without suil; zero for no confirmation */
+    /** @param limit how long the host waits for a heartbeat before it undoes the apply; zero disables confirmation */
     Confirmation(RunContext context, NodeLink link, SafeText safe, Duration limit) {
         this.context = context;
         this.link = link;
@@ -50,7 +50,7 @@ final class Confirmation {
         this.limit = limit;
     }
 
-    /** The result of another login: an answer, or why it failed. */
+    /** The result of a fresh login: either an answer or the reason for the failure. */
     private record Login(@Nullable Answer answer, @Nullable String refusal) {}
 
     /** Whether the host has undone the apply. */
@@ -58,12 +58,12 @@ final class Confirmation {
         return undone;
     }
 
-    /** Whether the host has undone the apply by itself, while it had no connection. */
+    /** Whether the host undid the apply automatically while disconnected. */
     boolean isUndoneAlone() {
         return undoneAlone;
     }
 
-    /** Makes the host save everything that is changed through {@code channel}. */
+    /** Makes the host back up everything that is changed through {@code channel}. */
     void protect(ApplyChannel channel) throws TransportException {
         if (!limit.isZero()) {
             channel.protect(limit);
@@ -73,8 +73,8 @@ final class Confirmation {
     /**
      * Confirms the changes, if there are any.
      *
-     * @throws NodeFailure if the next run could not log in, or the connection was lost. Then the host undoes the
-     *     changes
+     * @throws NodeFailure if the next run would be unable to log in, or the connection was lost. The host then undoes
+     *     the changes
      */
     void confirm(ApplyChannel channel) throws NodeFailure {
         if (failed || !channel.isUnconfirmed()) {
@@ -98,7 +98,7 @@ final class Confirmation {
                 failed = false;
                 return;
             } catch (TransportException e) {
-                // The host now undoes the apply by itself.
+                // The host now undoes the apply automatically.
             } catch (ApplyRefusedException e) {
                 throw NodeFailure.of(e);
             }
@@ -145,7 +145,7 @@ final class Confirmation {
                         Messages.text("Confirmation.repairLoginConsoleHost"));
     }
 
-    /** The end of a message that lists what could not be undone; empty if everything was undone. */
+    /** A message suffix that lists what could not be undone; empty if everything was undone. */
     private String except(String rest) {
         String lines = safe.ofOutput(rest.strip());
         return lines.isEmpty() ? "" : ", except:\n" + lines.indent(2).stripTrailing();

@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to the hosts of a run: with the caller's connector if there is one, or else over SSH or locally, as each
- * deployment says. Nothing is started before the first connection. Close it at the end of the run.
+ * Connects to a run's hosts. Uses the caller's connector if there is one, and otherwise SSH or a local shell, depending
+ * on the deployment settings. Nothing starts until the first connection. Close it at the end of the run.
  *
  * @param own the caller's connector; null for none
  */

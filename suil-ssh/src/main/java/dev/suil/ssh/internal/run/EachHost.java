@@ -36,14 +36,14 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does everything on the hosts of a run that is not an apply: it runs commands, and reads the log of applies and the
- * pending handlers. It works on several hosts at once, and continues after failures. Use an object only once.
+ * Performs host tasks other than an apply, such as running commands and reading apply logs or pending handlers. Works
+ * on hosts in parallel and continues after failures. Use each instance only once.
  */
 public final class EachHost {
 
-    /** How many hosts run at once if the settings have no number. */
+    /** The default parallelism. */
     private static final int AT_ONCE = 10;
-    /** How many bytes of a command's output are kept, from its end: 1 MiB. */
+    /** How many bytes to keep from the end of a command's output (1 MiB). */
     private static final int OUTPUT = 1 << 20;
 
     private final RunInputs inputs;
@@ -54,7 +54,7 @@ public final class EachHost {
     private final Operator operator = Operator.current(Instant.now());
     private final Map<String, NodeResult> results = new LinkedHashMap<>();
 
-    /** The work on one host. If it throws an exception, this host has failed. */
+    /** The task to run on one host. An exception marks that host as failed. */
     private interface Visit {
         void host(String node, NodeLink link, SafeText safe)
                 throws NodeFailure, TransportException, ApplyRefusedException;
@@ -76,9 +76,9 @@ public final class EachHost {
     /**
      * Runs a command.
      *
-     * @param command runs as the user of an apply, unless it names another user
-     * @throws SuilException if an age key is not valid, or cannot decrypt a credential of a host. Then nothing was
-     *     connected
+     * @param command runs as the same user as an apply, unless it names another user
+     * @throws SuilException if an age key is not valid, or cannot decrypt a host's credential. This is checked before
+     *     connecting
      */
     public RunResult exec(Operation command) {
         return visit((host, link, safe) -> {
@@ -101,9 +101,9 @@ public final class EachHost {
     }
 
     /**
-     * Runs a script that only reads.
+     * Runs a read-only script.
      *
-     * @param outputs receives the standard output of each host, byte for byte; one call at a time
+     * @param outputs receives the standard output of each host, byte for byte; never called concurrently
      */
     public RunResult read(String script, BiConsumer<String, Bytes> outputs) {
         return visit((host, link, safe) -> {
@@ -118,14 +118,14 @@ public final class EachHost {
     }
 
     /**
-     * Reads the logs of applies.
+     * Reads the apply logs.
      *
-     * @param since only entries from this time on
-     * @param logs receives the entries of each host, the oldest first; one call at a time
+     * @param since the earliest time to include
+     * @param logs receives each host's entries, oldest first; never called concurrently
      */
     public RunResult history(Instant since, BiConsumer<String, List<LogEntry>> logs) {
         return visit((host, link, safe) -> {
-            // Entries have a fraction of a second before the Z, so a comparison of strings works only without the Z.
+            // Timestamps have fractional seconds before the Z, so drop the Z to compare them as strings.
             String from = since.truncatedTo(ChronoUnit.SECONDS).toString().replace("Z", "");
             List<LogEntry> log = HostFiles.log(link.connection(), link.elevation(), from, settings.timeout()).stream()
                     .flatMap(line -> LogEntry.parse(line).stream())
@@ -138,7 +138,7 @@ public final class EachHost {
     /**
      * Reads the pending handlers.
      *
-     * @param pending receives the handlers of each host that has any; one call at a time
+     * @param pending receives the handlers of each host that has any; never called concurrently
      */
     public RunResult handlers(BiConsumer<String, List<HandlerRef>> pending) {
         return visit((host, link, safe) -> report(host, safe.all(pending(link)), pending));
@@ -148,7 +148,7 @@ public final class EachHost {
      * Discards pending handlers.
      *
      * @param which {@code module/handler}, or only the handler's name; null for all handlers
-     * @param dropped receives the discarded handlers of each host that had any; one call at a time
+     * @param dropped receives the discarded handlers of each host that had any; never called concurrently
      */
     public RunResult dropHandlers(@Nullable String which, BiConsumer<String, List<HandlerRef>> dropped) {
         return visit((host, link, safe) -> {

@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads the facts of a node, in as few execs as possible. */
+/** Reads a node's facts in as few execs as possible. */
 final class FactReader {
 
     private final NodeLink link;
     private final Duration limit;
-    /** Answers that came with the probe and are not parsed yet. Only the probe shows which of them are needed. */
+    /** Unparsed answers that were prefetched with the probe. The probe result determines which are needed. */
     private final Map<FactSource<?, ?>, Unread<?, ?>> unread = new LinkedHashMap<>();
 
     private final Map<Fact<?, ?>, Object> known = new HashMap<>();
@@ -39,9 +39,9 @@ final class FactReader {
     private record Unread<K, V>(FactBatch<K, V> batch, Answer answer) {}
 
     /**
-     * Reads what every run reads first. In the same exec, it reads the facts that the run will probably need.
+     * Probes the node, and uses the same exec to prefetch the facts that the run will probably need.
      *
-     * @param expected the facts that the modules read if the node has not changed; empty if unknown
+     * @param expected the facts that the modules will read if the node has not changed; empty if unknown
      */
     Probe probe(Set<Fact<?, ?>> expected) throws TransportException {
         List<Section> sections = new ArrayList<>(Probe.sections());
@@ -59,7 +59,7 @@ final class FactReader {
         unread.put(batch.source(), new Unread<>(batch, answer));
     }
 
-    /** Returns {@code asked} and all facts read before. Reads from the node only what did not come with the probe. */
+    /** Returns {@code asked} and all previously read facts. Facts prefetched with the probe are not read again. */
     Facts facts(Set<Fact<?, ?>> asked) throws TransportException, NodeFailure {
         Set<Fact<?, ?>> wanted = new LinkedHashSet<>(asked);
         for (Fact<?, ?> fact : wanted) {
@@ -73,13 +73,13 @@ final class FactReader {
         return Facts.of(known);
     }
 
-    /** Returns all facts, and reads {@code asked} again. */
+    /** Rereads {@code asked} and returns all known facts. */
     Facts again(Set<Fact<?, ?>> asked) throws TransportException, NodeFailure {
         readNow(asked, this::read);
         return Facts.of(known);
     }
 
-    /** The same, but through the channel of an apply, between two operations. */
+    /** Rereads {@code asked} through the apply channel, between two operations, and returns all known facts. */
     Facts again(Set<Fact<?, ?>> asked, ApplyChannel channel) throws TransportException, NodeFailure {
         readNow(asked, sections -> channel.read(sections, limit));
         return Facts.of(known);

@@ -11,25 +11,25 @@ import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Runs an action for many nodes, several at once. */
+/** Runs an action on many nodes in parallel. */
 public final class Fleet {
 
     private Fleet() {}
 
     /**
-     * Runs {@code action} for each of {@code nodes}, in order, and waits until all have ended. After the first failure,
-     * no more nodes start.
+     * Runs {@code action} for each of {@code nodes}, in order, and waits until all have finished. After the first
+     * failure, no more nodes start.
      *
-     * @param limit the most nodes at once; at least 1
-     * @param action returns whether it succeeded; its exceptions are thrown here, in an {@link IllegalStateException}
-     *     if several nodes run at once
+     * @param limit the maximum parallelism; at least 1
+     * @param action returns whether it succeeded; its exceptions are rethrown, wrapped in an
+     *     {@link IllegalStateException} if several nodes run at once
      * @return the nodes for which the action was not started, in order
      */
     public static <T> List<T> each(Collection<T> nodes, int limit, Predicate<T> action) {
         return each(nodes, limit, 0, action);
     }
 
-    /** The same, but accepts {@code maxFailures} failures before no more nodes start. */
+    /** Runs {@code action} for each node, but stops starting nodes after more than {@code maxFailures} failures. */
     public static <T> List<T> each(Collection<T> nodes, int limit, int maxFailures, Predicate<T> action) {
         Work<T> work = new Work<>(nodes, maxFailures, action);
         int threads = Math.min(Math.max(1, limit), nodes.size());
@@ -54,7 +54,7 @@ public final class Fleet {
         return work.left();
     }
 
-    /** Waits for the end even if this thread is interrupted, because {@code future} continues in any case. */
+    /** Waits for completion even if this thread is interrupted, because {@code future} keeps running regardless. */
     private static @Nullable Throwable await(Future<?> future) {
         boolean interrupted = false;
         try {

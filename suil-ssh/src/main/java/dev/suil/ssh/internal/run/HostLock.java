@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the lock of a host. After a network failure, the host may not know yet that the connection of an earlier run is
- * lost, and still keep the lock for it. If that run was on this machine and has ended, this waits for the lock for a
- * while.
+ * Takes a host's lock. After a network failure, the host may still hold the lock for an earlier run because it has not
+ * noticed the lost connection. If that run was on this machine and has ended, suil waits a while for the lock to be
+ * released.
  */
 final class HostLock {
 
@@ -26,12 +26,12 @@ final class HostLock {
     /** The format of {@link Operator#holder}. */
     private static final Pattern HOLDER = Pattern.compile("[^@]*@(.*) \\(process ([0-9]{1,9}), since ([^ ]*)\\)");
 
-    /** How many runs of this process have not ended, by holder: runs of the same second have the same. */
+    /** The number of active runs in this process, by holder. Runs started in the same second share a holder. */
     private static final Map<String, Integer> RUNNING = new ConcurrentHashMap<>();
 
     private HostLock() {}
 
-    /** Remembers that a run of this process has started. */
+    /** Records that a run has started in this process. */
     static void started(Operator operator) {
         RUNNING.merge(operator.holder(), 1, Integer::sum);
     }
@@ -40,7 +40,7 @@ final class HostLock {
         RUNNING.computeIfPresent(operator.holder(), (holder, runs) -> runs == 1 ? null : runs - 1);
     }
 
-    /** @param notice receives a message if this has to wait */
+    /** @param notice receives a message if the call has to wait for the lock */
     static ApplyChannel take(NodeLink link, Operator operator, Interruption interruption, Consumer<String> notice)
             throws NodeFailure, TransportException {
         long end = System.nanoTime() + PATIENCE.toNanos();
@@ -65,7 +65,7 @@ final class HostLock {
         }
     }
 
-    /** Whether {@code holder} was a run of this process, or another process of this machine, that has ended. */
+    /** Whether {@code holder} identifies a finished run in this process, or a local process that has exited. */
     static boolean hasEnded(String holder, Operator operator) {
         Matcher match = HOLDER.matcher(holder);
         if (!match.matches() || !match.group(1).equals(operator.machine())) {
@@ -76,7 +76,7 @@ final class HostLock {
         }
         try {
             Instant since = Instant.parse(match.group(3));
-            // A process that started later is another one with the same number.
+            // A process that started later has merely reused the PID.
             return ProcessHandle.of(Long.parseLong(match.group(2)))
                     .filter(process -> process.info()
                             .startInstant()

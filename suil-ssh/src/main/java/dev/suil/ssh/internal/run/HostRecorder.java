@@ -28,7 +28,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes to a host what it remembers of an apply. The memory of modules that are not touched stays the same. */
+/** Records an apply on the host. The stored state of untouched modules is preserved. */
 final class HostRecorder {
 
     private final RunContext context;
@@ -38,8 +38,8 @@ final class HostRecorder {
     private HostMemory memory;
 
     /**
-     * @param started when the apply of this host started
-     * @param memory what the host remembers now
+     * @param started when the apply on this host started
+     * @param memory the state currently stored on the host
      */
     HostRecorder(RunContext context, NodeState state, SafeText safe, Instant started, HostMemory memory) {
         this.safe = safe;
@@ -49,7 +49,7 @@ final class HostRecorder {
         this.memory = memory;
     }
 
-    /** Call this before the first change, so that an apply that is cut off is also remembered. */
+    /** Call this before the first change, so that even an interrupted apply is recorded. */
     void started(NodePlan plan, ApplyChannel channel) throws TransportException, ApplyRefusedException {
         channel.log(entry("unknown", planned(plan), List.of()).json(), "");
         Map<String, Set<String>> resources = new HashMap<>(memory.resources());
@@ -92,8 +92,8 @@ final class HostRecorder {
     }
 
     /**
-     * Whether a host that needs no changes remembers other code or other resources. Other lookups alone do not matter,
-     * because their values changed nothing.
+     * Whether the stored code digests or resources are outdated on a host that needs no changes. A difference in
+     * lookups alone is ignored, because it caused no change.
      */
     boolean isOutdated() {
         HostMemory now = declared();
@@ -110,7 +110,7 @@ final class HostRecorder {
         }
     }
 
-    /** The memory of a host that matches its configuration. */
+    /** Returns the state to store once the host matches its configuration. */
     private HostMemory declared() {
         Map<String, String> digests = untouched(memory.digests());
         for (LoadedModule module : context.declarer().touched(state.node)) {
@@ -145,7 +145,7 @@ final class HostRecorder {
         return secrets;
     }
 
-    /** The nodes that values are built from, by the path of the lookup. */
+    /** Returns, for each lookup path, the nodes that supply its values. */
     private Map<String, Set<String>> lookups() {
         Map<String, Set<String>> lookups = new HashMap<>(memory.lookups());
         lookups.keySet().removeIf(path -> context.declarer().isTouched(Narrowed.module(path)));

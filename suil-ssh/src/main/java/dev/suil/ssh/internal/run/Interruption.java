@@ -17,15 +17,15 @@ public final class Interruption {
 
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
     private final Set<CompletableFuture<Connection>> waiting = ConcurrentHashMap.newKeySet();
-    /** Connections that only {@link #stopNow} gives up. */
+    /** Connection attempts that only {@link #stopNow} cancels. */
     private final Set<CompletableFuture<Connection>> last = ConcurrentHashMap.newKeySet();
 
     private volatile boolean asked;
     private volatile boolean now;
-    /** The thread that resolves the run, which can be interrupted without harm; null at other times. */
+    /** The thread that is resolving the run and can safely be interrupted; null if there is none. */
     private @Nullable Thread computing;
 
-    /** Lets running operations finish, gives up unfinished connections and computations, and starts nothing new. */
+    /** Lets running operations finish, cancels connection attempts and computations, and starts nothing new. */
     public synchronized void stop() {
         asked = true;
         waiting.forEach(Interruption::giveUp);
@@ -34,7 +34,7 @@ public final class Interruption {
         }
     }
 
-    /** Does the same, and closes every connection. */
+    /** Like {@link #stop}, but also closes every connection. */
     public void stopNow() {
         now = true;
         stop();
@@ -42,7 +42,7 @@ public final class Interruption {
         open.forEach(Connection::close);
     }
 
-    /** Whether nothing new may start. */
+    /** Whether a stop has been requested. */
     public boolean asked() {
         return asked;
     }
@@ -62,7 +62,7 @@ public final class Interruption {
         try {
             return work.get();
         } catch (RuntimeException e) {
-            throw asked ? new CancelledException(e) : e; // an interrupt also breaks the reading of files
+            throw asked ? new CancelledException(e) : e; // an interrupt also makes file reads fail
         } finally {
             synchronized (this) {
                 computing = null;
@@ -71,13 +71,15 @@ public final class Interruption {
         }
     }
 
-    /** Opens a connection to a node. This may take long, or never end. */
+    /** Opens a connection to a node. This may be slow or hang. */
     @FunctionalInterface
     interface Opening {
         Connection open() throws TransportException;
     }
 
-    /** Opens a connection unless interrupted: nothing runs on the node yet, and more tries could take minutes. */
+    /**
+     * Opens a connection. A stop cancels the attempt, because nothing is running yet and retries could take minutes.
+     */
     Connection open(Opening opening) throws TransportException {
         CompletableFuture<Connection> result = new CompletableFuture<>();
         waiting.add(result);
@@ -87,7 +89,7 @@ public final class Interruption {
         return open(opening, result);
     }
 
-    /** Opens a connection that a run needs for a clean end. So only {@link #stopNow} gives it up. */
+    /** Opens a connection that the run needs to finish cleanly. Only {@link #stopNow} cancels the attempt. */
     Connection openLast(Opening opening) throws TransportException {
         CompletableFuture<Connection> result = new CompletableFuture<>();
         last.add(result);
@@ -113,7 +115,7 @@ public final class Interruption {
             }
             throw e;
         } finally {
-            // a connection knows secrets, so do not keep a reference to it
+            // a connection holds secrets, so do not keep a reference to it
             waiting.remove(result);
             last.remove(result);
         }

@@ -28,9 +28,9 @@ final class Narrowed {
         this.declarer = declarer;
     }
 
-    /** Checks all nodes against the records of this machine, before suil connects. */
+    /** Checks all nodes against the local run records before suil connects. */
     List<Problem> problems(LastLookups records) {
-        // Their OS is read next. After that, their values are complete.
+        // These nodes' values are incomplete until their OS is read in the next step.
         Set<String> unknown = directory.nodes().stream()
                 .filter(Node::provisional)
                 .map(Node::name)
@@ -53,7 +53,7 @@ final class Narrowed {
     /**
      * Checks one node, for the modules that this run applies.
      *
-     * @param before the nodes that the values on the host were built from, by the path of the lookup
+     * @param before for each lookup path, the nodes that supplied the host's current values
      */
     List<Problem> problems(Node node, Map<String, Set<String>> before) {
         Set<String> modules = declarer.touched(node).stream()

@@ -46,7 +46,10 @@ import java.util.stream.Collectors;
 /** The NixOS systems that the nodes of a run declare. Nix evaluates and builds them on this machine. */
 public final class NixosSystems {
 
-    /** The OS of a node that was never reached. Its system is evaluated too, so that all errors come together. */
+    /**
+     * A placeholder OS for a node that was never reached. Its system is evaluated too, so that all errors are reported
+     * together.
+     */
     private static final OsFacts UNKNOWN = new OsFacts("unknown", "unknown", null, null, null);
 
     private static final int NAMED = 10;
@@ -56,7 +59,7 @@ public final class NixosSystems {
     private final List<Wanted> wanted = new ArrayList<>();
     private final Consumer<String> progress;
 
-    /** Why modules with a system cannot declare it. A run finds these problems with its own checks. */
+    /** Problems that prevent modules from declaring their NixOS system. A run detects these in its own checks. */
     private final ProblemCollector undeclared = new ProblemCollector();
 
     NixosSystems(Directory directory, Declarer declarer, FactsFolder facts, Consumer<String> progress) {
@@ -104,7 +107,7 @@ public final class NixosSystems {
     /**
      * Evaluates and builds all systems, and returns them by node.
      *
-     * @param whole all nodes of the workspace
+     * @param whole all nodes in the workspace
      * @throws SuilException with the problems of all nodes
      */
     Map<String, NixosResource> build(NixProgram nix, Directory whole, boolean handlersLater) {
@@ -139,7 +142,7 @@ public final class NixosSystems {
     }
 
     /**
-     * Builds the tests that come with the systems of a run. Connects to nothing.
+     * Builds the tests for the run's NixOS systems without connecting to any host.
      *
      * @param modules the modules to test
      * @throws SuilException if a system or a test cannot be evaluated
@@ -205,7 +208,7 @@ public final class NixosSystems {
         return evaluated;
     }
 
-    /** Throws each problem once, with the nodes that have it. */
+    /** Throws an exception that lists each problem once, along with the affected nodes. */
     private static void refuse(Collection<Problem> problems) {
         Map<Problem, List<String>> nodes = new LinkedHashMap<>();
         problems.forEach(problem -> nodes.computeIfAbsent(problem.withNode(null), same -> new ArrayList<>())

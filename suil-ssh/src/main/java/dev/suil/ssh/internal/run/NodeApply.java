@@ -25,12 +25,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Applies the plan of one node, checks the result, and repeats this until nothing differs. Use an object only once. */
+/**
+ * Applies one node's plan, checks the result, and repeats until the node reaches its desired state. Use each instance
+ * only once.
+ */
 final class NodeApply {
 
     /**
-     * How often the modules declare again in one apply. Without a limit, a module whose facts change with every change
-     * that it makes would never end.
+     * How many times modules may redeclare their resources in one apply. Without a limit, a module that keeps changing
+     * its own facts would loop forever.
      */
     private static final int DECLARATIONS = 5;
 
@@ -46,7 +49,7 @@ final class NodeApply {
 
     private int declarations;
 
-    /** Returns what the modules declare for the node as it is now. */
+    /** Returns the resources that the modules declare for the node's current state. */
     interface Declaring {
         List<Desired> now() throws NodeFailure, TransportException;
     }
@@ -61,9 +64,9 @@ final class NodeApply {
     }
 
     /**
-     * Applies {@code plan}, and then everything that is needed because of these changes, such as a command that depends
-     * on the age of a file, a health check, or a setting for a user that a package has created. If a changed resource
-     * differs again, the node fails.
+     * Applies {@code plan}, and then any follow-up work that its changes require, such as a command that depends on the
+     * age of a file, a health check, or a setting for a user that a package has created. If a changed resource differs
+     * again, the node fails.
      *
      * @param changedCode the modules whose code has changed since it was last applied
      */
@@ -103,7 +106,7 @@ final class NodeApply {
                 : NodeResult.UNCHANGED;
     }
 
-    /** Lets the modules declare again. Returns those that now declare something else. */
+    /** Evaluates the modules again and returns those whose declarations changed. */
     private Set<String> declareAgain(Declaring declaring) throws NodeFailure, TransportException {
         Set<String> different = new HashSet<>();
         if (declarations++ < DECLARATIONS) {
@@ -135,7 +138,7 @@ final class NodeApply {
         }
     }
 
-    /** Records what was done of {@code plan}. */
+    /** Records the parts of {@code plan} that were carried out. */
     private void keep(NodePlan plan) {
         List<NodeRecord.Operation> all = applier.operations();
         state.operations = Stream.concat(state.operations.stream(), all.subList(kept, all.size()).stream())
@@ -156,7 +159,7 @@ final class NodeApply {
         return reads;
     }
 
-    /** The modules that have changes, {@code others}, and those that require them, directly or not. */
+    /** Returns the modules with changes, those in {@code others}, and all that require them directly or indirectly. */
     static Set<String> affected(Node node, NodePlan plan, Set<String> others) {
         Set<String> affected = new HashSet<>(others);
         plan.modules().stream().filter(module -> !module.isEmpty()).forEach(module -> affected.add(module.module()));
@@ -177,7 +180,9 @@ final class NodeApply {
                 .toList();
     }
 
-    /** Plans what is needed now but was not before. Fails if a changed resource differs again. */
+    /**
+     * Plans the changes that have become necessary. Fails if a changed resource differs from its desired state again.
+     */
     private NodePlan check(List<Desired> desired, Facts facts) throws NodeFailure {
         NodePlan plan = Planner.afterApply(desired, facts);
         seen.addAll(applier.done());

@@ -10,7 +10,7 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Ends the run of one node. The message is for the user. */
+/** Aborts the run for one node. The message is shown to the user. */
 final class NodeFailure extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -37,17 +37,17 @@ final class NodeFailure extends Exception {
         return problems;
     }
 
-    /** This failure, followed by {@code next}. */
+    /** Returns a failure that combines this one with {@code next}. */
     NodeFailure and(NodeFailure next) {
         return new NodeFailure(getMessage() + "\n" + next.getMessage(), next.hint, problems);
     }
 
-    /** The same, without the secrets that {@code safe} knows. */
+    /** Returns a copy with secrets redacted by {@code safe}. */
     NodeFailure safe(SafeText safe) {
         return new NodeFailure(safe.of(String.valueOf(getMessage())), safe.ofNullable(hint), problems);
     }
 
-    /** Converts the exception that ended the run of a node into a message and a hint for the user. */
+    /** Converts the exception that ended a node's run into a message and a hint for the user. */
     static NodeFailure of(Throwable cause) {
         if (cause instanceof NodeFailure failure) {
             return failure;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The connection to one node, and how commands get root's rights there. */
+/** The connection to one node, along with its privilege escalation settings. */
 final class NodeLink implements AutoCloseable {
 
     private final Transport transport;
@@ -47,7 +47,7 @@ final class NodeLink implements AutoCloseable {
     }
 
     /**
-     * Logs in again and reads a section with root's rights, as the next run would. Also works after
+     * Logs in again and reads a section with root privileges, as the next run would. Also works after
      * {@link Interruption#stop}.
      *
      * @param limit the time limit for reading

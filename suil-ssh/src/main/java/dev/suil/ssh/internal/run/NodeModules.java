@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Lets the modules of one node declare their resources, with what the run knows of its host. */
+/** Collects the resources that one node's modules declare, based on the known host facts. */
 final class NodeModules {
 
     private final RunContext context;
@@ -54,8 +54,8 @@ final class NodeModules {
     }
 
     /**
-     * The facts that the modules read if the node has not changed since the last run. They are read together with the
-     * probe. Errors are ignored here, because they are found again later.
+     * The facts that the modules will read if the node has not changed since the last run. They are read together with
+     * the probe. Errors are ignored here, because they will surface again later.
      */
     Set<Fact<?, ?>> expected() {
         @Nullable OsFacts os = state.node.os();
@@ -88,7 +88,7 @@ final class NodeModules {
     }
 
     List<Desired> configs(Probe probe, FactReader factReader) throws NodeFailure, TransportException {
-        // If other nodes could not be probed, lookups without a result were accepted. They are an error now.
+        // Empty lookups were tolerated if other nodes could not be probed. At this point they are errors.
         if (!probe.os().equals(state.node.os()) || !prepared.failures().isEmpty()) {
             try {
                 state.node = resolvedAgain(probe.os());
@@ -96,13 +96,13 @@ final class NodeModules {
                 if (!context.factsOnly() && !CheckedData.onlyNixLookups(e, declarer.touched(state.node))) {
                     throw e;
                 }
-                state.node = ResolvedNode.of(state.node).on(probe.os()); // the run reports the errors in its data
+                state.node = ResolvedNode.of(state.node).on(probe.os()); // data errors are reported by the run
             }
         }
         return declared(probe, factReader::facts);
     }
 
-    /** Reads the facts that modules use by name. */
+    /** Reads the modules' named facts. */
     private interface Questions {
         Facts ask(Set<Fact<?, ?>> facts) throws NodeFailure, TransportException;
     }
@@ -123,7 +123,7 @@ final class NodeModules {
         return desired;
     }
 
-    /** What the modules declare after a change of the node. Only facts that they use by name can make a difference. */
+    /** Returns the modules' declarations after the node has changed. Only named facts can affect the result. */
     List<Desired> declaredAgain(FactReader factReader) throws NodeFailure, TransportException {
         @Nullable Probe probe = state.probe;
         return probe == null
@@ -156,7 +156,7 @@ final class NodeModules {
                 .collect(Collectors.toSet());
     }
 
-    /** Plans the node. A pending reboot for a kernel that is no longer wanted is forgotten. */
+    /** Plans the node. A pending reboot for a kernel that is no longer wanted is discarded. */
     NodePlan plan(Facts facts, Set<HandlerRef> pending) {
         boolean booted = system.filter(nixos -> facts.has(nixos.host())
                         && facts.get(nixos.host())
@@ -183,7 +183,7 @@ final class NodeModules {
                 .orElse(deployment.confirm());
     }
 
-    /** What the plan does not show of a NixOS system: the size to copy, or that it waits for a reboot. */
+    /** Returns NixOS details that the plan omits: how much data must be copied, or that a reboot is pending. */
     Optional<String> systemNotice(NodeResult result) {
         @Nullable Facts facts = state.facts;
         if (system.isEmpty() || facts == null || !facts.has(system.get().host())) {

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the results of a node: the cache in {@code facts/}, and the record of the run. */
+/** Writes a node's results to the {@code facts/} cache and the run record. */
 final class NodeRecorder {
 
     private final RunContext context;
@@ -48,14 +48,14 @@ final class NodeRecorder {
         }
     }
 
-    /** The facts by resource. For a resource with a secret, only whether it matches. */
+    /** Returns the facts for each resource. For a resource with a secret, shows only whether it matches. */
     private Map<String, Object> shown(Desired module, Facts facts) {
         Map<String, Object> shown = new LinkedHashMap<>();
         for (Desired.Item item : module.resources()) {
             Set<Fact<?, ?>> reads = item.declared().resource().reads();
             String id = item.id().toString();
             if (item.hasSecret()) {
-                // A run that reads facts does not decrypt secrets to compare them. The value on the node may be secret.
+                // A facts-only run does not decrypt secrets to compare them. The value on the node may be secret.
                 if (!context.factsOnly()) {
                     shown.put(id, Map.of("matches", matches(item.applied().confidential(), facts)));
                 }

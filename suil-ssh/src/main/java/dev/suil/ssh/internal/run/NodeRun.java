@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Runs all steps of a run for one node. Use an object only once. */
+/** Runs all steps of a run for one node. Use each instance only once. */
 final class NodeRun {
 
     private final RunContext context;
@@ -52,7 +52,7 @@ final class NodeRun {
         this.modules = new NodeModules(this.context, prepared, state, revealer);
     }
 
-    /** Runs the node. Its result is reported and recorded in any case. */
+    /** Runs the node. Its result is always reported and recorded. */
     NodeResult run() {
         context.listener().on(new RunEvent.NodeStarted(name));
         NodeResult result;
@@ -60,7 +60,7 @@ final class NodeRun {
         try {
             result = locked();
         } catch (NodeFailure | TransportException | IOException | RuntimeException | Error e) {
-            // An Error also affects only this host, for example if its answers need too much memory.
+            // Even an Error fails only this host, for example if its responses exhaust the heap.
             failure = NodeFailure.of(e);
             result = context.interruption().asked() ? NodeResult.INTERRUPTED : NodeResult.FAILED;
         }
@@ -188,9 +188,9 @@ final class NodeRun {
         return carriedOut(plan, around, recorder, link, factReader, deployment);
     }
 
-    /** Ends a run without changes. Writes to the host only if it must remember something new. */
+    /** Finishes a run that made no changes. Writes to the host only if its stored state needs updating. */
     private void unchanged(NodePlan plan, HostRecorder recorder, NodeLink link) throws NodeFailure, TransportException {
-        // This login also shows that the last apply did not break the login.
+        // This login also proves that the last apply did not lock suil out.
         boolean unconfirmed = state.probe != null && state.probe.unconfirmed();
         if (context.applies() && (recorder.isOutdated() || !plan.forgotten().isEmpty() || unconfirmed)) {
             try (ApplyChannel channel = open(link)) {
@@ -251,7 +251,7 @@ final class NodeRun {
         NodeResult make() throws NodeFailure, TransportException;
     }
 
-    /** Makes changes and confirms them, even after a failure, because its cause may also lock out the next run. */
+    /** Makes changes and confirms them. Confirms even after a failure, whose cause could also lock out the next run. */
     private NodeResult confirmed(Confirmation confirmation, Applier applier, Changes changes) throws NodeFailure {
         NodeResult result = NodeResult.FAILED;
         @Nullable NodeFailure failure = null;

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of a node so far. The record is created from this, even if the run ends early. */
+/** The information gathered about a node so far. The node's record is built from it, even if the run ends early. */
 final class NodeState {
 
-    /** The node, resolved with the OS that it really has. */
+    /** The node, resolved with its actual OS. */
     Node node;
 
     @Nullable
@@ -29,21 +29,19 @@ final class NodeState {
     List<NodeRecord.Operation> operations = List.of();
     List<NodeRecord.Remaining> remaining = List.of();
 
-    /**
-     * The nodes that the values on the host were built from, by the path of the lookup; null before the host is read.
-     */
+    /** For each lookup path, the nodes that supplied the host's current values; null until the host is read. */
     @Nullable
     Map<String, Set<String>> lookups;
 
     int changed;
 
-    /** Whether the {@code after} command of its phase must run when the node matches its configuration. */
+    /** Whether the phase's {@code after} command must run once the node matches its configuration. */
     boolean afterPending;
 
-    /** The resources that were changed so far, as {@code module: resource}. */
+    /** The resources changed so far, as {@code module: resource}. */
     final List<String> changedResources = new ArrayList<>();
 
-    /** The handlers that ran so far, as {@code module/handler}. */
+    /** The handlers that have run so far, as {@code module/handler}. */
     final List<String> handlers = new ArrayList<>();
 
     NodeState(Node node) {

@@ -39,7 +39,10 @@ record Operator(String name, String machine, Instant since) {
         }
     }
 
-    /** For users whose apply a lock refuses: {@code ann@laptop (process 4711, since 2026-12-01T08:15:00Z)}. */
+    /**
+     * Describes the lock holder to users who are blocked by the lock, for example
+     * {@code ann@laptop (process 4711, since 2026-12-01T08:15:00Z)}.
+     */
     String holder() {
         return name + "@" + machine + " (process " + ProcessHandle.current().pid() + ", since "
                 + since.truncatedTo(ChronoUnit.SECONDS) + ")";

@@ -26,10 +26,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the plan of a node. */
+/** Reports a node's plan. */
 final class PlanReporter {
 
-    /** If a module no longer declares more resources than this, one notice lists them all. */
+    /** If more than this many resources were dropped from a module, they are listed in a single notice. */
     private static final int MOST_NOTICES = 5;
 
     private final RunContext context;
@@ -69,7 +69,7 @@ final class PlanReporter {
         return List.copyOf(planned);
     }
 
-    /** Warns of modules that the run leaves out although the plan affects them, such as a health check. */
+    /** Warns about modules that the run leaves out although the plan affects them, such as a health check. */
     private void notChecked(Node node, List<Desired> desired, NodePlan plan) {
         Set<String> affected = NodeApply.affected(node, plan, Set.of());
         for (Desired module : desired) {
@@ -157,12 +157,12 @@ final class PlanReporter {
         context.listener().on(new RunEvent.Notice(node.name(), message));
     }
 
-    /** @param hadSecret whether the content on the node may have a secret that is no longer declared */
+    /** @param hadSecret whether the content on the node may contain a secret that is no longer declared */
     private List<ShownChange> shown(List<PlannedChange> changes, boolean hadSecret) {
         return changes.stream().map(change -> shown(change, hadSecret)).toList();
     }
 
-    /** The changes for the record, with long diffs cut. */
+    /** Returns the changes to record, with long diffs truncated. */
     private static List<ShownChange> recorded(List<ShownChange> changes) {
         return changes.stream()
                 .map(change -> change.diff() == null
@@ -182,7 +182,7 @@ final class PlanReporter {
             return new ShownChange(change.what(), null, null, null, true);
         } else if (change instanceof Change.Content content) {
             String diff = ContentDiff.whole(content.from(), content.to());
-            // Remove secrets now: the record may cut the diff within a secret, which could then not be found.
+            // Redact now. The record may truncate the diff in the middle of a secret, which redaction would then miss.
             return new ShownChange(change.what(), null, null, safe.of(diff), false);
         }
         Change.Attribute attribute = (Change.Attribute) change;

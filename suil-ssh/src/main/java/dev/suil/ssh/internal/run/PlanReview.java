@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the planned changes of a node with the reviewed plan. */
+/** Compares a node's planned changes with the reviewed plan. */
 final class PlanReview {
 
     private static final int SHOWN = 5;
@@ -36,7 +36,7 @@ final class PlanReview {
     }
 
     /**
-     * Compares the changes. Call this after all of them were reported.
+     * Compares the changes. Call this after all of them have been reported.
      *
      * @throws NodeFailure if they differ from the reviewed plan
      */

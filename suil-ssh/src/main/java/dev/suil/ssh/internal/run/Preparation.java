@@ -28,10 +28,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The work on hosts before the first phase: reading an unknown OS, and copying NixOS systems. Thread-safe.
+ * The work done on hosts before the first phase: reading an unknown OS, and copying NixOS systems. Thread-safe.
  *
  * @param os the OS that was read, by node
- * @param hosts the facts about the machine, by node
+ * @param hosts the host facts, by node
  * @param systems the NixOS systems that were built, by node
  * @param failures why a node could not be prepared, by node
  * @param links the connections that are still open, by node
@@ -44,7 +44,7 @@ record Preparation(
         Map<String, NodeLink> links)
         implements AutoCloseable {
 
-    /** How many hosts are prepared at once. This does not affect their services. */
+    /** How many hosts are prepared at once. Preparation does not affect their services. */
     private static final int AT_ONCE = 16;
 
     /** How many connections are kept open until their nodes run. */
@@ -114,7 +114,7 @@ record Preparation(
         }
     }
 
-    /** The nodes of {@code phase} whose hosts did not get their systems. */
+    /** Returns the nodes in {@code phase} whose NixOS systems were not copied. */
     List<String> notCopied(Directory.Phase phase) {
         return phase.nodes().stream()
                 .filter(node -> systems.containsKey(node) && failures.containsKey(node))

@@ -9,11 +9,14 @@ import java.util.regex.Pattern;
 /** Finds the line that says why a program failed. It is rarely the last one, because hints and summaries follow it. */
 public final class Reason {
 
-    /** {@code fatal: ...}, {@code E: ...}, {@code nginx: [emerg] ...}, {@code ValueError: ...}. */
+    /**
+     * Matches error lines such as {@code fatal: ...}, {@code E: ...}, {@code nginx: [emerg] ...},
+     * {@code ValueError: ...}.
+     */
     private static final Pattern ERROR =
             Pattern.compile("^E: |(?i)(fatal|error|emerg|panic|exception)(:|]| processing )");
 
-    /** Lines after the reason: advice, or that the program gives up. */
+    /** Matches lines that follow the cause, such as advice or an exit message. */
     private static final Pattern AFTERWARDS = Pattern.compile(
             "^\\s|^(hint|note|see|try|usage|please)\\b|not recoverable|^tar: Exiting", Pattern.CASE_INSENSITIVE);
 
@@ -31,7 +34,7 @@ public final class Reason {
                 .map(String::strip);
     }
 
-    /** What to do after a command failed with {@code output}. */
+    /** Returns a hint for a command that failed with {@code output}. */
     public static String advice(String output) {
         Matcher unknown = Pattern.compile("Unable to locate package ([a-z0-9][a-z0-9.+-]*)")
                 .matcher(output);

@@ -16,13 +16,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** Reboots a node and waits until it is back. */
+/** Reboots a node and waits until it is back up. */
 final class Rebooter {
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final Section BOOT =
             new Section(Messages.text("Rebooter.bootTime"), "cat /proc/sys/kernel/random/boot_id || uptime -s");
-    /** Reboots in the background, so that the shell can still report the end of the operation. */
+    /** Reboots in the background, so that the shell can still report that the operation finished. */
     private static final Operation REBOOT = Operation.of(
             "reboot",
             "(sleep 1; if command -v systemctl >/dev/null 2>&1; then systemctl reboot; else reboot; fi)"
@@ -46,7 +46,7 @@ final class Rebooter {
     /**
      * Reboots the node.
      *
-     * @param channel the node's channel; the reboot ends it
+     * @param channel the node's channel; the reboot closes it
      * @param handler the pending handler; it is removed when the node is back
      * @param operations the list to which the reboot is added
      * @return the new channel
@@ -94,7 +94,8 @@ final class Rebooter {
                 }
                 link.close();
             } catch (TransportException e) {
-                // The node is down or not ready. With a new address or host key, this fails until the time limit.
+                // The node is down or not ready. If its address or host key changed, every attempt fails until the
+                // timeout.
                 lastTry = ": " + e.getMessage();
                 link.close();
             } catch (InterruptedException e) {

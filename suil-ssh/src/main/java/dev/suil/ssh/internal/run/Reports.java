@@ -7,7 +7,7 @@ import java.lang.System.Logger.Level;
 
 /**
  * Passes events from all threads to the caller's listener, one at a time. An exception from the listener does not
- * affect the run. It is logged, the first one as a warning.
+ * affect the run. Such exceptions are logged, but only the first is a warning.
  */
 final class Reports implements RunListener {
 
@@ -25,12 +25,12 @@ final class Reports implements RunListener {
         report(() -> listener.on(event));
     }
 
-    /** Runs code of the caller. */
+    /** Runs a caller-supplied callback. */
     @SuppressWarnings("CatchingUnchecked")
     synchronized void report(Runnable call) {
         try {
             call.run();
-        } catch (Throwable e) { // also failed assertions of tests, and exceptions of other languages
+        } catch (Throwable e) { // includes failed test assertions and exceptions from other JVM languages
             System.getLogger(RunListener.class.getName())
                     .log(failed ? Level.DEBUG : Level.WARNING, Messages.text("Reports.listenerFailed"), e);
             failed = true;

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param directory the nodes and phases of the run
  * @param runFolder the folder of the run's record; null if it is not recorded
  * @param factsOnly whether the run only reads facts
- * @param operator who runs it
- * @param commit the Git commit of the workspace; the first call runs git
- * @param stopped whether no more nodes start
+ * @param operator the user who started the run
+ * @param commit the workspace's Git commit; the first call runs git
+ * @param stopped whether the run has stopped starting nodes
  */
 record RunContext(
         Path workspace,
@@ -65,7 +65,7 @@ record RunContext(
         });
     }
 
-    /** Caches the facts that modules use by name, by module. So the next run knows what to read before it connects. */
+    /** Caches each module's named facts, so that the next run knows what to read before it connects. */
     void cache(String node, Map<String, Map<String, @Nullable Object>> named) throws NodeFailure {
         if (!named.equals(facts.named(node))) {
             cache(() -> facts.writeNamed(node, named));
@@ -87,12 +87,12 @@ record RunContext(
         }
     }
 
-    /** The same context with another listener. */
+    /** Returns a copy with a different listener. */
     RunContext with(RunListener other) {
         return with(other, runFolder);
     }
 
-    /** The same context, recorded in {@code folder}; null for no record. */
+    /** Returns a copy that records the run in {@code folder}, or records nothing if {@code folder} is null. */
     RunContext in(@Nullable RunFolder folder) {
         return with(listener, folder);
     }
@@ -117,12 +117,12 @@ record RunContext(
                 stopped);
     }
 
-    /** Starts no more nodes. Running nodes continue to their end. */
+    /** Prevents more nodes from starting. Running nodes are allowed to finish. */
     void stop() {
         stopped.set(true);
     }
 
-    /** Whether no more nodes start, because of a failure or an interruption. */
+    /** Whether the run has stopped starting nodes, because of a failure or an interruption. */
     boolean isStopped() {
         return stopped.get() || interruption.asked();
     }

@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the nodes of a workspace. First checks everything that needs no node. Use an object only once. */
+/** Runs a workspace's nodes, starting with all checks that need no connection. Use each instance only once. */
 public final class RunEngine {
 
     private final Path workspace;
@@ -46,7 +46,7 @@ public final class RunEngine {
     private final Operator operator = Operator.current(started);
     private final long start = System.nanoTime();
 
-    /** Null until a host is written to: a run without changes does not wait for git. */
+    /** Null until a host is written to, so that a run without changes does not wait for git. */
     private volatile @Nullable Optional<WorkspaceCommit> commit;
 
     public RunEngine(
@@ -70,8 +70,8 @@ public final class RunEngine {
      * Runs the nodes.
      *
      * @throws CancelledException if the run was stopped before its nodes were known
-     * @throws SuilException if the workspace's data is wrong. Then suil connected at most to nodes with an unknown OS,
-     *     to read it
+     * @throws SuilException if the workspace's data is invalid. Any connections made by then were only used to detect
+     *     an unknown OS
      */
     public RunResult run() {
         HostLock.started(operator);
@@ -123,7 +123,7 @@ public final class RunEngine {
         }
     }
 
-    /** Builds the NixOS systems of the run. An apply also copies them to their hosts. */
+    /** Builds the run's NixOS systems. An apply also copies them to their hosts. */
     private void systems(RunContext context, Preparation prepared) {
         NixosSystems systems = new NixosSystems(
                 context.directory(),
@@ -168,7 +168,10 @@ public final class RunEngine {
         }
     }
 
-    /** The phases to run. If too many copies failed, they only report these nodes: the run would stop half-way. */
+    /**
+     * Returns the phases to run. If too many NixOS systems failed to copy, the run would stop halfway, so the phases
+     * only report the failed nodes.
+     */
     private List<Directory.Phase> toRun(RunContext context, Preparation prepared) {
         List<Directory.Phase> all = context.directory().phases();
         boolean stops = context.applies()
@@ -182,7 +185,7 @@ public final class RunEngine {
                 : all;
     }
 
-    /** Runs the nodes of a phase. After too many failures, an apply starts no more nodes. Reading continues. */
+    /** Runs the nodes of a phase. After too many failures, an apply starts no more nodes. A read-only run continues. */
     private void phase(
             Directory.Phase phase, RunContext context, RunLog log, Preparation prepared, CommandHosts commandHosts) {
         if (phase.nodes().isEmpty() || context.isStopped()) {
@@ -269,7 +272,7 @@ public final class RunEngine {
                 new AtomicBoolean());
     }
 
-    /** Asks git at the first call. */
+    /** Returns the workspace's commit. Only the first call runs git. */
     private synchronized Optional<WorkspaceCommit> commit() {
         Optional<WorkspaceCommit> known = commit;
         if (known == null) {

@@ -23,10 +23,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** Computes what a run needs. Every method throws a {@link dev.suil.SuilException} if the workspace's data is wrong. */
+/**
+ * Computes the inputs for a run. Every method throws a {@link dev.suil.SuilException} if the workspace's data is
+ * invalid.
+ */
 public interface RunInputs {
 
-    /** Computes it from {@code workspace}. */
+    /** Returns inputs computed from {@code workspace}. */
     static RunInputs of(OpenWorkspace workspace) {
         return new WorkspaceInputs(workspace);
     }
@@ -34,35 +37,37 @@ public interface RunInputs {
     /**
      * Resolves the run.
      *
-     * @param probed the OS of nodes that this run has read; it replaces the cached OS
+     * @param probed the OS detected in this run, by node; it overrides the cached OS
      */
     Directory resolve(Run run, Map<String, OsFacts> probed);
 
-    /** Resolves the run while the OS of some nodes is unknown: lookups may find nothing. This is enough to connect. */
+    /**
+     * Resolves the run while the OS of some nodes is unknown, allowing empty lookups. The result is enough to connect.
+     */
     Directory provisional(Run run, Map<String, OsFacts> probed);
 
-    /** The nodes of the run that suil can connect to, even if their other data is wrong. */
+    /** The nodes in the run that suil can connect to, even if their other data is invalid. */
     Directory reachable(Run run);
 
-    /** All nodes of the workspace, with the overrides of the run. Nix gets these, whichever nodes the run selects. */
+    /** Returns all nodes in the workspace, with the run's overrides. Nix receives them regardless of the selection. */
     Directory whole(Run run, Map<String, OsFacts> probed);
 
     /**
-     * Checks the modules that the run does not declare before it connects: modules that only modules.yaml names, and
-     * modules of nodes with an unknown OS. Loads no Java code.
+     * Checks the modules that are not evaluated before connecting: those listed only in modules.yaml, and those on
+     * nodes with an unknown OS. Loads no Java code.
      */
     List<Problem> check(Directory directory);
 
     /** All errors in the run's data and modules that can be found without a host. */
     List<Problem> problems(Run run);
 
-    /** How to connect to {@code node}. */
+    /** Returns the connection settings for {@code node}. */
     Deployment deployment(Node node);
 
-    /** The code of the modules, by name. Modules without code are left out. */
+    /** Loads each module's code, keyed by module name. Modules without code are left out. */
     Map<String, LoadedModule> load(Collection<String> modules);
 
-    /** The same, but without modules that cannot be loaded. {@link #problems} reports these. */
+    /** Like {@link #load}, but skips modules that cannot be loaded. {@link #problems} reports these. */
     Map<String, LoadedModule> loadCorrect(Collection<String> modules);
 
     record WorkspaceInputs(OpenWorkspace opened) implements RunInputs {
@@ -82,7 +87,7 @@ public interface RunInputs {
             return hosts(opened.resolveForReading(run, KeyPath.of("deployment")));
         }
 
-        /** Leaves out the nodes that are only data. */
+        /** Filters out data-only nodes. */
         private static Directory hosts(Directory all) {
             List<Node> hosts =
                     all.nodes().stream().filter(DeploymentReader::hasHost).toList();

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The results of a run's nodes so far, and its {@code run.json}. Thread-safe. */
+/** Collects node results during a run and writes {@code run.json}. Thread-safe. */
 final class RunLog {
 
     private final Run run;
@@ -45,9 +45,9 @@ final class RunLog {
     }
 
     /**
-     * Writes the start of the run, so that a killed run has a record too.
+     * Records the start of the run, so that a killed run has a record too.
      *
-     * @param record the folder of the record; null for no record
+     * @param record the record folder; null if the run is not recorded
      */
     synchronized void begin(@Nullable RunFolder record) throws IOException {
         folder = record;
@@ -59,15 +59,15 @@ final class RunLog {
     }
 
     /**
-     * Writes the end of the run.
+     * Records the end of the run.
      *
-     * @param commit the commit of the workspace; null if no host was written to
+     * @param commit the workspace's commit; null if no host was written to
      */
     synchronized void end(boolean interrupted, @Nullable Optional<WorkspaceCommit> commit) throws IOException {
         write(Instant.now(), interrupted, commit == null ? null : commit.orElse(null));
     }
 
-    /** The folder of the record; null if there is none. */
+    /** The record folder; null if there is none. */
     synchronized @Nullable Path path() {
         return folder == null ? null : folder.path();
     }

@@ -17,13 +17,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes text from a node safe to show and record: without secrets, and without control over a terminal or a CI system.
- * It removes each secret as soon as it is decrypted. All events of a node pass {@link #before}, and its records
- * {@link #all}, so the code that creates them needs no checks.
+ * Makes text from a node safe to show and record. It redacts secrets and neutralizes sequences that could control a
+ * terminal or CI system. Each secret is redacted from the moment it is decrypted. All node events pass through
+ * {@link #before} and all records through {@link #all}, so the code that creates them needs no checks.
  */
 final class SafeText {
 
-    /** Fields with names from the workspace or words of suil. They stay even if a password is the same word. */
+    /** Fields that hold workspace names or suil keywords. They are preserved even if they match a password. */
     private static final Set<String> WORDS = Set.of(
             "node", "module", "phase", "role", "place", "when", "outcome", "result", "time", "by", "machine", "commit");
 
@@ -32,35 +32,35 @@ final class SafeText {
     private int known = -1;
     private Redactor redactor = Redactor.none();
 
-    /** @param sudoPassword is removed too; null for none */
+    /** @param sudoPassword an additional password to redact; null for none */
     SafeText(List<Revealer> revealers, @Nullable String sudoPassword) {
         this.revealers = List.copyOf(revealers);
         this.sudoPassword = sudoPassword;
     }
 
-    /** {@code text}, made safe. */
+    /** Returns a sanitized copy of {@code text}. */
     String of(String text) {
         return Harmless.of(redactor().redact(text));
     }
 
-    /** The output of a command, made safe, also if it ends within a secret. */
+    /** Sanitizes command output, even if it is truncated in the middle of a secret. */
     String ofOutput(String output) {
         return Harmless.of(redactor().redactCut(output));
     }
 
-    /** {@code text}, made safe; null if it is null. */
+    /** Returns a sanitized copy of {@code text}, or null if {@code text} is null. */
     @Nullable
     String ofNullable(@Nullable String text) {
         return text == null ? null : of(text);
     }
 
-    /** A listener that makes events safe and passes them to {@code listener}. */
+    /** Returns a listener that sanitizes events and passes them to {@code listener}. */
     RunListener before(RunListener listener) {
         return event -> listener.on(all(event));
     }
 
-    /** {@code value} with all its strings made safe. It is a string, a public record, or a list or map of these. */
-    @SuppressWarnings("unchecked") // the result has the type of the value
+    /** Sanitizes every string in {@code value}, which may be a string, a public record, or a list or map of these. */
+    @SuppressWarnings("unchecked") // the result has the same type as the argument
     <T> T all(T value) {
         if (value instanceof String text) {
             return (T) of(text);
@@ -103,12 +103,12 @@ final class SafeText {
         }
     }
 
-    /** The name of a resource or handler. Its type always precedes it. */
+    /** Sanitizes a resource or handler name. The name is always shown after its type. */
     private String name(String name) {
         return Harmless.inLine(redactor().redact(name));
     }
 
-    /** A resource or handler with its type, with the same name as in its event. */
+    /** Sanitizes a type-prefixed resource or handler name, so that it matches the name in the event. */
     private String key(String key) {
         int name = key.indexOf(key.startsWith("handler ") ? '/' : ' ') + 1;
         return key.substring(0, name) + name(key.substring(name));

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Reports the steps of one node, and keeps their times for its record. */
+/** Reports one node's steps and keeps their timings for the record. */
 final class Timeline {
 
     private final String node;
@@ -24,7 +24,7 @@ final class Timeline {
         this.listener = listener;
     }
 
-    /** The work of a step. */
+    /** The work done in a step. */
     @FunctionalInterface
     interface Work<T, E extends Exception> {
         T run() throws E, NodeFailure;

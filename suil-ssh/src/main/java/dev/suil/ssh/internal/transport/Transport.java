@@ -11,8 +11,8 @@ public interface Transport extends AutoCloseable {
     /**
      * Connects and authenticates. Retries as often as {@code deployment} allows.
      *
-     * @param reveal decrypts a credential of {@code deployment}; called only for credentials that are tried
-     * @throws TransportException with the reason and what to do
+     * @param reveal decrypts a credential from {@code deployment}; called only for credentials that are tried
+     * @throws TransportException if connecting fails; it includes the reason and a hint
      */
     Connection connect(Deployment deployment, Function<Deployment.Credential, String> reveal) throws TransportException;
 

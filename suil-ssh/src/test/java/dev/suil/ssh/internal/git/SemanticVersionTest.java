@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SemanticVersionTest {
 
     @Test
-    void versionsAreOrderedAsSemverSays() {
+    void versionsFollowSemverOrder() {
         List<String> ordered = List.of(
                 "v0.9.9",
                 "1.0.0-alpha",

@@ -53,7 +53,7 @@ final class RunFolderTest {
     }
 
     @Test
-    void theLastLookupsAreThoseOfTheNewestRunThatReachedTheNode() throws IOException {
+    void lastLookupsComeFromTheNewestRunThatReachedTheNode() throws IOException {
         create().write(record("a", "changed", Set.of("a")), NOTHING);
         create().write(record("a", "failed", Set.of("a", "b")), NOTHING);
         create().write(record("a", "failed", null), NOTHING);
@@ -79,7 +79,7 @@ final class RunFolderTest {
     }
 
     @Test
-    void aNodeWithoutRecordHasNoLookups() {
+    void nodeWithoutARecordHasNoLookups() {
         assertThat(new LastLookups(workspace).of("a")).isEmpty();
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Addresses as {@code host.addresses} has them, from the output of {@code ip} on real hosts. */
+/** Tests {@code host.addresses} against {@code ip} output from real hosts. */
 final class AddressesCorporaTest {
 
     @TempDir

@@ -103,7 +103,7 @@ final class ApplyChannelTest {
     @ParameterizedTest
     @MethodSource(SHELLS)
     void aScriptOfAnyLengthRuns(String shell) throws Exception {
-        // Fewer characters than an argument can have bytes, but more bytes.
+        // The script exceeds the argument size limit in bytes, but not in characters.
         String script = "# " + "\u00fc".repeat(90_000) + "\necho long; cat";
 
         List<Outcome> outcomes =
@@ -132,7 +132,7 @@ final class ApplyChannelTest {
     void slowOperationIsKilledEvenInItsOwnProcessGroup(String shell) throws Exception {
         Path late = folder.resolve("late");
 
-        // 'timeout' makes a process group
+        // 'timeout' creates its own process group
         List<Outcome> outcomes = run(
                 shell,
                 request(Operation.of("hang", "timeout 60 sh -c \"sleep 3; touch '" + late + "'\"")
@@ -432,7 +432,7 @@ final class ApplyChannelTest {
         assertThat(folder).isDirectoryNotContaining("glob:**/undo.*");
     }
 
-    /** The program nft here keeps the table in a file. */
+    /** Uses a fake nft that stores the table in a file. */
     @ParameterizedTest
     @MethodSource(SHELLS)
     void oldFirewallRulesAreRestored(String shell) throws Exception {
@@ -541,7 +541,7 @@ final class ApplyChannelTest {
         return request(Operation.of("x", script).withTrigger(trigger));
     }
 
-    /** Reads as the next run does. */
+    /** Reads the recorded values as the next run would. */
     private Map<String, Recorded> recorded(String shell, String... names) throws Exception {
         List<String> keys = List.of(names);
         List<Answer> answers = Reading.read(
@@ -655,7 +655,7 @@ final class ApplyChannelTest {
         return new ShellConnection(shell, "/bin/sh", folder);
     }
 
-    /** A named pipe: opening it waits for the other side. */
+    /** Creates a named pipe. Opening it blocks until the other end is opened. */
     private Path fifo(String name) throws Exception {
         Path fifo = folder.resolve(name);
         assertThat(new ProcessBuilder("mkfifo", fifo.toString()).start().waitFor())

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What an apply leaves in {@code /var/lib/suil}, written and read in real shells. */
+/** Tests writing and reading the files in {@code /var/lib/suil}, using real shells. */
 @Tag("slow")
 final class HostLogTest {
 

@@ -40,7 +40,7 @@ final class HostMemoryTest {
     }
 
     @Test
-    void fieldsOfANewerSuilAreIgnored() throws IOException {
+    void fieldsFromNewerVersionsAreIgnored() throws IOException {
         assertThat(parse(MEMORY.json().replaceFirst("\\{", "{\"later\":{\"a\":[1]},")))
                 .isEqualTo(MEMORY);
     }

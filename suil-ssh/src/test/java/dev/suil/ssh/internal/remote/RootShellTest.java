@@ -58,13 +58,13 @@ final class RootShellTest {
     }
 
     @Test
-    void anAccountWithoutShellIsReported() throws Exception {
+    void accountWithoutAShellIsReported() throws Exception {
         for (String stream : List.of("1", "2")) {
             Path login =
                     executable("login", "echo 'This account is currently not available.' >&" + stream + "; exit 1");
             for (Elevation elevation : List.of(NONE, NO_PASSWORD)) {
                 if (stream.equals("2") && elevation.sudo()) {
-                    continue; // the source of that word is unknown
+                    continue; // on standard error, the message could also have come from sudo
                 }
                 TransportException failure =
                         refused(new ShellConnection("/bin/sh", login.toString(), folder), elevation);

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs commands in a real shell of this machine, with its state in a folder of the test. */
+/** Runs commands in a real local shell, keeping the host state in a test folder. */
 public final class ShellConnection implements Connection {
 
     private final String shell;
@@ -39,7 +39,7 @@ public final class ShellConnection implements Connection {
         environment.put("SUIL_NODE_STATE", state.toString());
     }
 
-    /** The commands that start the shells of this machine. */
+    /** The commands that start the locally installed shells. */
     static Stream<String> shells() {
         return Stream.of("/bin/dash", "/bin/bash", "/bin/busybox sh")
                 .filter(shell -> Files.exists(Path.of(shell.split(" ")[0])));
@@ -51,8 +51,8 @@ public final class ShellConnection implements Connection {
     }
 
     /**
-     * Gives each command a process group, so that {@link #terminate} reaches all of it, and one stream for standard output and
-     * error, so that {@link #lose} closes both.
+     * Gives each command a process group, so that {@link #terminate} reaches all its processes. Also merges standard
+     * output and error, so that {@link #lose} closes both.
      */
     ShellConnection likeSshd() {
         likeSshd = true;
@@ -131,7 +131,7 @@ public final class ShellConnection implements Connection {
             }
         }
 
-        /** False for a process that has ended, even if its parent has not noticed yet. */
+        /** Returns false for a process that has exited, even if it is still a zombie. */
         private static boolean holdsFiles(ProcessHandle process) {
             try {
                 return !Files.readString(Path.of("/proc/" + process.pid() + "/stat"))
@@ -142,7 +142,7 @@ public final class ShellConnection implements Connection {
         }
 
         /**
-         * Ends the processes first, because a stream cannot be closed while it is being read. Then waits for them,
+         * Kills the processes first, because a stream cannot be closed while it is being read. Then waits for them,
          * because a killed process can keep the host lock for a moment.
          */
         @Override

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One command on every node of a run, in real shells. */
+/** Tests running a command on every node, using real shells. */
 @Tag("slow")
 final class EachHostTest {
 

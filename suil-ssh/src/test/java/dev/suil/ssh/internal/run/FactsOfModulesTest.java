@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Modules whose resources depend on facts of the host. */
+/** Tests modules whose resources depend on host facts. */
 final class FactsOfModulesTest extends WorkspaceFixture {
 
     @BeforeEach

@@ -75,7 +75,7 @@ final class FleetTest {
     }
 
     @Test
-    void anExceptionOfAnActionIsNotLost() {
+    void exceptionFromAnActionIsPropagated() {
         assertThatThrownBy(() -> Fleet.each(numbers(3), 2, number -> {
                     throw new IllegalArgumentException("no");
                 }))

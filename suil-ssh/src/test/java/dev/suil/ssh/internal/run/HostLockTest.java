@@ -33,7 +33,7 @@ final class HostLockTest extends RunEngineFixture {
         holder.destroyForcibly();
     }
 
-    /** This includes a run of this process, such as one that lost its connection. */
+    /** Also covers a run in this process, such as one that lost its connection. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void applyWaitsForTheLockOfAFinishedLocalRun(boolean own) throws Exception {
@@ -97,7 +97,7 @@ final class HostLockTest extends RunEngineFixture {
         return process.pid();
     }
 
-    /** Holds the lock of the host until {@link #holder} ends. */
+    /** Holds the host lock until {@link #holder} exits. */
     private void lock(String text) throws IOException {
         Path lock = Files.createDirectories(nodes.state("web")).resolve("lock");
         Files.writeString(lock, text + "\n");

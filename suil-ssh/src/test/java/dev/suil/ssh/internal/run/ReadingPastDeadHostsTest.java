@@ -9,7 +9,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A host that cannot be reached, in a workspace whose lookups need values from its OS layer. */
+/** Tests an unreachable host in a workspace whose lookups need values from its OS layer. */
 final class ReadingPastDeadHostsTest extends WorkspaceFixture {
 
     @BeforeEach

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class ReasonTest {
 
-    /** Outputs of real programs, each with the line that names the cause. */
+    /** Output samples from real programs, each with the line that names the cause. */
     static Stream<Arguments> outputs() {
         return Stream.of(
                 Arguments.of("""

@@ -87,7 +87,7 @@ final class ReviewedPlanTest extends WorkspaceFixture {
     }
 
     @Test
-    void newNodesAreNotTouchedAndRemovedNodesAreAProblem() throws IOException {
+    void newNodesAreNotTouchedAndRemovedNodesAreReported() throws IOException {
         SavedPlan plan = plan();
         write("data/nodes/c.yaml", "role: web");
         assertThat(apply(plan).nodes()).containsOnlyKeys("a", "b");

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code before} and {@code after}: commands on the load balancers around each changed web server. */
+/** Tests the {@code before} and {@code after} commands that run on load balancers when a web server changes. */
 final class RollingChangeTest extends WorkspaceFixture {
 
     private Path log;

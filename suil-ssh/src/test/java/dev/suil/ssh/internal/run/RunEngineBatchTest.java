@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Operations of several resources that run as one batch. */
+/** Tests batching operations from several resources. */
 final class RunEngineBatchTest extends RunEngineFixture {
 
     @Test

@@ -118,7 +118,7 @@ final class RunEngineConfirmTest extends RunEngineFixture {
         assertThat(ended("a").message()).startsWith("the host undid this apply by itself");
     }
 
-    /** Ends the shell of the apply, and runs the host's watcher again with a limit of one second. */
+    /** Kills the apply shell and restarts the host's watcher with a one-second timeout. */
     private void letTheHostGiveUp(String node) throws IOException, InterruptedException {
         ProcessBuilder host = new ProcessBuilder("sh", "-ec", """
                 read -r watcher <"$(echo "$SUIL_NODE_STATE"/undo.*/watcher)"
@@ -130,7 +130,7 @@ final class RunEngineConfirmTest extends RunEngineFixture {
         assertThat(host.start().waitFor()).isZero();
     }
 
-    /** What the host keeps to undo an apply. */
+    /** Lists the host's undo files. */
     private List<String> undo(String node) throws IOException {
         try (Stream<Path> state = Files.list(nodes.state(node))) {
             return state.map(file -> file.getFileName().toString())

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The effect of a failed node on the rest of the run. */
+/** Tests the effect of a failed node on the rest of the run. */
 final class RunEngineFailuresTest extends RunEngineFixture {
 
     @BeforeEach
@@ -82,7 +82,7 @@ final class RunEngineFailuresTest extends RunEngineFixture {
     void endlessOutputFailsOnlyThatHost() throws Exception {
         inputs.phase("main", 1, "a", "b", "c", "d");
         Files.writeString(Files.createDirectories(nodes.state("b")).resolve("state.json"), "{}");
-        nodes.program("b", "head", "exec yes"); // reads that file
+        nodes.program("b", "head", "exec yes"); // suil reads state.json with head
 
         assertThat(apply().nodes().values())
                 .containsExactly(NodeResult.CHANGED, NodeResult.FAILED, NodeResult.UNCHANGED, NodeResult.UNCHANGED);
@@ -111,7 +111,7 @@ final class RunEngineFailuresTest extends RunEngineFixture {
                         "cannot read the facts 'state': the host's answer is not valid"));
     }
 
-    /** Where a host keeps its state; the answer of one host makes it fail. */
+    /** A fact source that reads the path of each host's state folder, and throws an error for one host. */
     private record FailingFor(String state, Throwable error) implements FactSource<String, String> {
         @Override
         public String name() {

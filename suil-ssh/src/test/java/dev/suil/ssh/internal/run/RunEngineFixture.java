@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs of the engine on real shells, with real files, and modules written in Java. */
+/** A fixture that runs the engine with real shells, real files and Java modules. */
 @Tag("slow")
 abstract class RunEngineFixture {
 

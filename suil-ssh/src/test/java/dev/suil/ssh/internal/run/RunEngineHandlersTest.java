@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Pending handlers: notified, but not run yet. */
+/** Tests pending handlers, which have been notified but have not run yet. */
 final class RunEngineHandlersTest extends RunEngineFixture {
 
     @Test

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
-/** What a host remembers of applies, so that a run does the same from every machine. */
+/** Tests the state that hosts store so that a run behaves the same from any machine. */
 final class RunEngineMemoryTest extends RunEngineFixture {
 
     @Test
@@ -129,7 +129,7 @@ final class RunEngineMemoryTest extends RunEngineFixture {
     }
 
     @Test
-    void anApplyOfSeveralRoundsIsOneEntry() throws IOException {
+    void multiRoundApplyIsLoggedOnce() throws IOException {
         Files.writeString(root.resolve("source"), "1\n");
         Files.writeString(root.resolve("built"), "1\n");
         Command build = new Command(List.of("cp source built"), true);
@@ -175,7 +175,7 @@ final class RunEngineMemoryTest extends RunEngineFixture {
     }
 
     @Test
-    void aDamagedMemoryIsReportedAndReplaced() throws IOException {
+    void corruptHostStateIsReportedAndReplaced() throws IOException {
         inputs.node("a", null).module("m", () -> declare(file("motd", "hello\n")));
         apply();
         Files.writeString(nodes.state("a").resolve("state.json"), "{");
@@ -186,7 +186,7 @@ final class RunEngineMemoryTest extends RunEngineFixture {
         assertThat(notices()).noneMatch(notice -> notice.contains("/var/lib/suil/state.json"));
     }
 
-    /** The next runs start in a fresh clone of the workspace. */
+    /** Makes later runs start in a fresh clone of the workspace. */
     private void anotherMachine() throws IOException {
         workspace = Files.createDirectory(folder.resolve("clone"));
     }
@@ -201,7 +201,7 @@ final class RunEngineMemoryTest extends RunEngineFixture {
                 .toList();
     }
 
-    /** What the host keeps, apart from the lock. */
+    /** Returns the contents of the host's state files, except the lock. */
     private List<String> files() throws IOException {
         try (var files = Files.list(nodes.state("a"))) {
             return files.filter(file -> !file.endsWith("lock"))

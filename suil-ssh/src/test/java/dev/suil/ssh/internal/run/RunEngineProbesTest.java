@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Modules that probe a node before they declare their resources. */
+/** Tests modules that probe a node before they declare their resources. */
 final class RunEngineProbesTest extends RunEngineFixture {
 
     private Fact<?, Boolean> there;

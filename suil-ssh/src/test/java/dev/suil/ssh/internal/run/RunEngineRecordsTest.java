@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The records of a run in the workspace. */
+/** Tests the run records in the workspace. */
 final class RunEngineRecordsTest extends RunEngineFixture {
 
     @Test

@@ -42,7 +42,7 @@ final class RunEngineRequiresTest extends RunEngineFixture {
     }
 
     @Test
-    void aCheckThatIsLeftOutIsAWarningThatSaysHowToIncludeIt() {
+    void skippedCheckCausesAWarningWithAHint() {
         deploy("good 2\n", published());
         settings = settings.withModules(Set.of("web"));
         apply();

@@ -126,7 +126,7 @@ final class RunEngineSecondLookTest extends RunEngineFixture {
     }
 
     @Test
-    void manyFilesBelowANewDirectoryTakeNoMoreExecsThanOne() {
+    void manyFilesInANewDirectoryTakeNoMoreExecsThanOneFile() {
         List<Resource> resources = new ArrayList<>();
         resources.add(DirectoryResource.of(root.resolve("many").toString(), Attributes.ANY));
         for (int i = 0; i < 500; i++) {
@@ -154,7 +154,7 @@ final class RunEngineSecondLookTest extends RunEngineFixture {
         return FileResource.absent(root.resolve(name).toString());
     }
 
-    /** A command that makes a file. */
+    /** A command that creates a file. */
     private Resource touch(String name) {
         Command touch = new Command(List.of("touch", root.resolve(name).toString()), false);
         Bytes nothing = null;

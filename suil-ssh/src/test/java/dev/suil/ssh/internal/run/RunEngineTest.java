@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The engine on real shells, with real files, and modules written in Java. */
+/** Tests the engine with real shells, real files and Java modules. */
 final class RunEngineTest extends RunEngineFixture {
 
     @Test
@@ -265,7 +265,7 @@ final class RunEngineTest extends RunEngineFixture {
     }
 
     @Test
-    void aMissingKeyIsAProblemBeforeAnythingConnects() throws Exception {
+    void missingKeyIsReportedBeforeConnecting() throws Exception {
         Age.NewKey key = Age.newKey();
         Secret secret = secret("x", key);
         inputs.node("a", null).configured(secret).module("m", () -> declare(file("motd", "hello\n")));
@@ -304,7 +304,7 @@ final class RunEngineTest extends RunEngineFixture {
     }
 
     @Test
-    void aResourceThatIsNoLongerDeclaredIsReportedAndStays() {
+    void resourceThatIsNoLongerDeclaredIsReportedButNotRemoved() {
         inputs.node("a", null).module("m", () -> declare(file("old", "1\n"), file("new", "1\n")));
         apply();
         inputs.module("m", () -> declare(file("new", "1\n")));

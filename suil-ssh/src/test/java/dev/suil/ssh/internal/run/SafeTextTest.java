@@ -115,7 +115,7 @@ final class SafeTextTest {
         return plain.isRecord() && plain != Origin.class ? hostile(plain) : null;
     }
 
-    /** A plan finds the digests of its resources by their names. */
+    /** A plan looks up resource digests by name. */
     @Test
     void aResourceAndItsDigestKeepTheSameName() {
         SafeText safe = new SafeText(List.of(), "postgres");

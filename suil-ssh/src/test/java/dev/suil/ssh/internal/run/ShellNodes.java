@@ -33,12 +33,12 @@ final class ShellNodes implements Connector {
         execs.set(0);
     }
 
-    /** The state that suil stores on a node. */
+    /** Returns the node's state folder. */
     Path state(String node) {
         return folder.resolve(node);
     }
 
-    /** Gives a node a program of its own, which it finds before this machine's. */
+    /** Installs a program for one node. It takes precedence over a local program with the same name. */
     void program(String node, String name, String script) throws IOException {
         Path file = Files.createDirectories(programs(node)).resolve(name);
         Files.writeString(file, "#!/bin/sh\n" + script + "\n");

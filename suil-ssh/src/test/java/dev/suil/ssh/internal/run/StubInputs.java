@@ -48,7 +48,7 @@ final class StubInputs implements RunInputs {
         return this;
     }
 
-    /** Adds a phase, whose nodes run one after another. Without any, all nodes are in one. */
+    /** Adds a phase whose nodes run sequentially. If no phase is added, all nodes share a single phase. */
     StubInputs phase(String name, int maxFailures, String... members) {
         phases.add(new Directory.Phase(name, 1, maxFailures, List.of(members)));
         return this;
@@ -68,13 +68,13 @@ final class StubInputs implements RunInputs {
         return this;
     }
 
-    /** Adds a module that must know {@code probes} before it declares. */
+    /** Adds a module that needs the results of {@code probes} to declare its resources. */
     StubInputs probing(String name, Set<Fact<?, ?>> probes, Function<NodeContext, Declarations> declare) {
         modules.put(name, new StubModule(name, "sha256:1", probes, (reveal, node) -> declare.apply(node)));
         return this;
     }
 
-    /** Lets {@code module} require others. */
+    /** Makes {@code module} require {@code others}. */
     StubInputs requires(String module, String... others) {
         requires.put(module, Set.of(others));
         return this;

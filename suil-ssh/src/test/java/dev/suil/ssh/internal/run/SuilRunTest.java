@@ -45,13 +45,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The results, events and records for a program that applies a workspace. */
+/** Tests the results, events and records that a program gets when it applies a workspace. */
 @Timeout(120)
 final class SuilRunTest extends WorkspaceFixture {
 
     @BeforeEach
     void twoHosts() throws IOException {
-        // Hosts do not share folders, because an apply removes the leftovers of another.
+        // Hosts do not share folders, because one apply would remove another's temporary files.
         for (String name : List.of("a", "b", "c", "d")) {
             Files.createDirectories(root.resolve(name));
         }
@@ -240,7 +240,7 @@ final class SuilRunTest extends WorkspaceFixture {
 
     @Test
     void theFirstEventStartsTheRunAndTheLastEndsIt() {
-        apply(Run.all()); // the OS of the hosts is not known, so they are connected before their phase
+        apply(Run.all()); // the hosts' OS is unknown, so suil connects to them before their phase
 
         assertThat(events.get(0)).isInstanceOf(RunStarted.class);
         assertThat(events.get(events.size() - 1)).isInstanceOf(RunEnded.class);
@@ -250,7 +250,7 @@ final class SuilRunTest extends WorkspaceFixture {
     }
 
     @Test
-    void aRunThatEndsWithAnExceptionHasItsLastEventToo() throws IOException {
+    void finalEventIsSentEvenIfTheRunThrows() throws IOException {
         write("data/common.yaml", "hierarchy: ['os/{family}.yaml', 'roles/{role}.yaml', 'nodes/{node}.yaml']");
         for (String family : List.of("debian", "redhat", "alpine", "suse", "arch", "ubuntu")) {
             write("data/os/" + family + ".yaml", "site: !unknown x");

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Runs of a workspace that consists of files, on real shells. */
+/** A fixture that runs a file-based workspace in real shells. */
 abstract class WorkspaceFixture extends RunEngineFixture {
 
     void write(String file, String... lines) throws IOException {

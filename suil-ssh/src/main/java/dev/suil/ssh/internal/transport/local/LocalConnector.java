@@ -5,7 +5,7 @@ import dev.suil.ssh.Connection;
 import dev.suil.ssh.internal.transport.Transport;
 import java.util.function.Function;
 
-/** Gives connections to this machine. */
+/** Opens connections to this machine. */
 public final class LocalConnector implements Transport {
 
     @Override

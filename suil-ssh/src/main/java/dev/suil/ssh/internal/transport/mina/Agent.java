@@ -21,9 +21,7 @@ import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.util.buffer.Buffer;
 import org.apache.sshd.common.util.buffer.ByteArrayBuffer;
 
-/**
- * Talks to an ssh agent on this machine through its Unix socket. MINA's own client for agents needs a native library.
- */
+/** Talks to an ssh agent on this machine through its Unix socket. MINA's own agent client needs a native library. */
 final class Agent extends AbstractAgentProxy {
 
     /** Lets a host use the agent if the node's configuration forwards it. */

@@ -16,14 +16,14 @@ import org.apache.sshd.common.signature.BuiltinSignatures;
 import org.apache.sshd.common.signature.Signature;
 
 /**
- * The algorithms that suil offers, best first. The list is fixed, because MINA needs longer to find out what a JDK
+ * The algorithms that suil offers, best first. The list is fixed, because MINA takes longer to find out what a JDK
  * supports than to connect. Every JDK has all of them. None uses SHA-1 or CBC.
  */
 final class Algorithms {
 
     private Algorithms() {}
 
-    /** Elliptic curves come first: they are fast and need no negotiation of groups. */
+    /** Elliptic curves come first: they are fast and need no group negotiation. */
     static List<KeyExchangeFactory> keyExchanges() {
         return List.of(
                         BuiltinDHFactories.curve25519,
@@ -63,7 +63,7 @@ final class Algorithms {
                 BuiltinSignatures.rsaSHA256);
     }
 
-    /** The same algorithms for keys with a certificate. */
+    /** The certificate variants of the signature algorithms. */
     static List<NamedFactory<Signature>> certificates() {
         return List.of(
                 BuiltinSignatures.ed25519_cert,
@@ -75,10 +75,10 @@ final class Algorithms {
     }
 
     /**
-     * The host key algorithms to offer to a host. The types of its known keys come first: a host with several keys then
-     * shows a known one. With another one, suil would report a changed key.
+     * The host key algorithms to offer to a host. The types of its known keys come first, so that a host with several
+     * keys presents a known one. Any other key would be reported as changed.
      *
-     * @param knownTypes types of keys as known_hosts names them
+     * @param knownTypes the key types, as named in known_hosts
      * @param certified whether known_hosts has a certificate authority for the host
      */
     static List<NamedFactory<Signature>> hostKeys(List<String> knownTypes, boolean certified) {

@@ -9,8 +9,8 @@ import org.apache.sshd.common.session.Session;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to connect. MINA's callbacks find it through their session, read their settings from it, and store in it
- * what went wrong: MINA itself reports little more than that a session closed.
+ * One connection attempt. MINA's callbacks find it through their session, read their settings from it, and record
+ * failures in it. MINA itself reports little more than that a session closed.
  */
 final class Attempt {
 
@@ -26,10 +26,10 @@ final class Attempt {
     /** The first exception in the session. */
     volatile @Nullable Throwable trouble;
 
-    /** The host's message when it ended the connection. */
+    /** The host's disconnect message. */
     volatile @Nullable String farewell;
 
-    /** The methods of which the host requires one more, after it accepted a key. */
+    /** The remaining authentication methods, if the host requires one of them after accepting a key. */
     volatile List<String> wanted = List.of();
 
     Attempt(Target target, HostKeyCheck check, OfferedKeys keys) {

@@ -16,14 +16,14 @@ import org.apache.sshd.common.util.logging.SimplifiedLog;
  * The channel of one command. It does not log its data, for the same reason as {@link QuietSession}.
  *
  * <p>It sends nothing after it is closed. OpenSSH ends the whole connection if a client sends a packet for a channel
- * that both sides have closed. MINA answers the host's close on its own thread, at any moment. So each packet is sent
- * before that answer, or not at all.
+ * that both sides have closed. MINA answers the host's close message on its own thread, at any moment. So each packet
+ * is sent before that answer, or not at all.
  */
 final class CommandChannel extends ChannelExec {
 
     /**
-     * How long the answer to the host's close waits for a packet that is being sent. That packet may wait for new keys,
-     * which arrive on the same thread: without a limit, both would wait forever.
+     * How long the reply to the host's close message waits for an outgoing packet. That packet may be waiting for a key
+     * exchange, which runs on the same thread, so an unlimited wait could deadlock.
      */
     private static final long PATIENCE_SECONDS = 1;
 
@@ -76,7 +76,7 @@ final class CommandChannel extends ChannelExec {
      * nor writes would not notice that the channel is closed. It does not wait for an answer, because a host that is
      * gone never sends one.
      *
-     * @param running whether the command may still run
+     * @param running whether the command may still be running
      */
     void end(boolean running) {
         sending.lock();

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads an ssh configuration file if no {@code ssh} is installed. MINA's reader cannot be used: it splits quoted
- * values, cuts values at {@code #}, and ignores {@code Include}. This reader rejects {@code Include} and {@code Match}.
+ * values, truncates values at {@code #}, and ignores {@code Include}. This reader rejects {@code Include} and
+ * {@code Match}.
  */
 final class ConfigFile {
 
@@ -29,7 +30,7 @@ final class ConfigFile {
 
     private ConfigFile() {}
 
-    /** The default values of OpenSSH. */
+    /** The OpenSSH defaults. */
     static Map<String, List<String>> defaults() {
         Map<String, List<String>> options = new LinkedHashMap<>();
         options.put("identityfile", List.of("~/.ssh/id_rsa", "~/.ssh/id_ecdsa", "~/.ssh/id_ed25519"));
@@ -39,9 +40,9 @@ final class ConfigFile {
     }
 
     /**
-     * Reads the options for the host {@code name}. If a keyword occurs more than once, its first value counts.
+     * Reads the options for the host {@code name}. If a keyword occurs more than once, its first value wins.
      *
-     * @throws IOException if the file cannot be read, or has {@code Match} or {@code Include}
+     * @throws IOException if the file cannot be read, or contains {@code Match} or {@code Include}
      */
     static Map<String, List<String>> read(Path file, String name) throws IOException {
         Map<String, List<String>> options = new LinkedHashMap<>();

@@ -9,7 +9,7 @@ import org.apache.sshd.client.session.ClientSession;
 /**
  * Limits how many connections to one host are opened at the same time. The limit covers all nodes that are reached on
  * this host or through it. sshd drops new connections while too many others are not authenticated yet
- * ({@code MaxStartups}). If sshd still drops a connection, it is tried again. Thread-safe.
+ * ({@code MaxStartups}). Connections that are dropped anyway are retried. Thread-safe.
  */
 final class ConnectionLimiter {
 
@@ -29,7 +29,7 @@ final class ConnectionLimiter {
         ClientSession open() throws TransportException;
     }
 
-    /** Connects. Tries again if the host drops this connection but accepts others. */
+    /** Connects, retrying if the host drops this connection but accepts others. */
     ClientSession connect(Attempted attempt) throws TransportException {
         for (int left = TRIES; ; left--) {
             TransportException failure;
@@ -75,7 +75,7 @@ final class ConnectionLimiter {
     /** Whether the host accepts other connections. Waits for their result, and gives the host time to finish them. */
     private boolean acceptsOthers() {
         synchronized (this) {
-            // the host accepts as many connections as are still being opened
+            // assume that the host's limit is the number of connections still being opened
             limit = Math.max(1, Math.min(limit, opening));
             await(() -> anyReached || opening == 0);
             if (!anyReached) {

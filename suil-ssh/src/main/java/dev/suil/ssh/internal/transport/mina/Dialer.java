@@ -22,12 +22,13 @@ import org.apache.sshd.client.session.ClientSession.ClientSessionEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes one attempt to connect to a node: reads the configuration, connects, also through proxies, and authenticates.
+ * Makes one attempt to connect to a node: reads the configuration, connects directly or through proxies, and
+ * authenticates.
  */
 final class Dialer {
 
     private static final int MAX_JUMPS = 10;
-    /** A host may need seconds to reject a password. */
+    /** A host may take several seconds to reject a password. */
     private static final Duration MIN_AUTHENTICATION = Duration.ofSeconds(30);
 
     private final Supplier<SshClient> client;
@@ -109,7 +110,7 @@ final class Dialer {
 
     private ClientSession session(Target target, @Nullable Proxy proxy, LazyPassword password, LazyPassword passphrase)
             throws TransportException {
-        // before any key is read: MINA knows the JDK's keys only after the client has started
+        // start the client before reading any key, because MINA supports JDK keys only after startup
         SshClient started = client.get();
         try (OfferedKeys keys = new OfferedKeys(target, passphrase)) {
             Attempt attempt = new Attempt(target, new HostKeyCheck(target), keys);

@@ -18,7 +18,7 @@ final class Failures {
 
     private Failures() {}
 
-    /** Explains why there is no TCP connection. */
+    /** Explains why the TCP connection failed. */
     static TransportException connect(Target target, String address, Throwable cause) {
         String where = Messages.text(
                 "Failures.address", target.label(), address, target.config().port());
@@ -45,7 +45,7 @@ final class Failures {
                     Messages.text("Failures.checkNetworkSshHost"),
                     cause);
         }
-        // the host may close the connection while MINA still sets up the session; MINA then fails with
+        // the host may close the connection while MINA is still setting up the session; MINA then fails with
         // IllegalStateException
         if ((root instanceof IOException && isReset(root)) || root instanceof IllegalStateException) {
             return hungUp(target, cause);
@@ -89,7 +89,7 @@ final class Failures {
                 trouble);
     }
 
-    /** Explains why no authentication method was accepted, or why the session ended during the authentication. */
+    /** Explains why no authentication method was accepted, or why the session ended during authentication. */
     static TransportException authentication(
             Attempt attempt, ClientSession session, boolean passwordSet, Throwable cause, Duration limit) {
         String who = session.getUsername() + "@" + attempt.target.label();
@@ -139,7 +139,7 @@ final class Failures {
         return new TransportException(Kind.AUTHENTICATION, message, hint, cause);
     }
 
-    /** Whether the host closed the connection at once, as sshd does if there are too many. */
+    /** Whether the host closed the connection immediately, as sshd does if it has too many connections. */
     static boolean isHungUp(TransportException failure) {
         return failure.getCause() instanceof HungUp;
     }

@@ -24,7 +24,7 @@ final class HostKeyCheck {
     /** The only key to accept, as {@code type base64} or as a fingerprint; null if every known key is accepted. */
     private final @Nullable String pin;
 
-    /** Reads the known keys of the host. */
+    /** Reads the host's known keys. */
     HostKeyCheck(Target target) throws TransportException {
         SshConfig config = target.config();
         this.target = target;

@@ -43,8 +43,8 @@ public final class JdkKeys extends AbstractSecurityProviderRegistrar {
     }
 
     /**
-     * Registers the JDK's keys for the whole process, because MINA keeps them in static fields. Call it before anything
-     * else of MINA is used. If the program has Bouncy Castle, MINA still uses that.
+     * Registers JDK key support for the whole process, because MINA stores it in static fields. Call this before any
+     * other use of MINA. If Bouncy Castle is available, MINA still prefers it.
      */
     public static void register() {
         SecurityUtils.registerSecurityProvider(new JdkKeys());
@@ -64,7 +64,10 @@ public final class JdkKeys extends AbstractSecurityProviderRegistrar {
         return Security.getProvider(PROVIDER);
     }
 
-    /** Empty: this class is for Ed25519 only. MINA finds the JDK's other algorithms without it. */
+    /**
+     * Returns an empty string, because this class handles only Ed25519. MINA finds the JDK's other algorithms without
+     * it.
+     */
     @Override
     public String getDefaultSecurityEntitySupportValue(Class<?> entity) {
         return "";

@@ -29,8 +29,8 @@ import org.apache.sshd.common.util.buffer.ByteArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lines of {@code known_hosts} files about one host. MINA parses each line. Its own verifier cannot be used: it has
- * no line numbers, reads one file only, and does not apply {@code *} to ports other than 22.
+ * The {@code known_hosts} entries for one host. MINA parses each line. Its own verifier cannot be used: it reports no
+ * line numbers, reads one file only, and does not apply {@code *} to ports other than 22.
  */
 final class KnownHosts {
 
@@ -52,7 +52,7 @@ final class KnownHosts {
         this.withoutPort = List.copyOf(withoutPort);
     }
 
-    /** A line about the host. */
+    /** A line that matches the host. */
     record Line(Path file, int number, KnownHostEntry entry) {
 
         PublicKeyEntry key() {
@@ -69,23 +69,23 @@ final class KnownHosts {
         }
     }
 
-    /** The result of the check of a host's key. */
+    /** The result of a host key check. */
     sealed interface Verdict {}
 
     /** The key is the host's key. */
     record Known() implements Verdict {}
 
-    /** No line is about the host. */
+    /** No line matches the host. */
     record Unknown() implements Verdict {}
 
-    /** The host has another key, in the line {@code known}. */
+    /** The line {@code known} lists a different key for the host. */
     record Changed(Line known) implements Verdict {}
 
     /** The line {@code by} marks the key as revoked. */
     record Revoked(Line by) implements Verdict {}
 
     /**
-     * Reads the lines about the host. Files that do not exist are skipped.
+     * Reads the lines that match the host. Files that do not exist are skipped.
      *
      * @param alias the name to look for instead of host and port; null for none
      * @throws IOException if a file exists but cannot be read
@@ -98,7 +98,7 @@ final class KnownHosts {
             if (!Files.exists(file)) {
                 continue;
             }
-            // Latin-1 can read every file: a comment in another encoding must not hide the keys
+            // Latin-1 decodes any bytes, so a comment in another encoding cannot hide the keys
             List<String> all = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
             for (int i = 0; i < all.size(); i++) {
                 Optional<KnownHostEntry> entry = parse(all.get(i));
@@ -112,7 +112,10 @@ final class KnownHosts {
         return new KnownHosts(name, lines, withoutPort);
     }
 
-    /** Parses a line. Empty if OpenSSH would skip it: a comment, an unknown marker, an incomplete or wrong key. */
+    /**
+     * Parses a line. Returns empty if OpenSSH would skip it: a comment, an unknown marker, or a truncated or invalid
+     * key.
+     */
     private static Optional<KnownHostEntry> parse(String line) {
         try {
             KnownHostEntry entry = KnownHostEntry.parseKnownHostEntry(line);
@@ -128,7 +131,7 @@ final class KnownHosts {
         }
     }
 
-    /** Whether the line is about the host. As in OpenSSH, {@code *} also matches {@code [host]:port}. */
+    /** Whether the line matches the host. As in OpenSSH, {@code *} also matches {@code [host]:port}. */
     private static boolean isAbout(KnownHostEntry entry, String name) {
         String plain = name.toLowerCase(Locale.ROOT);
         Matcher port = WITH_PORT.matcher(plain);
@@ -141,12 +144,12 @@ final class KnownHosts {
         return name;
     }
 
-    /** The lines about the host, with its port if it is not 22. */
+    /** The lines that match the host, including its port if that is not 22. */
     List<Line> lines() {
         return lines;
     }
 
-    /** The types of the host's known keys, in the order of the files. */
+    /** The types of the host's known keys, in file order. */
     List<String> keyTypes() {
         return lines.stream()
                 .filter(line -> line.isMarked(null))
@@ -161,7 +164,7 @@ final class KnownHosts {
     }
 
     /**
-     * Checks the key that a host shows.
+     * Checks the key that a host presents.
      *
      * @param authority the key that signed it, if it is a certificate; the signature is not checked here
      */
@@ -173,7 +176,7 @@ final class KnownHosts {
         if (revoked.isPresent()) {
             return new Revoked(revoked.get());
         }
-        // as ssh does: a host's key without a port is valid for all of its ports
+        // as in ssh, an entry without a port applies to all of the host's ports
         if (knows(lines, key, authority) || knows(withoutPort, key, authority)) {
             return new Known();
         }
@@ -215,8 +218,8 @@ final class KnownHosts {
     }
 
     /**
-     * Adds a line. MINA's verifier cannot be used: it makes the file readable for all users, and if two processes write
-     * at the same time, it can mix their lines.
+     * Adds a line. MINA's verifier cannot be used: it makes the file world-readable, and if two processes write at the
+     * same time, it can interleave their lines.
      */
     static synchronized void append(Path file, String host, PublicKeyEntry key) throws IOException {
         Path folder = file.toAbsolutePath().getParent();

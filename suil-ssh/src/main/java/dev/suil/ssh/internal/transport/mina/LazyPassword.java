@@ -44,14 +44,14 @@ final class LazyPassword implements Supplier<@Nullable String>, PasswordIdentity
         return plain;
     }
 
-    /** Throws the exception of a failed decryption, if there was one. */
+    /** Rethrows the exception if decryption failed. */
     synchronized void check() {
         if (failure != null) {
             throw failure;
         }
     }
 
-    /** For the authentication method {@code password}. */
+    /** Supplies the password for {@code password} authentication. */
     @Override
     public Iterable<String> loadPasswords(SessionContext session) {
         return () -> {
@@ -65,7 +65,7 @@ final class LazyPassword implements Supplier<@Nullable String>, PasswordIdentity
         return true;
     }
 
-    /** For the method {@code keyboard-interactive}. Answers only a single question with a hidden answer. */
+    /** Handles {@code keyboard-interactive} authentication. Responds only to a single prompt with echo turned off. */
     @Override
     public String @Nullable [] interactive(
             ClientSession session, String name, String instruction, String language, String[] prompts, boolean[] echo) {

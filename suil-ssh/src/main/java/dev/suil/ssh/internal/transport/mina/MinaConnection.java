@@ -31,8 +31,8 @@ final class MinaConnection implements Connection {
     }
 
     /**
-     * Starts a command. A host with the maximum number of sessions refuses another one. Sessions of commands that have
-     * just ended still count until the host has removed them. So a refusal is final only if it lasts.
+     * Starts a command. A host at its session limit refuses new sessions. Recently finished sessions still count until
+     * the host has removed them, so a refusal is final only if it persists.
      */
     @Override
     public Exec exec(String command) throws TransportException {

@@ -16,14 +16,14 @@ import java.util.function.Function;
 import org.apache.sshd.client.SshClient;
 import org.jspecify.annotations.Nullable;
 
-/** Connects over SSH. One object serves a whole run, because MINA needs longer to start than to connect. */
+/** Connects over SSH. One instance serves a whole run, because MINA takes longer to start than to connect. */
 public final class MinaConnector implements Transport {
 
     private static final Duration STOP = Duration.ofSeconds(2);
 
     /**
-     * The group of all threads that MINA starts. While a client closes, the JDK may still pass data to it. That fails
-     * with an IllegalStateException, and the JDK would print its stack trace.
+     * The thread group for all threads that MINA starts. While a client closes, the JDK may still pass data to it. That
+     * fails with an IllegalStateException, and the JDK would print its stack trace.
      */
     private static final ThreadGroup THREADS = new ThreadGroup("suil-ssh") {
         @Override
@@ -59,7 +59,7 @@ public final class MinaConnector implements Transport {
             } catch (TransportException e) {
                 password.check();
                 passphrase.check();
-                // a retry does not help against a wrong key, but it may lock the account
+                // retrying cannot fix a wrong key, and may lock the account
                 if (e.kind() != Kind.UNREACHABLE || failed >= deployment.connectRetries()) {
                     throw e;
                 }
@@ -68,7 +68,7 @@ public final class MinaConnector implements Transport {
         }
     }
 
-    /** Ends all connections. */
+    /** Closes all connections. */
     @Override
     public void close() {
         synchronized (lock) {

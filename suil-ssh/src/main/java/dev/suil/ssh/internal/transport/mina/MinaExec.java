@@ -15,7 +15,9 @@ import org.apache.sshd.common.channel.ChannelListener;
 import org.apache.sshd.server.Signal;
 import org.jspecify.annotations.Nullable;
 
-/** A command on an exec channel. It waits with its own code, because MINA's {@code waitFor} cannot be interrupted. */
+/**
+ * A command on an exec channel. It implements its own waiting, because MINA's {@code waitFor} cannot be interrupted.
+ */
 final class MinaExec implements Exec {
 
     private final String node;

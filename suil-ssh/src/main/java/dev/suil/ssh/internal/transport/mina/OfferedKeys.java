@@ -38,9 +38,9 @@ import org.apache.sshd.common.util.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys to offer to one host, in this order: the key of {@code ssh_key}, those of the ssh configuration, the agent's
- * other keys. A host ends the connection after a few keys, so the likely ones come first and no key comes twice. MINA's
- * own order begins with all keys of the agent.
+ * The keys to offer to one host: first {@code ssh_key}, then those from the ssh configuration, then the agent's other
+ * keys. A host disconnects after a few attempts, so likely keys come first and none is offered twice. By default, MINA
+ * would offer all agent keys first.
  */
 final class OfferedKeys implements AutoCloseable {
 
@@ -51,16 +51,16 @@ final class OfferedKeys implements AutoCloseable {
     private final @Nullable Agent agent;
     /** The agent's keys, by fingerprint. */
     private final Map<String, KeyAgentIdentity> agentKeys = new LinkedHashMap<>();
-    /** The key of {@code ssh_key}; null if it is not set, or if the agent has the key. */
+    /** The key named by {@code ssh_key}; null if it is not set, or if the agent has the key. */
     private final @Nullable KeyPair named;
 
     private final List<String> tried = new CopyOnWriteArrayList<>();
     private final List<String> skipped = new CopyOnWriteArrayList<>();
 
     /**
-     * Connects to the agent and reads the key of {@code ssh_key}.
+     * Connects to the agent and reads the key named by {@code ssh_key}.
      *
-     * @throws TransportException if the key of {@code ssh_key} cannot be used
+     * @throws TransportException if that key cannot be used
      */
     OfferedKeys(Target target, Supplier<@Nullable String> passphrase) throws TransportException {
         this.target = target;
@@ -107,7 +107,7 @@ final class OfferedKeys implements AutoCloseable {
         return tried;
     }
 
-    /** Whether an agent runs but has no keys, for example because they have expired. */
+    /** Whether an agent is running but has no keys, for example because they have expired. */
     boolean agentIsEmpty() {
         return agent != null && agentKeys.isEmpty();
     }
@@ -123,7 +123,7 @@ final class OfferedKeys implements AutoCloseable {
             try {
                 agent.close();
             } catch (IOException e) {
-                // it is not used any more
+                // the agent is no longer needed
             }
         }
     }
@@ -156,9 +156,9 @@ final class OfferedKeys implements AutoCloseable {
         };
     }
 
-    /** The key with each of its certificates, then the key alone. */
+    /** Offers the key with each of its certificates, then the key alone. */
     private Stream<Offer> fromFile(Path file, ClientSession session, SignatureFactoriesManager signatures) {
-        // the agent first: it needs no passphrase
+        // try the agent first, because it needs no passphrase
         Optional<Offer> key = inAgent(file)
                 .map(OfferedKeys::fromAgent)
                 .or(() -> read(file)
@@ -196,7 +196,10 @@ final class OfferedKeys implements AutoCloseable {
                 .stream();
     }
 
-    /** A key from a file or an agent with its certificate, for hosts that know the authority instead of the key. */
+    /**
+     * A key from a file or an agent with its certificate, for hosts that trust the certificate authority instead of the
+     * key.
+     */
     private record CertifiedKey(PublicKeyIdentity key, OpenSshCertificate certificate)
             implements PublicKeyIdentity, SignatureFactoriesHolder {
 

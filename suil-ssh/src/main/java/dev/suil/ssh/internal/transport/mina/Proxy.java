@@ -4,7 +4,7 @@ import dev.suil.ssh.TransportException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
-/** The way to a host that cannot be reached directly. */
+/** A route to a host that cannot be reached directly. */
 sealed interface Proxy permits ProxyCommand, ProxyJump {
 
     /** Returns an address on this machine that is forwarded to {@code host}. */

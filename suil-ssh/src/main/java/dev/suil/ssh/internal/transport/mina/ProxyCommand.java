@@ -16,7 +16,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The program of the option {@code ProxyCommand}. Its input and output are the connection to a host. MINA can only
+ * The program run by the {@code ProxyCommand} option. Its input and output are the connection to a host. MINA can only
  * connect to addresses, so this class opens a port on this machine and connects it to the program. The port accepts one
  * connection.
  */
@@ -92,7 +92,7 @@ final class ProxyCommand implements Proxy {
                 try (OutputStream in = process.getOutputStream()) {
                     copy(socket.getInputStream(), in);
                 } catch (IOException e) {
-                    // one side is gone; the other one notices it by itself
+                    // one side has closed, which the other side will detect
                 }
             });
             copy(process.getInputStream(), socket.getOutputStream());

@@ -16,8 +16,8 @@ import org.apache.sshd.common.util.net.SshdSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A jump host. MINA's own jumps share one context between all hosts of a connection. Then no host could have its own
- * host key, credentials and messages.
+ * A jump host. MINA's built-in jump support shares one context across all hops, which would rule out per-host keys,
+ * credentials and messages.
  *
  * @param label the host's name in messages
  */
@@ -27,11 +27,11 @@ record ProxyJump(String label, ClientSession session) implements Proxy {
     private static final Pattern FORM =
             Pattern.compile("(?:ssh://)?(?:([^@\\s]+)@)?(\\[[0-9A-Fa-f:.%a-z]+]|[^:\\s\\[\\]]+)(?::(\\d{1,5}))?/?");
 
-    /** A host of the option {@code ProxyJump}: {@code [user@]host[:port]} or {@code ssh://[user@]host[:port]}. */
+    /** A host in the {@code ProxyJump} option: {@code [user@]host[:port]} or {@code ssh://[user@]host[:port]}. */
     record Address(
             @Nullable String user, String host, @Nullable Integer port) {}
 
-    /** Parses a list of hosts, separated by commas. The first one is connected to first. */
+    /** Parses a comma-separated list of hosts, in connection order. */
     static List<Address> parse(@Nullable String text) throws TransportException {
         List<Address> jumps = new ArrayList<>();
         if (text == null || text.isBlank() || text.equals("none")) {

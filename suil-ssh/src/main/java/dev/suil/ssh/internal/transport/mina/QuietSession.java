@@ -22,7 +22,7 @@ import org.apache.sshd.core.CoreModuleProperties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session of an {@link Attempt}. It never logs the data that it sends or receives. MINA's own session logs every
+ * The session for an {@link Attempt}. It never logs the data that it sends or receives. MINA's own session logs every
  * byte if the program that uses suil logs at TRACE. That would include passwords and files with secrets.
  */
 final class QuietSession extends ClientSessionImpl {
@@ -30,7 +30,7 @@ final class QuietSession extends ClientSessionImpl {
     /** How many keepalives a host may leave unanswered. When the next one is due, the connection is closed. */
     private static final int DEAD_AFTER = 2;
 
-    /** Sets the keepalive of each session here, because MINA reads it before the session is complete. */
+    /** Sets each session's keepalive here, because MINA reads it before the session is fully initialized. */
     static final ServiceFactory CONNECTION = new ClientConnectionServiceFactory() {
         @Override
         public Service create(Session session) throws IOException {
@@ -54,7 +54,7 @@ final class QuietSession extends ClientSessionImpl {
         }
     }
 
-    /** Creates the sessions of a client. */
+    /** Returns a session factory for the client. */
     static SessionFactory factory(ClientFactoryManager client) {
         return new SessionFactory(client) {
             @Override
@@ -69,7 +69,9 @@ final class QuietSession extends ClientSessionImpl {
         return SimplifiedLog.EMPTY;
     }
 
-    /** The host's name. MINA compares the names in a host's certificate with it, and they never include addresses. */
+    /**
+     * Returns the host name. MINA compares it with the names in the host certificate, which never include addresses.
+     */
     @Override
     public SocketAddress getConnectAddress() {
         return attempt == null
@@ -77,9 +79,7 @@ final class QuietSession extends ClientSessionImpl {
                 : InetSocketAddress.createUnresolved(attempt.target.certifiedName(), 0);
     }
 
-    /**
-     * Stores the host's message first, because MINA ends the wait for the authentication before it calls its listeners.
-     */
+    /** Stores the disconnect message first, because MINA stops waiting for authentication before it calls listeners. */
     @Override
     protected void handleDisconnect(int code, String message, String language, Buffer buffer) throws Exception {
         if (attempt != null) {

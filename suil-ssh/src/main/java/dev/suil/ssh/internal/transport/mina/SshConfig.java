@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param host the address or name to connect to
  * @param identityFiles private keys to try, in order; they may not exist
  * @param certificateFiles certificates for those keys, in addition to the {@code -cert.pub} files next to the keys
- * @param identitiesOnly whether the agent's other keys are not used
+ * @param identitiesOnly whether the agent's other keys are ignored
  * @param agent the agent's socket; null for none
- * @param knownHosts files of host keys, the user's first; new keys are added to the first file
+ * @param knownHosts the host key files, the user's first; new keys are added to the first file
  * @param hashKnownHosts whether the names of new hosts are hashed
  * @param hostKeyAlias the name to look for in {@code known_hosts} instead of the host's name; null for none
  * @param proxyJump jump hosts, separated by commas; null for none
@@ -48,8 +48,8 @@ record SshConfig(
     /**
      * Creates a configuration from the options that {@code ssh -G} prints.
      *
-     * @param options lower-case keywords to their values, in order
-     * @param environment for {@code SSH_AUTH_SOCK} and <code>${NAME}</code> in paths
+     * @param options maps lower-case keywords to their values, in order
+     * @param environment used for {@code SSH_AUTH_SOCK} and <code>${NAME}</code> in paths
      */
     static SshConfig of(String name, Map<String, List<String>> options, Map<String, String> environment) {
         Options is = new Options(options);
@@ -139,7 +139,7 @@ record SshConfig(
         }
     }
 
-    /** Replaces the tokens and variables in a value. MINA knows fewer tokens and rejects the others. */
+    /** Replaces the tokens and variables in a value. MINA supports fewer tokens and rejects the others. */
     private record Tokens(String name, String host, String port, String user, Map<String, String> environment) {
 
         private static final Pattern TOKEN = Pattern.compile("%(.)");

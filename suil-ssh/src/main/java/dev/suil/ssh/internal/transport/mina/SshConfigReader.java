@@ -86,8 +86,8 @@ final class SshConfigReader {
             return null;
         }
         try {
-            // A program of Match exec may hang, so there is a time limit. The process is killed only if it is late:
-            // killing a process that has ended would close its output while it is being read.
+            // A command run by Match exec may hang. Kill the process only if it times out, because killing a finished
+            // process would close its output while it is still being read.
             CompletableFuture<Process> unused = process.onExit()
                     .orTimeout(SECONDS, TimeUnit.SECONDS)
                     .whenComplete((done, late) -> {

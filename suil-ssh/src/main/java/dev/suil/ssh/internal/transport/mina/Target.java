@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host to connect to, and how: a node or a jump host.
+ * A node or jump host to connect to, with its connection settings.
  *
  * @param label the host's name in messages
  * @param deployment the node's deployment; a jump host uses it too, except for the password and the pinned host key
@@ -18,14 +18,14 @@ record Target(String label, Deployment deployment, SshConfig config, boolean jum
 
     private static final List<String> DEFAULT_KEYS = List.of("id_rsa", "id_ecdsa", "id_ed25519");
 
-    /** The files of known host keys. A new key is added to the first one. */
+    /** The {@code known_hosts} files. A new key is added to the first one. */
     List<Path> knownHosts() {
         List<Path> files = new ArrayList<>();
         for (String file : deployment.knownHostsFiles()) {
             files.add(path(file));
         }
         for (Path file : config.knownHosts()) {
-            // the data's files replace the user's files, but not those of the machine
+            // files set in the node's data replace the user's files, but not the system-wide ones
             if (deployment.knownHostsFiles().isEmpty() || !file.startsWith(home())) {
                 files.add(file);
             }
@@ -33,7 +33,7 @@ record Target(String label, Deployment deployment, SshConfig config, boolean jum
         return files;
     }
 
-    /** The name that a certificate of the host must contain. */
+    /** The name that the host certificate must contain. */
     String certifiedName() {
         return config.hostKeyAlias() == null ? config.host() : config.hostKeyAlias();
     }
@@ -44,7 +44,7 @@ record Target(String label, Deployment deployment, SshConfig config, boolean jum
         return !jump && deployment.proxyJump() != null ? null : config.proxyCommand();
     }
 
-    /** The file of {@code ssh_key}; null if it is not set. */
+    /** The file named by {@code ssh_key}; null if it is not set. */
     @Nullable
     Path key() {
         String key = deployment.key();

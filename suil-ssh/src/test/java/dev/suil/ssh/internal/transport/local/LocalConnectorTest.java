@@ -70,7 +70,7 @@ class LocalConnectorTest {
     }
 
     @Test
-    void programsDoNotSeeTheSecretsOfSuil() {
+    void programsDoNotInheritSuilSecrets() {
         Map<String, String> environment = new HashMap<>(Map.of(
                 "SUIL_AGE_KEY", "x", "SUIL_AGE_KEY_FILE", "x", "SUIL_SUDO_PASSWORD", "x", "SUIL_AGE_RECIPIENT", "y"));
         ChildEnvironment.clean(environment);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files of OpenSSH and other SSH libraries, compared with the output of {@code ssh-keygen} and {@code ssh}. */
+/** Tests files from OpenSSH and other SSH libraries against the output of {@code ssh-keygen} and {@code ssh}. */
 final class SshCorporaTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
