@@ -41,7 +41,7 @@ final class NarrowingTest {
         assertThat(problem).hasToString("""
                 data/modules/hosts.yaml:1:14: node web-1: hosts.all: the host would lose the values of db-1, which this run does not \
                 search [lookup.narrowed]
-                  to keep them, add --scope workspace; to write the shorter value, add --scope run""");
+                  to keep them, add --scope workspace; to apply without those values, add --scope run""");
         assertThat(narrowed(Run.node("web-1")).get(0).message()).contains("db-1, web-2");
     }
 
