@@ -109,8 +109,8 @@ final class Dispatcher {
     private static CommandException failure(SecretException e) {
         String message = String.valueOf(e.getMessage());
         return switch (e.kind()) {
-            case BAD_RECIPIENT -> CommandException.usage(message, Messages.text("Dispatcher.publicKeysComeData"));
-            case BAD_KEY -> CommandException.usage(message, Messages.text("Dispatcher.keysComeSuilAge"));
+            case BAD_RECIPIENT -> CommandException.usage(message, Messages.text("Dispatcher.recipientsHint"));
+            case BAD_KEY -> CommandException.usage(message, Messages.text("Dispatcher.keysHint"));
             default -> new CommandException(ExitCode.DATA, message, null);
         };
     }
@@ -139,11 +139,11 @@ final class Dispatcher {
         try {
             Path directory = context.directory().resolve(name).normalize();
             if (!Files.isDirectory(directory)) {
-                throw CommandException.usage(Messages.text("Dispatcher.cNoSuchFolder", name), null);
+                throw CommandException.usage(Messages.text("Dispatcher.noSuchFolder", name), null);
             }
             return directory;
         } catch (InvalidPathException e) {
-            throw CommandException.usage(Messages.text("Dispatcher.cNotValidPath", name), null);
+            throw CommandException.usage(Messages.text("Dispatcher.invalidPath", name), null);
         }
     }
 }

@@ -48,8 +48,8 @@ final class ErrorPrinter {
         if (e.hint() == null && e.exitCode() == ExitCode.USAGE) {
             err.println(
                     command == null
-                            ? Messages.text("ErrorPrinter.optionsCommandGoAfter")
-                            : Messages.text("ErrorPrinter.suilHelpExplainsCommand", command));
+                            ? Messages.text("ErrorPrinter.optionOrderHint")
+                            : Messages.text("ErrorPrinter.helpHint", command));
         }
         return e.exitCode();
     }
@@ -100,7 +100,7 @@ final class ErrorPrinter {
                 "ErrorPrinter.unexpected",
                 what.lines().findFirst().orElse(""),
                 e.getClass().getSimpleName()));
-        err.println(Messages.text("ErrorPrinter.bugSuilPleaseReport"));
+        err.println(Messages.text("ErrorPrinter.bugHint"));
         if ("1".equals(context.env().get("SUIL_DEBUG"))) {
             e.printStackTrace(err);
         }

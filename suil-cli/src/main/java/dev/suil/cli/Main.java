@@ -68,7 +68,7 @@ public final class Main {
         }
         @Nullable String lost = out.finish();
         if (lost != null) {
-            err.stream().println(Messages.text("Main.suilStandardOutputCannot", lost));
+            err.stream().println(Messages.text("Main.outputFailed", lost));
             exitCode = exitCode == ExitCode.OK ? ExitCode.FAILED : exitCode;
         }
         err.finish();

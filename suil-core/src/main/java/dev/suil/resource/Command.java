@@ -12,7 +12,7 @@ public record Command(List<String> words, boolean shell) {
     public Command {
         words = List.copyOf(words);
         if (isolated(words, shell).getBytes(StandardCharsets.UTF_8).length > LONGEST) {
-            throw new ResourceType.BadResource(Messages.text("Command.commandCanHaveMost", LONGEST));
+            throw new ResourceType.BadResource(Messages.text("Command.tooLong", LONGEST));
         }
     }
 

@@ -121,16 +121,16 @@ public record PlannedNode(
         after.forEach((step, value) -> {
             @Nullable Object reviewed = before.get(step);
             if (reviewed == null) {
-                differences.add(Messages.text("PlannedNode.notPlan", step));
+                differences.add(Messages.text("PlannedNode.notInPlan", step));
             } else if (!reviewed.equals(value)) {
-                differences.add(Messages.text("PlannedNode.wouldChangedAnotherWay", step));
+                differences.add(Messages.text("PlannedNode.otherChange", step));
             }
         });
         before.keySet().stream()
                 .filter(step -> !after.containsKey(step))
                 .forEach(step -> differences.add(Messages.text("PlannedNode.noLongerNeeded", step)));
         if (differences.isEmpty() && !List.copyOf(before.keySet()).equals(List.copyOf(after.keySet()))) {
-            differences.add(Messages.text("PlannedNode.orderChanges"));
+            differences.add(Messages.text("PlannedNode.changeOrder"));
         }
         return differences.isEmpty() ? hidden(now) : differences;
     }
@@ -156,7 +156,7 @@ public record PlannedNode(
         for (int i = 0; i < handlers.size(); i++) {
             if (!Objects.equals(handlers.get(i).digest(), now.handlers.get(i).digest())) {
                 differences.add(Messages.text(
-                        "PlannedNode.handlerWouldDoSomething", handlers.get(i).handler()));
+                        "PlannedNode.otherHandler", handlers.get(i).handler()));
             }
         }
         return differences;

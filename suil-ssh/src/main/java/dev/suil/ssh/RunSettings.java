@@ -201,8 +201,8 @@ public final class RunSettings {
                     .map(node -> Problem.of(
                                     ProblemCode.PLAN_CHANGED,
                                     null,
-                                    Messages.text("RunSettings.nodePlanNoLonger", node.name()))
-                            .withHint(Messages.text("RunSettings.saveReviewNewPlan")))
+                                    Messages.text("RunSettings.plannedNodeMissing", node.name()))
+                            .withHint(Messages.text("RunSettings.newPlanHint")))
                     .forEach(problems::add);
         }
         Set<String> known = new LinkedHashSet<>();
@@ -214,7 +214,7 @@ public final class RunSettings {
                     .map(module -> Problem.of(
                                     ProblemCode.SELECTOR_NOTHING,
                                     null,
-                                    Messages.text("RunSettings.noNodeRunModule", module))
+                                    Messages.text("RunSettings.moduleNotInRun", module))
                             .withHint(Suggest.hint(module, known)))
                     .forEach(problems::add);
         }

@@ -78,7 +78,7 @@ public final class Arguments {
             if (word.matches("-[A-Za-z].*")) {
                 throw CommandException.usage(
                         Messages.text("Arguments.ambiguousOption", word, positionals.get(0)),
-                        Messages.text("Arguments.writeBeforeCommandOptions", positionals.get(0), word));
+                        Messages.text("Arguments.separatorHint", positionals.get(0), word));
             }
         }
     }
@@ -87,7 +87,7 @@ public final class Arguments {
         if (!option.isMultiValue()
                 && option.arity().max() > 0
                 && option.originalStringValues().size() > 1) {
-            throw CommandException.usage(Messages.text("Arguments.optionCanOnlyUsed", option.longestName()), null);
+            throw CommandException.usage(Messages.text("Arguments.repeatedOption", option.longestName()), null);
         }
     }
 
@@ -105,7 +105,7 @@ public final class Arguments {
         return CommandException.usage(
                 Messages.text("Arguments.unknownOption", name),
                 ofAnotherCommand
-                        ? Messages.text("Arguments.writeBeforeCommandOptions", before.get(0), word)
+                        ? Messages.text("Arguments.separatorHint", before.get(0), word)
                         : OtherTools.option(name, known)
                                 .or(() -> Suggest.nearest(name, known)
                                         .map(near -> Messages.text("Suggest.didYouMean", near)))
@@ -120,7 +120,7 @@ public final class Arguments {
         }
         return word.equals("all")
                 ? Messages.text("Suggest.didYouMean", "--all")
-                : Messages.text("Arguments.selectNodesWriteRole", word);
+                : Messages.text("Arguments.selectorHint", word);
     }
 
     private static CommandException missing(ArgSpec missing) {

@@ -17,8 +17,8 @@ final class AgeSettings {
     static Recipients recipients(Invocation invocation) {
         return recipientsIfAny(invocation)
                 .orElseThrow(() -> CommandException.usage(
-                        Messages.text("AgeSettings.noPublicKeyEncryption", Recipients.FILE),
-                        Messages.text("AgeSettings.addAgePublicKey", Recipients.FILE)));
+                        Messages.text("AgeSettings.noRecipient", Recipients.FILE),
+                        Messages.text("AgeSettings.noRecipientHint", Recipients.FILE)));
     }
 
     /** The recipients from both the workspace and the settings. */
@@ -32,7 +32,7 @@ final class AgeSettings {
                         return Recipients.parse(setting);
                     } catch (SecretException e) {
                         throw CommandException.usage(
-                                Messages.text("AgeSettings.suilAgeRecipient", e.getMessage()), null);
+                                Messages.text("AgeSettings.invalidRecipient", e.getMessage()), null);
                     }
                 });
         return shared.isPresent() && own.isPresent() ? Optional.of(shared.get().and(own.get())) : shared.or(() -> own);
@@ -43,7 +43,7 @@ final class AgeSettings {
         Identities identities = identitiesIfAny(invocation);
         if (identities.isEmpty()) {
             throw CommandException.usage(
-                    Messages.text("AgeSettings.suilAgeKeyNot"), Messages.text("AgeSettings.setSetSuilAge"));
+                    Messages.text("AgeSettings.noKey"), Messages.text("AgeSettings.noKeyHint"));
         }
         return identities;
     }

@@ -52,29 +52,29 @@ final class ApplyCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("ApplyCommand.applyChangesNodesShow"),
-                        Messages.text("ApplyCommand.withoutConfirmDryRun"))
+                        Messages.text("ApplyCommand.summary"),
+                        Messages.text("ApplyCommand.details"))
                 .with(RunOptions.ALL)
                 .with(
-                        Option.flag(CONFIRM, Messages.text("ApplyCommand.applyChanges")),
-                        Option.flag(DRY_RUN, Messages.text("ApplyCommand.connectShowWhatWould")),
-                        Option.flag(DETAILED_EXIT_CODE, Messages.text("ApplyCommand.dryRunExitIf")),
-                        Option.value(DIFF, Diffs.WORDS, Messages.text("ApplyCommand.howShowChangedFiles")),
-                        Option.flag(FORCE, Messages.text("ApplyCommand.repeatEveryOperationEven")),
-                        Option.value(HANDLERS, "later", Messages.text("ApplyCommand.doNotRunHandlers")),
-                        Option.flag(KEEP_GOING, Messages.text("ApplyCommand.continueAfterFailuresWhatever")),
-                        Option.value(KEEP, "N", Messages.text("ApplyCommand.afterRunDeleteAll")),
-                        Option.values(MODULE, "MODULE", Messages.text("ApplyCommand.applyOnlyModuleCan")),
-                        Option.flag(TESTS, Messages.text("ApplyCommand.firstRunTestsModules")))
+                        Option.flag(CONFIRM, Messages.text("ApplyCommand.confirmOption")),
+                        Option.flag(DRY_RUN, Messages.text("ApplyCommand.dryRunOption")),
+                        Option.flag(DETAILED_EXIT_CODE, Messages.text("ApplyCommand.exitCodeOption")),
+                        Option.value(DIFF, Diffs.WORDS, Messages.text("ApplyCommand.diffOption")),
+                        Option.flag(FORCE, Messages.text("ApplyCommand.forceOption")),
+                        Option.value(HANDLERS, "later", Messages.text("ApplyCommand.handlersOption")),
+                        Option.flag(KEEP_GOING, Messages.text("ApplyCommand.keepGoingOption")),
+                        Option.value(KEEP, "N", Messages.text("ApplyCommand.keepRunsOption")),
+                        Option.values(MODULE, "MODULE", Messages.text("ApplyCommand.moduleOption")),
+                        Option.flag(TESTS, Messages.text("ApplyCommand.testOption")))
                 .with(PlanOptions.ALL)
                 .with(HostCommands.OPTIONS)
-                .example("suil apply --role web", Messages.text("ApplyCommand.showNodesPhasesModules"))
-                .example("suil apply --role web --dry-run", Messages.text("ApplyCommand.whatWouldChangeWeb"))
-                .example("suil apply --role web --confirm", Messages.text("ApplyCommand.changeWebServers"))
+                .example("suil apply --role web", Messages.text("ApplyCommand.previewExample"))
+                .example("suil apply --role web --dry-run", Messages.text("ApplyCommand.dryRunExample"))
+                .example("suil apply --role web --confirm", Messages.text("ApplyCommand.confirmExample"))
                 .example(
                         "suil apply --all --limit label.ring=canary --module nginx --confirm",
-                        Messages.text("ApplyCommand.applyOneModuleNodes"))
-                .example("suil apply --failed-of last --confirm", Messages.text("ApplyCommand.tryAgainNodesFailed"));
+                        Messages.text("ApplyCommand.moduleExample"))
+                .example("suil apply --failed-of last --confirm", Messages.text("ApplyCommand.retryExample"));
     }
 
     @Override
@@ -118,7 +118,7 @@ final class ApplyCommand implements Subcommand {
                 invocation.workspace(), settings, markdown ? text : HostCommands.listener(invocation, text));
         RunResult result = HostCommands.runWithListener(invocation, run, settings, recorder, SuilRun::apply);
         if (result.interrupted()) {
-            throw new CommandException(ExitCode.INTERRUPTED, Messages.text("ApplyCommand.interruptedNoPlanMade"), null);
+            throw new CommandException(ExitCode.INTERRUPTED, Messages.text("ApplyCommand.interrupted"), null);
         }
         if (markdown) {
             invocation.out().print(PlanMarkdown.of(recorder.plan(), diffs));
@@ -142,14 +142,14 @@ final class ApplyCommand implements Subcommand {
         String word = invocation.option(DIFF).orElse("short");
         return Diffs.named(word)
                 .orElseThrow(() -> CommandException.usage(
-                        Messages.text("ApplyCommand.mustFullShortNone", DIFF, word),
+                        Messages.text("ApplyCommand.invalidDiff", DIFF, word),
                         Suggest.hint(word, List.of(Diffs.WORDS.split("\\|")))));
     }
 
     private static boolean handlersLater(Invocation invocation) {
         String when = invocation.option(HANDLERS).orElse("now");
         if (!when.equals("now") && !when.equals("later")) {
-            throw CommandException.usage(Messages.text("ApplyCommand.mustNowLaterBut", HANDLERS, when), null);
+            throw CommandException.usage(Messages.text("ApplyCommand.invalidHandlers", HANDLERS, when), null);
         }
         return when.equals("later");
     }
@@ -184,7 +184,7 @@ final class ApplyCommand implements Subcommand {
             invocation.page(new RunText(invocation.colours(), invocation.width()).overview(directory));
             invocation.out().flush();
             if (!directory.nodes().isEmpty()) {
-                invocation.err().println(Messages.text("ApplyCommand.noHostContactedDry"));
+                invocation.err().println(Messages.text("ApplyCommand.previewOnly"));
             }
         }
         return ExitCode.OK;

@@ -17,10 +17,10 @@ final class AutoupdateCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("AutoupdateCommand.updateEveryVersionModules"),
-                        Messages.text("AutoupdateCommand.newestTagHighestSemantic"))
+                        Messages.text("AutoupdateCommand.summary"),
+                        Messages.text("AutoupdateCommand.details"))
                 .with(Options.AS_JSON)
-                .example("suil autoupdate", Messages.text("AutoupdateCommand.updateAllVersionsGit"));
+                .example("suil autoupdate", Messages.text("AutoupdateCommand.example"));
     }
 
     @Override
@@ -37,9 +37,9 @@ final class AutoupdateCommand implements Subcommand {
                         .map(moved -> List.of(moved.name(), moved.from() + " -> " + moved.to()))
                         .toList()));
         if (update.moved().isEmpty() && update.problems().isEmpty()) {
-            invocation.text().println(Messages.text("AutoupdateCommand.everyModuleNewestVersion"));
+            invocation.text().println(Messages.text("AutoupdateCommand.upToDate"));
         } else if (update.problems().isEmpty()) {
-            invocation.err().println(Messages.text("AutoupdateCommand.runSuilInstallClone"));
+            invocation.err().println(Messages.text("AutoupdateCommand.installHint"));
         }
         GitProblems.report(update.problems(), invocation);
         return GitProblems.exitCode(update.problems());

@@ -25,11 +25,11 @@ final class CompletionCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("CompletionCommand.printScriptTabCompletion"),
-                        Messages.text("CompletionCommand.completesCommandsOptionsRoles"))
+                        Messages.text("CompletionCommand.summary"),
+                        Messages.text("CompletionCommand.details"))
                 .taking("bash|zsh|fish", Messages.text("CompletionCommand.shell"))
                 .maybeTakingAll("WORD", Messages.text("CompletionCommand.words"))
-                .example("suil completion bash", Messages.text("CompletionCommand.scriptBash"));
+                .example("suil completion bash", Messages.text("CompletionCommand.example"));
     }
 
     @Override
@@ -45,7 +45,7 @@ final class CompletionCommand implements Subcommand {
             invocation.out().print(script(shell));
         } else {
             throw CommandException.usage(
-                    Messages.text("CompletionCommand.notSupportedShell", shell), Suggest.hint(shell, SHELLS));
+                    Messages.text("CompletionCommand.unsupportedShell", shell), Suggest.hint(shell, SHELLS));
         }
         return ExitCode.OK;
     }

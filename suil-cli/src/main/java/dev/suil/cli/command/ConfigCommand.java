@@ -32,15 +32,15 @@ final class ConfigCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("ConfigCommand.showRunConfigurationEvery"),
-                        Messages.text("ConfigCommand.connectsNothingShowsDigest"))
+                        Messages.text("ConfigCommand.summary"),
+                        Messages.text("ConfigCommand.details"))
                 .with(RunOptions.ALL)
-                .with(Option.flag(ORIGINS, Messages.text("ConfigCommand.showFileLineEvery")), Options.AS_JSON)
-                .maybeTaking("PATH", Messages.text("ConfigCommand.onlyValueDottedPath"))
-                .example("suil config --node web-01.example.com", Messages.text("ConfigCommand.configurationOneNode"))
-                .example("suil config --role web --origins", Messages.text("ConfigCommand.roleFileLineEach"))
-                .example("suil config --node web-01.example.com nginx.port", Messages.text("ConfigCommand.oneValue"))
-                .example("suil config --all nginx.port", Messages.text("ConfigCommand.allNodesHaveValue"));
+                .with(Option.flag(ORIGINS, Messages.text("ConfigCommand.originsOption")), Options.AS_JSON)
+                .maybeTaking("PATH", Messages.text("ConfigCommand.pathArgument"))
+                .example("suil config --node web-01.example.com", Messages.text("ConfigCommand.nodeExample"))
+                .example("suil config --role web --origins", Messages.text("ConfigCommand.originsExample"))
+                .example("suil config --node web-01.example.com nginx.port", Messages.text("ConfigCommand.valueExample"))
+                .example("suil config --all nginx.port", Messages.text("ConfigCommand.allNodesExample"));
     }
 
     @Override
@@ -49,8 +49,8 @@ final class ConfigCommand implements Subcommand {
         Run run = RunOptions.of(invocation);
         if (path.isPresent() && invocation.has(ORIGINS)) {
             throw CommandException.usage(
-                    Messages.text("ConfigCommand.cannotUsedPath", ORIGINS),
-                    Messages.text("ConfigCommand.seeWhereOneValue"));
+                    Messages.text("ConfigCommand.conflictsWithPath", ORIGINS),
+                    Messages.text("ConfigCommand.explainHint"));
         }
         OpenWorkspace workspace = invocation.open();
         Directory resolved = workspace.resolveForReading(run, path.orElse(KeyPath.ROOT));
@@ -81,8 +81,8 @@ final class ConfigCommand implements Subcommand {
             throw CommandException.usage(
                     one
                             ? Messages.text(
-                                    "ConfigCommand.nodeNothing", directory.run().name(), path)
-                            : Messages.text("ConfigCommand.noNodeValue", path),
+                                    "ConfigCommand.noValueOnNode", directory.run().name(), path)
+                            : Messages.text("ConfigCommand.noValue", path),
                     Paths.hint(directory.nodes(), path));
         } else if (one) {
             show(values.values().iterator().next(), invocation);

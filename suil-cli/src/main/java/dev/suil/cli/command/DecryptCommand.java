@@ -24,12 +24,12 @@ final class DecryptCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("DecryptCommand.decryptValue"), Messages.text("DecryptCommand.readsEncOnlyPart"))
+                        Messages.text("DecryptCommand.summary"), Messages.text("DecryptCommand.details"))
                 .with(Options.AS_JSON)
-                .maybeTaking("FILE:PATH", Messages.text("DecryptCommand.placeValueWithoutReads"))
+                .maybeTaking("FILE:PATH", Messages.text("DecryptCommand.locationArgument"))
                 .example(
                         "suil decrypt data/roles/web.yaml:nginx.password",
-                        Messages.text("DecryptCommand.decryptValueFile"));
+                        Messages.text("DecryptCommand.fileExample"));
     }
 
     @Override
@@ -64,8 +64,8 @@ final class DecryptCommand implements Subcommand {
         } catch (CharacterCodingException e) {
             throw new CommandException(
                     ExitCode.DATA,
-                    Messages.text("DecryptCommand.valueNotUtfText"),
-                    Messages.text("DecryptCommand.leaveOutJson"));
+                    Messages.text("DecryptCommand.binaryValue"),
+                    Messages.text("DecryptCommand.binaryValueHint"));
         }
     }
 
@@ -73,16 +73,16 @@ final class DecryptCommand implements Subcommand {
         return EncryptedValue.read(new String(invocation.readInput(), StandardCharsets.UTF_8))
                 .orElseThrow(() -> new CommandException(
                         ExitCode.DATA,
-                        Messages.text("DecryptCommand.standardInputNoEnc"),
-                        Messages.text("DecryptCommand.pasteOneEnc")));
+                        Messages.text("DecryptCommand.noInput"),
+                        Messages.text("DecryptCommand.noInputHint")));
     }
 
     private static byte[] fromFile(Invocation invocation, String place, Identities identities) {
         int colon = place.indexOf(':', 1);
         if (colon < 0 || colon == place.length() - 1) {
             throw CommandException.usage(
-                    Messages.text("DecryptCommand.notFilePath", place),
-                    Messages.text("DecryptCommand.writeDataNodesWeb"));
+                    Messages.text("DecryptCommand.invalidLocation", place),
+                    Messages.text("DecryptCommand.locationHint"));
         }
         String path = place.substring(colon + 1);
         SecretFile file = FileArguments.secrets(invocation, place.substring(0, colon));
@@ -93,12 +93,12 @@ final class DecryptCommand implements Subcommand {
                 .orElseThrow(() -> new CommandException(
                         ExitCode.DATA,
                         Messages.text("DecryptCommand.noValue", path, file.name()),
-                        Messages.text("DecryptCommand.suilSecretsListShows")));
+                        Messages.text("DecryptCommand.listHint")));
         if (!(value instanceof Secret secret)) {
             throw new CommandException(
                     ExitCode.DATA,
-                    Messages.text("DecryptCommand.notSecretType", value.origin(), path, Kinds.of(value)),
-                    Messages.text("DecryptCommand.suilSecretsListShows"));
+                    Messages.text("DecryptCommand.notSecret", value.origin(), path, Kinds.of(value)),
+                    Messages.text("DecryptCommand.listHint"));
         }
         Secrets.Use use = new Secrets.Use(null, secret, Paths.parse(path));
         var problems = Secrets.checkWhole(List.of(use), identities);

@@ -26,10 +26,10 @@ final class DemoCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("DemoCommand.trySuilExample"),
-                        Messages.text("DemoCommand.createsExampleWorkspaceTemporary"))
+                        Messages.text("DemoCommand.summary"),
+                        Messages.text("DemoCommand.details"))
                 .with(Option.flag(KEEP, Messages.text("DemoCommand.keepTemporaryFolder")))
-                .example("suil demo", Messages.text("DemoCommand.seeSuilMinute"));
+                .example("suil demo", Messages.text("DemoCommand.example"));
     }
 
     @Override
@@ -49,7 +49,7 @@ final class DemoCommand implements Subcommand {
             throw new CommandException(
                     ExitCode.FAILED,
                     Messages.text("DemoCommand.demoCannotContinue", e.getMessage()),
-                    Messages.text("DemoCommand.temporaryFolderFull"));
+                    Messages.text("DemoCommand.diskFullHint"));
         }
     }
 

@@ -28,10 +28,10 @@ final class EditCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("EditCommand.editFileSecretsPlain"),
-                        Messages.text("EditCommand.opensFileVisualElse"))
+                        Messages.text("EditCommand.summary"),
+                        Messages.text("EditCommand.details"))
                 .taking("FILE", Messages.text("EditCommand.file"))
-                .example("suil edit data/roles/web.yaml", Messages.text("EditCommand.changeSecretAddOne"));
+                .example("suil edit data/roles/web.yaml", Messages.text("EditCommand.example"));
     }
 
     @Override
@@ -46,7 +46,7 @@ final class EditCommand implements Subcommand {
             invocation
                     .err()
                     .println(Messages.text(
-                            "EditCommand.cannotShownWillNot", RunText.count(secrets.hidden(), "secret"), file.name()));
+                            "EditCommand.hiddenSecrets", RunText.count(secrets.hidden(), "secret"), file.name()));
             invocation.err().flush();
         }
         String name = String.valueOf(Path.of(file.name()).getFileName());
@@ -63,13 +63,13 @@ final class EditCommand implements Subcommand {
                 throw new CommandException(
                         ExitCode.FAILED,
                         Messages.text(
-                                "EditCommand.notWrittenWhatYou", file.name(), FileArguments.reason(e), copy.path()),
-                        Messages.text("EditCommand.fixCauseRunSuil", copy.path().getParent()));
+                                "EditCommand.writeFailed", file.name(), FileArguments.reason(e), copy.path()),
+                        Messages.text("EditCommand.recoveryHint", copy.path().getParent()));
             }
             invocation
                     .err()
                     .println(Messages.text(
-                            "EditCommand.writtenEncryptedBefore",
+                            "EditCommand.written",
                             file.name(),
                             RunText.count(result.encrypted(), "secret"),
                             result.kept()));
@@ -109,7 +109,7 @@ final class EditCommand implements Subcommand {
         return new CommandException(
                 ExitCode.DATA,
                 Messages.text(
-                        "EditCommand.editedTextErrorNothing",
+                        "EditCommand.invalidEdit",
                         place == null ? "" : Messages.text("EditCommand.line", place.line()),
                         first.message(),
                         first.code().id()),

@@ -26,14 +26,14 @@ final class EncryptCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("EncryptCommand.encryptValueDataFiles"),
-                        Messages.text("EncryptCommand.printsEncEncryptedAge"))
+                        Messages.text("EncryptCommand.summary"),
+                        Messages.text("EncryptCommand.details"))
                 .with(
-                        Option.flag(KEEP_NEWLINE, Messages.text("EncryptCommand.keepLineEndEnd")),
-                        Option.value(FILE, "FILE", Messages.text("EncryptCommand.encryptContentFile")),
+                        Option.flag(KEEP_NEWLINE, Messages.text("EncryptCommand.keepNewlineOption")),
+                        Option.value(FILE, "FILE", Messages.text("EncryptCommand.fileOption")),
                         Options.AS_JSON)
-                .maybeTaking("VALUE", Messages.text("EncryptCommand.valueWithoutReadsStandard"))
-                .example("suil encrypt --file password.txt", Messages.text("EncryptCommand.encryptFile"));
+                .maybeTaking("VALUE", Messages.text("EncryptCommand.valueArgument"))
+                .example("suil encrypt --file password.txt", Messages.text("EncryptCommand.fileExample"));
     }
 
     @Override
@@ -41,7 +41,7 @@ final class EncryptCommand implements Subcommand {
         Recipients recipients = AgeSettings.recipients(invocation);
         byte[] plain = plain(invocation);
         if (!isText(plain)) {
-            invocation.err().println(Messages.text("EncryptCommand.suilWarningValueNot"));
+            invocation.err().println(Messages.text("EncryptCommand.binaryWarning"));
         }
         String encrypted = EncryptedValue.write(Age.encrypt(plain, recipients));
         if (invocation.json()) {
@@ -60,7 +60,7 @@ final class EncryptCommand implements Subcommand {
         Optional<String> file = invocation.option(FILE);
         Optional<String> value = invocation.argument(0);
         if (file.isPresent() && value.isPresent()) {
-            throw CommandException.usage(Messages.text("EncryptCommand.giveValueNotBoth", FILE), null);
+            throw CommandException.usage(Messages.text("EncryptCommand.conflictingInputs", FILE), null);
         } else if (file.isPresent()) {
             return content(invocation, file.get());
         }
@@ -88,8 +88,8 @@ final class EncryptCommand implements Subcommand {
     private static byte[] bytes(String value) {
         if (value.indexOf('\uFFFD') >= 0) {
             throw CommandException.usage(
-                    Messages.text("EncryptCommand.valueBytesNotValid"),
-                    Messages.text("EncryptCommand.passStandardInput"));
+                    Messages.text("EncryptCommand.invalidEncoding"),
+                    Messages.text("EncryptCommand.stdinHint"));
         }
         return value.getBytes(StandardCharsets.UTF_8);
     }

@@ -19,17 +19,17 @@ final class ExecCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("ExecCommand.runCommandNodes"),
-                        Messages.text("ExecCommand.singleArgumentLineShell"))
+                        Messages.text("ExecCommand.summary"),
+                        Messages.text("ExecCommand.details"))
                 .takingAll("COMMAND", Messages.text("ExecCommand.command"))
                 .with(RunOptions.ALL)
-                .with(Option.value(AS, "USER", Messages.text("ExecCommand.runCommandUser")))
+                .with(Option.value(AS, "USER", Messages.text("ExecCommand.asOption")))
                 .with(HostCommands.OPTIONS)
-                .example("suil exec --role web uptime", Messages.text("ExecCommand.runCommandEveryWeb"))
+                .example("suil exec --role web uptime", Messages.text("ExecCommand.roleExample"))
                 .example(
                         "suil exec --all --as nobody -- test -r /etc/passwd",
-                        Messages.text("ExecCommand.runCommandArgumentsAnother"))
-                .example("suil exec --all 'df -P / | tail -n 1'", Messages.text("ExecCommand.runLineShell"));
+                        Messages.text("ExecCommand.argumentsExample"))
+                .example("suil exec --all 'df -P / | tail -n 1'", Messages.text("ExecCommand.shellExample"));
     }
 
     @Override
@@ -38,7 +38,7 @@ final class ExecCommand implements Subcommand {
         RunSettings settings = HostCommands.settings(invocation);
         String user = invocation.option(AS).orElse(null);
         if (user != null && !user.matches("[A-Za-z0-9_][A-Za-z0-9_.@-]*")) {
-            throw CommandException.usage(Messages.text("ExecCommand.needsUserNameBut", AS, user), null);
+            throw CommandException.usage(Messages.text("ExecCommand.invalidUser", AS, user), null);
         }
         ExecText text = new ExecText(
                 invocation.out(),

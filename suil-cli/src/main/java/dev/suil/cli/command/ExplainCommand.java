@@ -22,14 +22,14 @@ final class ExplainCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("ExplainCommand.showWhereEachPart"),
-                        Messages.text("ExplainCommand.showsEachLayerLowest"))
+                        Messages.text("ExplainCommand.summary"),
+                        Messages.text("ExplainCommand.details"))
                 .with(RunOptions.ALL)
-                .with(Option.flag(ALL_LAYERS, Messages.text("ExplainCommand.alsoShowLayersWithout")), Options.AS_JSON)
-                .taking("PATH", Messages.text("ExplainCommand.dottedPathNginxSites"))
+                .with(Option.flag(ALL_LAYERS, Messages.text("ExplainCommand.allLayersOption")), Options.AS_JSON)
+                .taking("PATH", Messages.text("ExplainCommand.pathArgument"))
                 .example(
                         "suil explain --node web-01.example.com nginx.port",
-                        Messages.text("ExplainCommand.showWhichLayersSet"));
+                        Messages.text("ExplainCommand.example"));
     }
 
     @Override
@@ -43,7 +43,7 @@ final class ExplainCommand implements Subcommand {
             SuilException.throwIfAny(explanations.problems());
         } else if (explanations.list().stream().allMatch(Explanation::isEmpty) && !allLayers) {
             throw CommandException.usage(
-                    Messages.text("ExplainCommand.noLayerAnything", path),
+                    Messages.text("ExplainCommand.noValue", path),
                     Paths.hint(workspace.resolveForReading(run, path).nodes(), path));
         }
         if (invocation.json()) {

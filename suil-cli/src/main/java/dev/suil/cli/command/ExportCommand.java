@@ -24,11 +24,11 @@ final class ExportCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("ExportCommand.printExportsWorkspaceJson"),
-                        Messages.text("ExportCommand.printsAllExportsOne"))
+                        Messages.text("ExportCommand.summary"),
+                        Messages.text("ExportCommand.details"))
                 .with(Options.AS_JSON)
-                .maybeTaking("EXPORT", Messages.text("ExportCommand.onlyExport"))
-                .example("suil export addresses", Messages.text("ExportCommand.printOneExport"));
+                .maybeTaking("EXPORT", Messages.text("ExportCommand.exportArgument"))
+                .example("suil export addresses", Messages.text("ExportCommand.example"));
     }
 
     @Override
@@ -48,7 +48,7 @@ final class ExportCommand implements Subcommand {
     private static Value named(OpenWorkspace workspace, String name) {
         return Optional.ofNullable(workspace.exports().get(name))
                 .orElseThrow(() -> CommandException.usage(
-                        Messages.text("ExportCommand.dataCommonYamlNo", name),
+                        Messages.text("ExportCommand.unknownExport", name),
                         Suggest.hint(name, List.copyOf(workspace.exports().keySet()))));
     }
 }

@@ -20,11 +20,11 @@ final class FactsCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("FactsCommand.readFactsNodes"),
-                        Messages.text("FactsCommand.connectsNodesSavesTheir"))
+                        Messages.text("FactsCommand.summary"),
+                        Messages.text("FactsCommand.details"))
                 .with(RunOptions.ALL)
                 .with(HostCommands.OPTIONS)
-                .example("suil facts --role web", Messages.text("FactsCommand.readFactsWebServers"));
+                .example("suil facts --role web", Messages.text("FactsCommand.example"));
     }
 
     @Override

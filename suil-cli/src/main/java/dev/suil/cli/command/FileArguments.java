@@ -20,7 +20,7 @@ final class FileArguments {
         try {
             return invocation.directory().resolve(name).normalize();
         } catch (InvalidPathException e) {
-            throw CommandException.usage(Messages.text("FileArguments.notValidPath", name), null);
+            throw CommandException.usage(Messages.text("FileArguments.invalidPath", name), null);
         }
     }
 

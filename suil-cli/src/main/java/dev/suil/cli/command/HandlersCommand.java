@@ -22,16 +22,16 @@ final class HandlersCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("HandlersCommand.showDiscardPendingHandlers"),
-                        Messages.text("HandlersCommand.handlerPendingHostIf", DROP))
-                .maybeTaking("HANDLER", Messages.text("HandlersCommand.listedWebRestartNginx"))
+                        Messages.text("HandlersCommand.summary"),
+                        Messages.text("HandlersCommand.details", DROP))
+                .maybeTaking("HANDLER", Messages.text("HandlersCommand.handlerArgument"))
                 .with(RunOptions.HOSTS)
-                .with(Option.flag(DROP, Messages.text("HandlersCommand.discardThemNeedsRole")))
+                .with(Option.flag(DROP, Messages.text("HandlersCommand.discardOption")))
                 .with(HostCommands.READING)
-                .example("suil handlers", Messages.text("HandlersCommand.pendingHandlersAllHosts"))
+                .example("suil handlers", Messages.text("HandlersCommand.listExample"))
                 .example(
                         "suil handlers --node web-01.example.com --drop 'restart nginx'",
-                        Messages.text("HandlersCommand.discardHandlerCannotSucceed"));
+                        Messages.text("HandlersCommand.discardExample"));
     }
 
     @Override
@@ -41,7 +41,7 @@ final class HandlersCommand implements Subcommand {
         if (handler.isPresent() && !drop) {
             throw CommandException.usage(
                     Messages.text("Arguments.unexpectedArgument", handler.get()),
-                    Messages.text("HandlersCommand.discardAdd", DROP));
+                    Messages.text("HandlersCommand.discardHint", DROP));
         }
         Run run = drop ? RunOptions.of(invocation) : RunOptions.orAll(invocation);
         Map<String, List<HandlerRef>> found = new TreeMap<>();

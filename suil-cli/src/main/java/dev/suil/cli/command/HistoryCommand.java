@@ -25,13 +25,13 @@ final class HistoryCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("HistoryCommand.showWhoChangedWhat"),
-                        Messages.text("HistoryCommand.readsLogAppliesAll"))
+                        Messages.text("HistoryCommand.summary"),
+                        Messages.text("HistoryCommand.details"))
                 .with(RunOptions.HOSTS)
-                .with(Option.value(SINCE, "TIME", Messages.text("HistoryCommand.onlyAppliesSinceThen")))
+                .with(Option.value(SINCE, "TIME", Messages.text("HistoryCommand.sinceOption")))
                 .with(HostCommands.READING)
-                .example("suil history --since 7d", Messages.text("HistoryCommand.whatChangedLastWeek"))
-                .example("suil history --node web-01.example.com", Messages.text("HistoryCommand.allAppliesOneHost"));
+                .example("suil history --since 7d", Messages.text("HistoryCommand.sinceExample"))
+                .example("suil history --node web-01.example.com", Messages.text("HistoryCommand.nodeExample"));
     }
 
     @Override
@@ -55,7 +55,7 @@ final class HistoryCommand implements Subcommand {
                             invocation.colours(),
                             invocation.times());
                 },
-                Messages.text("HistoryCommand.noAppliesLogsThese"),
+                Messages.text("HistoryCommand.noApplies"),
                 json -> {
                     applies.sort(Apply.NEWEST_FIRST);
                     json.writeArrayFieldStart("applies");
@@ -85,7 +85,7 @@ final class HistoryCommand implements Subcommand {
         try {
             return times.parse(text);
         } catch (DateTimeException e) {
-            throw CommandException.usage(Messages.text("HistoryCommand.mustTimeSuchD", SINCE, text), null);
+            throw CommandException.usage(Messages.text("HistoryCommand.invalidTime", SINCE, text), null);
         }
     }
 }

@@ -47,12 +47,12 @@ final class HostCommands {
 
     /** The options of commands that read every host and print one result. */
     static final List<Option> READING =
-            List.of(Option.value(PARALLEL, "N", Messages.text("HostCommands.numberHostsReadSame")), Options.AS_JSON);
+            List.of(Option.value(PARALLEL, "N", Messages.text("HostCommands.parallelReadsOption")), Options.AS_JSON);
 
     static final List<Option> OPTIONS = List.of(
-            Option.value(PARALLEL, "N", Messages.text("HostCommands.numberNodesPhaseRun")),
-            Option.value(TIMEOUT, "SECONDS", Messages.text("HostCommands.timeLimitSecondsOperations")),
-            Option.flag(Options.JSON, Messages.text("HostCommands.printJsonOneEvent")));
+            Option.value(PARALLEL, "N", Messages.text("HostCommands.parallelOption")),
+            Option.value(TIMEOUT, "SECONDS", Messages.text("HostCommands.timeoutOption")),
+            Option.flag(Options.JSON, Messages.text("HostCommands.jsonOption")));
 
     private HostCommands() {}
 
@@ -211,8 +211,8 @@ final class HostCommands {
                                 .err()
                                 .println(
                                         now
-                                                ? Messages.text("HostCommands.stoppedCommandStillRunning")
-                                                : Messages.text("HostCommands.interruptedRunningCommandsFinish"));
+                                                ? Messages.text("HostCommands.stopped")
+                                                : Messages.text("HostCommands.interrupted"));
                         invocation.err().flush();
                     });
                 },
@@ -236,7 +236,7 @@ final class HostCommands {
             return 0;
         }
         if (!text.get().matches("[1-9][0-9]{0,4}")) {
-            throw CommandException.usage(Messages.text("HostCommands.mustBut", option, text.get()), null);
+            throw CommandException.usage(Messages.text("HostCommands.outOfRange", option, text.get()), null);
         }
         return Integer.parseInt(text.get());
     }

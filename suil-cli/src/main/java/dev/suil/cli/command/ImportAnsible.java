@@ -41,9 +41,9 @@ final class ImportAnsible {
     private static final String PASSWORD = "--vault-password-file";
 
     static final List<Option> OPTIONS = List.of(
-            Option.values(LABEL, "NAME=GROUP,...", Messages.text("ImportAnsible.makeTheseGroupsValues")),
-            Option.value(PLAYBOOKS, "DIR", Messages.text("ImportAnsible.folderPlaybooksWhichCan")),
-            Option.values(PASSWORD, "FILE", Messages.text("ImportAnsible.decryptWhatAnsibleVault")));
+            Option.values(LABEL, "NAME=GROUP,...", Messages.text("ImportAnsible.labelOption")),
+            Option.value(PLAYBOOKS, "DIR", Messages.text("ImportAnsible.playbookFolderOption")),
+            Option.values(PASSWORD, "FILE", Messages.text("ImportAnsible.vaultOption")));
 
     /** The maximum number of values shown per label and, without {@code -v}, of locations shown per kind. */
     private static final int SHOWN = 10;
@@ -69,7 +69,7 @@ final class ImportAnsible {
         String name = invocation.argument(1).orElseThrow();
         Path inventory = FileArguments.path(invocation, name);
         if (!Files.exists(inventory)) {
-            throw CommandException.usage(Messages.text("ImportAnsible.noSuchFileFolder", name), null);
+            throw CommandException.usage(Messages.text("ImportAnsible.noSuchPath", name), null);
         }
         Optional<Path> playbooks = invocation.option(PLAYBOOKS).map(folder -> FileArguments.path(invocation, folder));
         playbooks.filter(folder -> !Files.isDirectory(folder)).ifPresent(folder -> {
@@ -81,7 +81,7 @@ final class ImportAnsible {
             throw new CommandException(
                     ExitCode.DATA,
                     Messages.text("ImportAnsible.noHosts", name),
-                    Messages.text("ImportAnsible.nameFileFolderYou"));
+                    Messages.text("ImportAnsible.inventoryHint"));
         }
         List<String> written = write(result);
         if (invocation.json()) {
@@ -98,8 +98,8 @@ final class ImportAnsible {
             String[] parts = option.split("=", 2);
             if (parts.length < 2 || !Names.isName(parts[0]) || parts[1].isEmpty()) {
                 throw CommandException.usage(
-                        Messages.text("ImportAnsible.notLabelGroups", LABEL, option),
-                        Messages.text("ImportAnsible.writeLikeEnvProd", LABEL));
+                        Messages.text("ImportAnsible.invalidLabel", LABEL, option),
+                        Messages.text("ImportAnsible.labelHint", LABEL));
             }
             labels.put(parts[0], List.of(parts[1].split(",")));
         }
@@ -138,8 +138,8 @@ final class ImportAnsible {
         if (!existing.isEmpty()) {
             throw new CommandException(
                     ExitCode.DATA,
-                    Messages.text("ImportAnsible.theseFilesExistAlready", String.join(", ", existing)),
-                    Messages.text("ImportAnsible.nothingWrittenImportInto"));
+                    Messages.text("ImportAnsible.filesExist", String.join(", ", existing)),
+                    Messages.text("ImportAnsible.filesExistHint"));
         }
         try {
             NewFiles.write(workspace, files);
@@ -166,8 +166,8 @@ final class ImportAnsible {
         if (at < patterns.size()) {
             throw new CommandException(
                     ExitCode.DATA,
-                    Messages.text("ImportAnsible.hierarchyNotHaveLayers", CommonFile.FILE),
-                    Messages.text("ImportAnsible.nothingWrittenHierarchyNeeds", String.join(", ", patterns)));
+                    Messages.text("ImportAnsible.missingLayers", CommonFile.FILE),
+                    Messages.text("ImportAnsible.missingLayersHint", String.join(", ", patterns)));
         }
     }
 

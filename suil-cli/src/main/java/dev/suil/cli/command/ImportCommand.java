@@ -15,15 +15,15 @@ final class ImportCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("ImportCommand.turnAnsibleInventoryWhat"),
-                        Messages.text("ImportCommand.ansibleHost", ImportAnsible.DETAILS, ImportHost.DETAILS))
+                        Messages.text("ImportCommand.summary"),
+                        Messages.text("ImportCommand.details", ImportAnsible.DETAILS, ImportHost.DETAILS))
                 .with(Options.AS_JSON)
                 .with(ImportAnsible.OPTIONS)
                 .with(ImportHost.OPTIONS)
-                .taking("ansible|host", Messages.text("ImportCommand.whatImport"))
-                .taking("INVENTORY|NODE", Messages.text("ImportCommand.fileFolderAnsibleI"))
-                .example("suil import ansible hosts.ini", Messages.text("ImportCommand.importInventoryGroupVars"))
-                .example("suil import host web-01.example.com", Messages.text("ImportCommand.draftModuleModulesWeb"));
+                .taking("ansible|host", Messages.text("ImportCommand.kindArgument"))
+                .taking("INVENTORY|NODE", Messages.text("ImportCommand.sourceArgument"))
+                .example("suil import ansible hosts.ini", Messages.text("ImportCommand.ansibleExample"))
+                .example("suil import host web-01.example.com", Messages.text("ImportCommand.hostExample"));
     }
 
     @Override
@@ -34,7 +34,7 @@ final class ImportCommand implements Subcommand {
             case HOST -> ImportHost.run(invocation);
             default ->
                 throw CommandException.usage(
-                        Messages.text("ImportCommand.suilCannotImport", source),
+                        Messages.text("ImportCommand.unknownKind", source),
                         Suggest.hint(source, List.of(ANSIBLE, HOST)));
         };
     }

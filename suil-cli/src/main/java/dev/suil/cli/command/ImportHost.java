@@ -31,7 +31,7 @@ final class ImportHost {
     static final String DETAILS = Messages.text("ImportHost.details");
 
     static final List<Option> OPTIONS =
-            List.of(Option.value(MODULE, "NAME", Messages.text("ImportHost.hostNameNewModule")));
+            List.of(Option.value(MODULE, "NAME", Messages.text("ImportHost.nameOption")));
 
     private final Invocation invocation;
     private final String node;
@@ -54,13 +54,13 @@ final class ImportHost {
     private int run() {
         if (!Names.isModule(module)) {
             throw CommandException.usage(
-                    Messages.text("ModuleNames.notValidModuleName", module),
+                    Messages.text("ModuleNames.invalidName", module),
                     Messages.text("ImportHost.chooseOne", MODULE));
         } else if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
             throw new CommandException(
                     ExitCode.DATA,
-                    Messages.text("ImportHost.modulesAlreadyExists", module),
-                    Messages.text("ImportHost.nothingWrittenChooseAnother", MODULE));
+                    Messages.text("ImportHost.moduleExists", module),
+                    Messages.text("ImportHost.moduleExistsHint", MODULE));
         }
         List<ModuleDraft> drafts = new ArrayList<>();
         return HostCommands.print(

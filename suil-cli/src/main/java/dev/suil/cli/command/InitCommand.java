@@ -30,10 +30,10 @@ final class InitCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("InitCommand.createEmptyWorkspaceWorking"),
-                        Messages.text("InitCommand.writesDataCommonYaml"))
+                        Messages.text("InitCommand.summary"),
+                        Messages.text("InitCommand.details"))
                 .with(Options.AS_JSON)
-                .example("suil init", Messages.text("InitCommand.startEmptyFolder"));
+                .example("suil init", Messages.text("InitCommand.example"));
     }
 
     @Override
@@ -46,7 +46,7 @@ final class InitCommand implements Subcommand {
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.FAILED,
-                    Messages.text("InitCommand.workspaceCannotWritten", e.getMessage()),
+                    Messages.text("InitCommand.cannotWrite", e.getMessage()),
                     Messages.text("InitCommand.checkFolderPermissions"));
         }
         if (invocation.json()) {
@@ -63,8 +63,8 @@ final class InitCommand implements Subcommand {
             if (Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
                 throw new CommandException(
                         ExitCode.DATA,
-                        Messages.text("InitCommand.alreadyWorkspaceExists", name),
-                        Messages.text("InitCommand.nothingWrittenUseEmpty"));
+                        Messages.text("InitCommand.workspaceExists", name),
+                        Messages.text("InitCommand.workspaceExistsHint"));
             }
         }
     }

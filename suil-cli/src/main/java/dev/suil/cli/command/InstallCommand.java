@@ -20,11 +20,11 @@ final class InstallCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("InstallCommand.cloneGitModulesModules"),
-                        Messages.text("InstallCommand.clonesMissingModulesInto"))
-                .with(Option.flag(PIN, Messages.text("InstallCommand.firstAddMissingCommits")), Options.AS_JSON)
-                .example("suil install", Messages.text("InstallCommand.runAfterChangeModules"))
-                .example("suil install --pin", Messages.text("InstallCommand.runAfterAddingModule"));
+                        Messages.text("InstallCommand.summary"),
+                        Messages.text("InstallCommand.details"))
+                .with(Option.flag(PIN, Messages.text("InstallCommand.pinOption")), Options.AS_JSON)
+                .example("suil install", Messages.text("InstallCommand.example"))
+                .example("suil install --pin", Messages.text("InstallCommand.pinExample"));
     }
 
     @Override
@@ -44,7 +44,7 @@ final class InstallCommand implements Subcommand {
 
     private static void show(Installation installation, Invocation invocation) {
         if (installation.installed().isEmpty() && installation.problems().isEmpty()) {
-            invocation.text().println(Messages.text("InstallCommand.noModuleComesRepository"));
+            invocation.text().println(Messages.text("InstallCommand.noGitModules"));
         }
         invocation
                 .text()

@@ -31,7 +31,7 @@ public final class InteractiveCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(Messages.text("InteractiveCommand.chooseRoleSeeRun"), "");
+        return Definition.of(Messages.text("InteractiveCommand.summary"), "");
     }
 
     @Override
@@ -39,8 +39,8 @@ public final class InteractiveCommand implements Subcommand {
         ProcessContext context = invocation.context();
         if (!context.inTerminal() || !context.terminal()) {
             throw CommandException.usage(
-                    Messages.text("InteractiveCommand.noCommandStandardInput"),
-                    Messages.text("InteractiveCommand.suilHelpListsCommands"));
+                    Messages.text("InteractiveCommand.noTerminal"),
+                    Messages.text("InteractiveCommand.noTerminalHint"));
         }
         LineReader lines = new LineReader(context.in(), invocation.text());
         // After Ctrl-C, the cursor is still on the prompt line.
@@ -77,7 +77,7 @@ public final class InteractiveCommand implements Subcommand {
             } else if (answer.equals("d") && good) {
                 int ignored = suil(invocation, apply, "--dry-run"); // the command has reported its own problems
             } else if (answer.equals("a") && good) {
-                String sure = lines.ask(Messages.text("InteractiveCommand.typeYesApplyRole", apply.get(2)))
+                String sure = lines.ask(Messages.text("InteractiveCommand.confirmPrompt", apply.get(2)))
                         .orElse("");
                 if (sure.equals("yes")) {
                     return Optional.of(suil(invocation, apply, "--confirm"));
@@ -113,7 +113,7 @@ public final class InteractiveCommand implements Subcommand {
         }
         if (roles.isEmpty()) {
             throw new CommandException(
-                    ExitCode.DATA, Messages.text("InteractiveCommand.workspaceNoNodes"), RunText.NO_NODES);
+                    ExitCode.DATA, Messages.text("InteractiveCommand.noNodes"), RunText.NO_NODES);
         }
         List<Choice> choices = new ArrayList<>();
         roles.forEach((role, nodes) -> choices.add(new Choice(role, RunText.count(nodes, "node"))));

@@ -214,7 +214,7 @@ public record Invocation(
             return context.in().readAllBytes();
         } catch (IOException e) {
             throw new CommandException(
-                    ExitCode.FAILED, Messages.text("Invocation.standardInputCannotRead", e.getMessage()), null);
+                    ExitCode.FAILED, Messages.text("Invocation.unreadableInput", e.getMessage()), null);
         }
     }
 

@@ -12,10 +12,10 @@ final class KeygenCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("KeygenCommand.createAgeKey"),
-                        Messages.text("KeygenCommand.printsPrivateKeyStandard"))
+                        Messages.text("KeygenCommand.summary"),
+                        Messages.text("KeygenCommand.details"))
                 .with(Options.AS_JSON)
-                .example("suil keygen", Messages.text("KeygenCommand.createKeySaveFile"));
+                .example("suil keygen", Messages.text("KeygenCommand.example"));
     }
 
     @Override
@@ -32,7 +32,7 @@ final class KeygenCommand implements Subcommand {
         }
         invocation.out().println("# public key: " + key.recipient());
         invocation.out().println(key.identity());
-        invocation.err().println(Messages.text("KeygenCommand.publicKeyDataRecipients", key.recipient()));
+        invocation.err().println(Messages.text("KeygenCommand.publicKey", key.recipient()));
         return ExitCode.OK;
     }
 }

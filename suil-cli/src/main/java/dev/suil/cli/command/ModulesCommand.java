@@ -24,14 +24,14 @@ final class ModulesCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("ModulesCommand.listModulesWhatThey"),
-                        Messages.text("ModulesCommand.showsModulesRunOrder"))
+                        Messages.text("ModulesCommand.summary"),
+                        Messages.text("ModulesCommand.details"))
                 .with(
                         Option.value(
-                                GRAPH, "mermaid|dot", Messages.text("ModulesCommand.printRequirementsGraphMermaid")),
+                                GRAPH, "mermaid|dot", Messages.text("ModulesCommand.graphOption")),
                         Options.AS_JSON)
-                .example("suil modules", Messages.text("ModulesCommand.listModules"))
-                .example("suil modules --graph mermaid", Messages.text("ModulesCommand.drawWhichModuleRequires"));
+                .example("suil modules", Messages.text("ModulesCommand.listExample"))
+                .example("suil modules --graph mermaid", Messages.text("ModulesCommand.graphExample"));
     }
 
     @Override
@@ -59,7 +59,7 @@ final class ModulesCommand implements Subcommand {
             case "dot" -> dot(modules);
             default ->
                 throw CommandException.usage(
-                        Messages.text("ModulesCommand.mustMermaidDotBut", GRAPH, language),
+                        Messages.text("ModulesCommand.invalidGraph", GRAPH, language),
                         Suggest.hint(language, List.of("mermaid", "dot")));
         };
     }

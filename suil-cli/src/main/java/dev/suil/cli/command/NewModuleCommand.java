@@ -34,14 +34,14 @@ final class NewModuleCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("NewModuleCommand.createNewModuleTest"),
-                        Messages.text("NewModuleCommand.writesModulesNameModule"))
+                        Messages.text("NewModuleCommand.summary"),
+                        Messages.text("NewModuleCommand.details"))
                 .with(
-                        Option.value(COPY, "READY-MODULE", Messages.text("NewModuleCommand.copyModuleComesSuil")),
+                        Option.value(COPY, "READY-MODULE", Messages.text("NewModuleCommand.copyOption")),
                         Options.AS_JSON)
-                .taking("NAME", Messages.text("NewModuleCommand.moduleNameLettersDigits"))
-                .example("suil new-module backup", Messages.text("NewModuleCommand.createModulesBackup"))
-                .example("suil new-module redis --copy redis", Messages.text("NewModuleCommand.copySuilOwnModule"));
+                .taking("NAME", Messages.text("NewModuleCommand.nameArgument"))
+                .example("suil new-module backup", Messages.text("NewModuleCommand.example"))
+                .example("suil new-module redis --copy redis", Messages.text("NewModuleCommand.copyExample"));
     }
 
     @Override
@@ -49,14 +49,14 @@ final class NewModuleCommand implements Subcommand {
         String name = invocation.argument(0).orElseThrow();
         if (!Names.isModule(name)) {
             throw CommandException.usage(
-                    Messages.text("ModuleNames.notValidModuleName", name),
-                    Messages.text("Labels.lettersDigitsNotStarting"));
+                    Messages.text("ModuleNames.invalidName", name),
+                    Messages.text("Labels.nameHint"));
         }
         Path folder = invocation.workspace().resolve("modules").resolve(name);
         if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
             throw new CommandException(
                     ExitCode.DATA,
-                    Messages.text("ImportHost.modulesAlreadyExists", name),
+                    Messages.text("ImportHost.moduleExists", name),
                     Messages.text("ImportHost.nothingWritten"));
         }
         Optional<String> copied = invocation.option(COPY);
@@ -69,7 +69,7 @@ final class NewModuleCommand implements Subcommand {
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.FAILED,
-                    Messages.text("NewModuleCommand.moduleCannotWritten", e.getMessage()),
+                    Messages.text("NewModuleCommand.cannotWrite", e.getMessage()),
                     Messages.text("InitCommand.checkFolderPermissions"));
         }
         if (invocation.json()) {
@@ -102,7 +102,7 @@ final class NewModuleCommand implements Subcommand {
         Path source = ReadyModules.folder(cache).resolve(from);
         if (!Names.isModule(from) || !Files.isDirectory(source)) {
             throw CommandException.usage(
-                    Messages.text("ModuleHomes.suilNoModuleOwn", from), Suggest.hint(from, ReadyModules.names(cache)));
+                    Messages.text("ModuleHomes.unknownBuiltin", from), Suggest.hint(from, ReadyModules.names(cache)));
         }
         Map<String, Bytes> copy = new LinkedHashMap<>();
         try (Stream<Path> files = Files.walk(source)) {

@@ -20,11 +20,11 @@ final class NodesCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("NodesCommand.listNodesTheirRoles"),
-                        Messages.text("NodesCommand.sortedNameConnectsNothing"))
-                .with(Options.AS_JSON, Option.flag(ANSIBLE, Messages.text("NodesCommand.printAnsibleInventoryGroups")))
-                .example("suil nodes", Messages.text("NodesCommand.listNodes"))
-                .example("suil nodes --ansible", Messages.text("NodesCommand.printAnsibleInventory"));
+                        Messages.text("NodesCommand.summary"),
+                        Messages.text("NodesCommand.details"))
+                .with(Options.AS_JSON, Option.flag(ANSIBLE, Messages.text("NodesCommand.inventoryOption")))
+                .example("suil nodes", Messages.text("NodesCommand.listExample"))
+                .example("suil nodes --ansible", Messages.text("NodesCommand.inventoryExample"));
     }
 
     @Override

@@ -20,7 +20,7 @@ final class Paths {
     static KeyPath parse(String text) {
         return KeyPath.parse(text)
                 .orElseThrow(() -> CommandException.usage(
-                        Messages.text("FileArguments.notValidPath", text), Messages.text("Paths.writeLikeNginxSites")));
+                        Messages.text("FileArguments.invalidPath", text), Messages.text("Paths.syntaxHint")));
     }
 
     /** Suggests the most similar key in the same mapping if no node has a value at {@code path}; null for none. */
@@ -35,7 +35,7 @@ final class Paths {
             }
             if (known.contains(path.segments().get(depth))) {
                 return Messages.text(
-                        "Paths.existsButNoSuch", above.child(path.segments().get(depth)));
+                        "Paths.noSuchKey", above.child(path.segments().get(depth)));
             } else if (!known.isEmpty()) {
                 String word = path.segments().get(depth);
                 return Suggest.nearest(word, known)

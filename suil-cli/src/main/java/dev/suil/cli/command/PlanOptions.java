@@ -24,9 +24,9 @@ final class PlanOptions {
     private static final String FORMAT = "--format";
 
     static final List<Option> ALL = List.of(
-            Option.value(OUT, "FILE", Messages.text("PlanOptions.dryRunSavePlan")),
-            Option.value(PLAN, "FILE", Messages.text("PlanOptions.applyExactlyPlanNodes")),
-            Option.value(FORMAT, "text|markdown", Messages.text("PlanOptions.dryRunPlanMarkdown")));
+            Option.value(OUT, "FILE", Messages.text("PlanOptions.outOption")),
+            Option.value(PLAN, "FILE", Messages.text("PlanOptions.planOption")),
+            Option.value(FORMAT, "text|markdown", Messages.text("PlanOptions.formatOption")));
 
     private PlanOptions() {}
 
@@ -39,8 +39,8 @@ final class PlanOptions {
         return invocation.option(PLAN).map(name -> {
             others.filter(invocation::has).findFirst().ifPresent(option -> {
                 throw CommandException.usage(
-                        Messages.text("PlanOptions.cannotUsed", option, PLAN),
-                        Messages.text("PlanOptions.planOwnNodesOptions"));
+                        Messages.text("PlanOptions.conflictingOptions", option, PLAN),
+                        Messages.text("PlanOptions.fixedPlanHint"));
             });
             try {
                 return SavedPlan.read(Files.readAllBytes(FileArguments.path(invocation, name)));
@@ -50,7 +50,7 @@ final class PlanOptions {
                                 "PlanOptions.cannotReadPlan",
                                 name,
                                 FileArguments.reason(e).lines().findFirst().orElse("")),
-                        Messages.text("PlanOptions.saveOneSuilApply", OUT));
+                        Messages.text("PlanOptions.savePlanHint", OUT));
             }
         });
     }
@@ -59,16 +59,16 @@ final class PlanOptions {
     static boolean markdown(Invocation invocation, boolean hasPlan) {
         String format = invocation.option(FORMAT).orElse("text");
         if (!format.equals("text") && !format.equals("markdown")) {
-            throw CommandException.usage(Messages.text("PlanOptions.mustTextMarkdownBut", FORMAT, format), null);
+            throw CommandException.usage(Messages.text("PlanOptions.invalidFormat", FORMAT, format), null);
         }
         boolean markdown = format.equals("markdown");
         if (markdown && !hasPlan) {
             throw CommandException.usage(
                     Messages.text("PlanOptions.markdownNeedsPlan", FORMAT),
-                    Messages.text("PlanOptions.addDryRunFile", PLAN));
+                    Messages.text("PlanOptions.needsPlanHint", PLAN));
         } else if (markdown && invocation.json()) {
             throw CommandException.usage(
-                    Messages.text("PlanOptions.markdownExcludeEachOther", FORMAT, Options.JSON), null);
+                    Messages.text("PlanOptions.conflictsWithMarkdown", FORMAT, Options.JSON), null);
         }
         return markdown;
     }
@@ -78,11 +78,11 @@ final class PlanOptions {
         Optional<String> name = invocation.option(OUT);
         if (name.isPresent() && !dryRun) {
             throw CommandException.usage(
-                    Messages.text("PlanOptions.needsDryRun", OUT), Messages.text("PlanOptions.onlyDryRunCreates"));
+                    Messages.text("PlanOptions.needsDryRun", OUT), Messages.text("PlanOptions.needsDryRunHint"));
         } else if (name.isPresent() && invocation.has("--set")) {
             throw CommandException.usage(
-                    Messages.text("PlanOptions.cannotUsedSet", OUT),
-                    Messages.text("PlanOptions.planNotEncryptedValues"));
+                    Messages.text("PlanOptions.conflictsWithSet", OUT),
+                    Messages.text("PlanOptions.conflictsWithSetHint"));
         }
         return name.map(file -> FileArguments.path(invocation, file));
     }
@@ -108,7 +108,7 @@ final class PlanOptions {
         } else {
             invocation.pageData(PlanMarkdown.of(plan, diffs));
             invocation.out().flush();
-            invocation.err().println(Messages.text("PlanOptions.noHostContactedConfirm"));
+            invocation.err().println(Messages.text("PlanOptions.previewOnly"));
         }
         return ExitCode.OK;
     }

@@ -23,11 +23,11 @@ final class RekeyCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("RekeyCommand.encryptEverySecretWorkspace"),
-                        Messages.text("RekeyCommand.decryptsEverySecretBelow"))
-                .with(Option.flag(DRY_RUN, Messages.text("RekeyCommand.onlyCheckEverySecret")), Options.AS_JSON)
-                .example("suil rekey --dry-run", Messages.text("RekeyCommand.checkAllSecretsCan"))
-                .example("suil rekey", Messages.text("RekeyCommand.encryptThemNewKeys"));
+                        Messages.text("RekeyCommand.summary"),
+                        Messages.text("RekeyCommand.details"))
+                .with(Option.flag(DRY_RUN, Messages.text("RekeyCommand.dryRunOption")), Options.AS_JSON)
+                .example("suil rekey --dry-run", Messages.text("RekeyCommand.dryRunExample"))
+                .example("suil rekey", Messages.text("RekeyCommand.example"));
     }
 
     @Override
@@ -41,7 +41,7 @@ final class RekeyCommand implements Subcommand {
             if (invocation.json()) {
                 print(invocation, List.of(), dryRun);
             } else {
-                invocation.err().println(Messages.text("RekeyCommand.thereNoSecrets"));
+                invocation.err().println(Messages.text("RekeyCommand.noSecrets"));
             }
             return ExitCode.OK;
         }
@@ -53,7 +53,7 @@ final class RekeyCommand implements Subcommand {
             invocation
                     .err()
                     .println(Messages.text(
-                            "RekeyCommand.suilWarningSecretsCan", RunText.count(own, "key"), Recipients.FILE));
+                            "RekeyCommand.extraRecipients", RunText.count(own, "key"), Recipients.FILE));
         }
         Identities identities = AgeSettings.identities(invocation);
         Rekey rekey = Rekey.of(found, identities, recipients);
@@ -72,7 +72,7 @@ final class RekeyCommand implements Subcommand {
         if (!rekey.opensWith(identities)) {
             String warning = dryRun
                     ? Messages.text("RekeyCommand.wouldLockOut", Recipients.FILE)
-                    : Messages.text("RekeyCommand.suilWarningYourOwn", Recipients.FILE);
+                    : Messages.text("RekeyCommand.lockedOut", Recipients.FILE);
             invocation.err().println(warning);
         }
         return ExitCode.OK;
@@ -104,18 +104,18 @@ final class RekeyCommand implements Subcommand {
                         .forEach(span -> invocation
                                 .text()
                                 .println(Messages.text(
-                                        "RekeyCommand.encryptedAgain",
+                                        "RekeyCommand.fileResult",
                                         span.place(),
                                         span.path(),
-                                        dryRun ? Messages.text("RekeyCommand.would") : ":")));
+                                        dryRun ? Messages.text("RekeyCommand.wouldBeAfterColon") : ":")));
             }
         }
         invocation
                 .text()
                 .println(Messages.text(
-                        "RekeyCommand.encryptedAgain2",
+                        "RekeyCommand.total",
                         RunText.count(secrets, "secret"),
                         RunText.count(files.size(), "file"),
-                        dryRun ? Messages.text("RekeyCommand.would2") : ""));
+                        dryRun ? Messages.text("RekeyCommand.wouldBe") : ""));
     }
 }

@@ -32,14 +32,14 @@ final class RenderCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("RenderCommand.renderTemplateModuleNode"),
-                        Messages.text("RenderCommand.connectsNothingShowsDigest"))
+                        Messages.text("RenderCommand.summary"),
+                        Messages.text("RenderCommand.details"))
                 .taking("MODULE", Messages.text("RenderCommand.module"))
-                .taking("TEMPLATE", Messages.text("RenderCommand.fileRelativeTemplates"))
+                .taking("TEMPLATE", Messages.text("RenderCommand.templateArgument"))
                 .with(Option.value(NODE, "NODE", Messages.text("RenderCommand.node")))
                 .example(
                         "suil render nginx nginx.conf --node web-01.example.com",
-                        Messages.text("RenderCommand.showContentFile"));
+                        Messages.text("RenderCommand.example"));
     }
 
     @Override
@@ -48,7 +48,7 @@ final class RenderCommand implements Subcommand {
         String node = invocation
                 .option(NODE)
                 .orElseThrow(() -> CommandException.usage(
-                        Messages.text("RenderCommand.nodeMissing"), Messages.text("RenderCommand.addNodeNode")));
+                        Messages.text("RenderCommand.nodeMissing"), Messages.text("RenderCommand.nodeMissingHint")));
         OpenWorkspace workspace = invocation.open();
         Directory directory = workspace.resolve(Run.node(node));
         invocation.warn(directory.warnings());
@@ -57,14 +57,14 @@ final class RenderCommand implements Subcommand {
                 .filter(one -> one.name().equals(module))
                 .findFirst()
                 .orElseThrow(() -> CommandException.usage(
-                        Messages.text("RenderCommand.nodeNoModule", node, module),
+                        Messages.text("RenderCommand.moduleNotOnNode", node, module),
                         Messages.text("RenderCommand.modules", String.join(", ", resolved.moduleNames()))))
                 .code();
         @Nullable OsFacts os = resolved.os();
         if (os == null) {
             throw CommandException.usage(
                     Messages.text("RenderCommand.osNotKnown", node),
-                    Messages.text("RenderCommand.runSuilFactsNode", node));
+                    Messages.text("RenderCommand.factsHint", node));
         }
         LoadedModule loaded = new ModuleLoader(workspace)
                 .load(code)

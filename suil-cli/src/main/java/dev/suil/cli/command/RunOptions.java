@@ -19,15 +19,15 @@ final class RunOptions {
     private static final String SHARD = "--shard";
 
     static final List<Option> ALL = List.of(
-            Option.value("--role", "ROLE", Messages.text("RunOptions.allNodesRole")),
-            Option.value("--node", "NODE", Messages.text("RunOptions.onlyNode")),
-            Option.flag("--all", Messages.text("RunOptions.allNodesWorkspace")),
-            Option.values("--limit", "PATTERN", Messages.text("RunOptions.onlyNodesNameMatches")),
-            Option.value(FAILED_OF, "last", Messages.text("RunOptions.onlyNodesFailedWere")),
-            Option.value("--phase", "PHASE", Messages.text("RunOptions.onlyNodesOfPhase")),
-            Option.value(SHARD, "I/N", Messages.text("RunOptions.onlyPartIN")),
-            Option.value("--scope", "workspace|run", Messages.text("RunOptions.whichNodesLookupsSearch")),
-            Option.values("--set", "PATH=VALUE", Messages.text("RunOptions.setValueWrittenYaml")));
+            Option.value("--role", "ROLE", Messages.text("RunOptions.roleOption")),
+            Option.value("--node", "NODE", Messages.text("RunOptions.nodeOption")),
+            Option.flag("--all", Messages.text("RunOptions.allOption")),
+            Option.values("--limit", "PATTERN", Messages.text("RunOptions.limitOption")),
+            Option.value(FAILED_OF, "last", Messages.text("RunOptions.failedOfOption")),
+            Option.value("--phase", "PHASE", Messages.text("RunOptions.phaseOption")),
+            Option.value(SHARD, "I/N", Messages.text("RunOptions.shardOption")),
+            Option.value("--scope", "workspace|run", Messages.text("RunOptions.scopeOption")),
+            Option.values("--set", "PATH=VALUE", Messages.text("RunOptions.setOption")));
 
     /** The first options of {@link #ALL}, which only select hosts. */
     static final List<Option> HOSTS = ALL.subList(0, 4);
@@ -51,13 +51,13 @@ final class RunOptions {
         Optional<PastRun> failedOf = invocation.option(FAILED_OF).map(name -> past(invocation, name));
         if (given > 1) {
             throw CommandException.usage(
-                    Messages.text("RunOptions.roleNodeAllExclude"), Messages.text("RunOptions.keepOne"));
+                    Messages.text("RunOptions.conflictingSelectors"), Messages.text("RunOptions.keepOne"));
         } else if (given == 0 && failedOf.isEmpty()) {
             throw CommandException.usage(
                     Messages.text("RunOptions.noNodesSelected"),
                     invocation.has("--limit")
                             ? Messages.text("RunOptions.limitAlone")
-                            : Messages.text("RunOptions.addOneRoleRole"));
+                            : Messages.text("RunOptions.selectorHint"));
         }
         Run run = role.isPresent()
                 ? Run.role(role.get())
@@ -77,13 +77,13 @@ final class RunOptions {
         if (shard.isPresent()) {
             run = run.shard(Shard.parse(shard.get())
                     .orElseThrow(() ->
-                            CommandException.usage(Messages.text("RunOptions.mustINSuch", SHARD, shard.get()), null)));
+                            CommandException.usage(Messages.text("RunOptions.invalidShard", SHARD, shard.get()), null)));
         }
         Optional<String> scope = invocation.option("--scope");
         if (scope.isPresent()) {
             run = run.scope(Run.Scope.parse(scope.get())
                     .orElseThrow(() -> CommandException.usage(
-                            Messages.text("RunOptions.scopeMustWorkspaceRun", scope.get()), null)));
+                            Messages.text("RunOptions.invalidScope", scope.get()), null)));
         }
         for (String assignment : invocation.options("--set")) {
             run = run.set(assignment);
@@ -104,9 +104,9 @@ final class RunOptions {
         return runs.find(name)
                 .orElseThrow(() -> CommandException.usage(
                         runs.list().isEmpty()
-                                ? Messages.text("RunOptions.noRunWorkspaceRecorded", FAILED_OF)
+                                ? Messages.text("RunOptions.noRuns", FAILED_OF)
                                 : Messages.text("RunOptions.noRun", FAILED_OF, name),
-                        Messages.text("RunOptions.suilRunsListsThem")));
+                        Messages.text("RunOptions.listRunsHint")));
     }
 
     /** Repeats a past run without its shard, because the failed nodes can be in any shard. */
@@ -114,8 +114,8 @@ final class RunOptions {
         return RunJson.read(past.record().run())
                 .map(run -> run.shard(null))
                 .orElseThrow(() -> CommandException.usage(
-                        Messages.text("RunOptions.recordNotSayWhich", FAILED_OF, past.name()),
-                        Messages.text("RunOptions.addOneRoleRole")));
+                        Messages.text("RunOptions.selectionNotRecorded", FAILED_OF, past.name()),
+                        Messages.text("RunOptions.selectorHint")));
     }
 
     private static List<String> failed(PastRun past) {

@@ -23,25 +23,25 @@ final class RunsCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("RunsCommand.showRunsRecordedMachine"),
-                        Messages.text("RunsCommand.listShowsAllRuns"))
-                .maybeTaking("list|show|diff", Messages.text("RunsCommand.whatDoDefaultList"))
-                .maybeTaking("RUN", Messages.text("RunsCommand.runDiffOlderOne"))
-                .maybeTaking("RUN", Messages.text("RunsCommand.diffNewerRun"))
+                        Messages.text("RunsCommand.summary"),
+                        Messages.text("RunsCommand.details"))
+                .maybeTaking("list|show|diff", Messages.text("RunsCommand.actionArgument"))
+                .maybeTaking("RUN", Messages.text("RunsCommand.runArgument"))
+                .maybeTaking("RUN", Messages.text("RunsCommand.newerRunArgument"))
                 .with(
-                        Option.value(NODE, "NODE", Messages.text("RunsCommand.showOnlyNode")),
-                        Option.flag(HTML, Messages.text("RunsCommand.showPrintHtmlPage")),
+                        Option.value(NODE, "NODE", Messages.text("RunsCommand.nodeOption")),
+                        Option.flag(HTML, Messages.text("RunsCommand.htmlOption")),
                         Options.AS_JSON)
-                .example("suil runs", Messages.text("RunsCommand.listRunsNewestFirst"))
-                .example("suil runs show last", Messages.text("RunsCommand.showWhatLastRun"))
-                .example("suil runs diff", Messages.text("RunsCommand.compareLastTwoRuns"));
+                .example("suil runs", Messages.text("RunsCommand.listExample"))
+                .example("suil runs show last", Messages.text("RunsCommand.showExample"))
+                .example("suil runs diff", Messages.text("RunsCommand.diffExample"));
     }
 
     @Override
     public int run(Invocation invocation) {
         String verb = invocation.argument(0).orElse("list");
         if (invocation.has(HTML) && (!verb.equals("show") || invocation.json())) {
-            throw CommandException.usage(Messages.text("RunsCommand.worksOnlyShowWithout", HTML, Options.JSON), null);
+            throw CommandException.usage(Messages.text("RunsCommand.onlyWithShow", HTML, Options.JSON), null);
         }
         PastRuns runs = PastRuns.of(invocation.workspace());
         switch (verb) {
@@ -50,7 +50,7 @@ final class RunsCommand implements Subcommand {
             case "diff" -> diff(runs, invocation);
             default ->
                 throw CommandException.usage(
-                        Messages.text("RunsCommand.notCommandSuilRuns", verb),
+                        Messages.text("RunsCommand.unknownAction", verb),
                         Suggest.hint(verb, List.of("list", "show", "diff")));
         }
         return ExitCode.OK;
@@ -122,9 +122,9 @@ final class RunsCommand implements Subcommand {
         if (runs.list().size() <= age) {
             throw CommandException.usage(
                     runs.list().isEmpty()
-                            ? Messages.text("RunsCommand.noRunWorkspaceRecorded")
-                            : Messages.text("RunsCommand.thereOnlyOneRun"),
-                    Messages.text("RunsCommand.suilApplyConfirmRecords"));
+                            ? Messages.text("RunsCommand.noRuns")
+                            : Messages.text("RunsCommand.onlyOneRun"),
+                    Messages.text("RunsCommand.noRunsHint"));
         } else if (age > 0) {
             return runs.list().get(age);
         }
@@ -135,6 +135,6 @@ final class RunsCommand implements Subcommand {
                                         name,
                                         runs.list().stream().map(PastRun::name).toList())
                                 .map(near -> Messages.text("Suggest.didYouMean", near))
-                                .orElse(Messages.text("RunOptions.suilRunsListsThem"))));
+                                .orElse(Messages.text("RunOptions.listRunsHint"))));
     }
 }

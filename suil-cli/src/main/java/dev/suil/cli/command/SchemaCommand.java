@@ -23,12 +23,12 @@ final class SchemaCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("SchemaCommand.printJsonSchemasWorkspace"),
-                        Messages.text("SchemaCommand.withoutSchemaListsSchemas"))
+                        Messages.text("SchemaCommand.summary"),
+                        Messages.text("SchemaCommand.details"))
                 .with(Options.AS_JSON)
-                .maybeTaking("SCHEMA", Messages.text("SchemaCommand.which", String.join(", ", EditorSchemas.NAMES)))
-                .example("suil schema", Messages.text("SchemaCommand.listSchemas"))
-                .example("suil schema role", Messages.text("SchemaCommand.printSchemaDataRoles"));
+                .maybeTaking("SCHEMA", Messages.text("SchemaCommand.schemaArgument", String.join(", ", EditorSchemas.NAMES)))
+                .example("suil schema", Messages.text("SchemaCommand.listExample"))
+                .example("suil schema role", Messages.text("SchemaCommand.roleExample"));
     }
 
     @Override

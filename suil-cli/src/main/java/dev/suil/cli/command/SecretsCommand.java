@@ -37,12 +37,12 @@ final class SecretsCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("SecretsCommand.listSecretsWorkspaceCheck"),
-                        Messages.text("SecretsCommand.listShowsPlaceEach"))
+                        Messages.text("SecretsCommand.summary"),
+                        Messages.text("SecretsCommand.details"))
                 .with(Options.AS_JSON)
-                .taking("list|check", Messages.text("SecretsCommand.whatDo"))
-                .example("suil secrets list", Messages.text("SecretsCommand.listAllSecrets"))
-                .example("suil secrets check", Messages.text("SecretsCommand.checkAllCanDecrypted"));
+                .taking("list|check", Messages.text("SecretsCommand.actionArgument"))
+                .example("suil secrets list", Messages.text("SecretsCommand.listExample"))
+                .example("suil secrets check", Messages.text("SecretsCommand.checkExample"));
     }
 
     @Override
@@ -52,7 +52,7 @@ final class SecretsCommand implements Subcommand {
             case LIST, CHECK -> SecretFiles.read(invocation.workspace());
             default ->
                 throw CommandException.usage(
-                        Messages.text("SecretsCommand.neitherListNorCheck", action),
+                        Messages.text("SecretsCommand.unknownAction", action),
                         Suggest.hint(action, List.of(LIST, CHECK)));
         };
         reportLeftovers(invocation, found);
@@ -63,7 +63,7 @@ final class SecretsCommand implements Subcommand {
     static void reportLeftovers(Invocation invocation, SecretFiles found) {
         found.leftovers()
                 .forEach(name ->
-                        invocation.err().println(Messages.text("SecretsCommand.suilWarningLeftInterrupted", name)));
+                        invocation.err().println(Messages.text("SecretsCommand.leftoverWarning", name)));
         invocation.err().flush();
     }
 
@@ -73,8 +73,8 @@ final class SecretsCommand implements Subcommand {
                 .map(file -> Problem.of(
                                 ProblemCode.SECRET_PLAIN,
                                 Origin.file(file.toString()),
-                                Messages.text("SecretsCommand.fileSecretsPlainText"))
-                        .withHint(Messages.text("SecretsCommand.copyWhatYouStill", file.getParent())))
+                                Messages.text("SecretsCommand.plainTextLeftover"))
+                        .withHint(Messages.text("SecretsCommand.leftoverHint", file.getParent())))
                 .toList();
     }
 
@@ -165,7 +165,7 @@ final class SecretsCommand implements Subcommand {
         } else {
             invocation.warn(warnings);
             String open = secrets == 0
-                    ? Messages.text("RekeyCommand.thereNoSecrets")
+                    ? Messages.text("RekeyCommand.noSecrets")
                     : Messages.text("SecretsCommand.allDecrypt", RunText.count(secrets, "secret"));
             invocation
                     .text()
@@ -201,7 +201,7 @@ final class SecretsCommand implements Subcommand {
                                 ProblemCode.SECRET_OTHER_RECIPIENTS,
                                 span.place(),
                                 Messages.text(
-                                        "SecretsCommand.encryptedButThereNow",
+                                        "SecretsCommand.recipientsDiffer",
                                         RunText.count(recipients(span), "key"),
                                         RunText.count(now, "recipient"),
                                         others.size() == 1
@@ -210,6 +210,6 @@ final class SecretsCommand implements Subcommand {
                                                         "SecretsCommand.differToo",
                                                         RunText.count(others.size() - 1, "other secret"))))
                         .withPath(span.path())
-                        .withHint(Messages.text("SecretsCommand.runSuilRekey")));
+                        .withHint(Messages.text("SecretsCommand.rekeyHint")));
     }
 }

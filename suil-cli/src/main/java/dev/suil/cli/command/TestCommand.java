@@ -29,14 +29,14 @@ final class TestCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("TestCommand.runTestsModulesWithout"),
-                        Messages.text("TestCommand.testTestsYamlModule"))
+                        Messages.text("TestCommand.summary"),
+                        Messages.text("TestCommand.details"))
                 .with(
-                        Option.values(MODULE, "MODULE", Messages.text("TestCommand.runOnlyTestsModule")),
-                        Option.flag(UPDATE, Messages.text("TestCommand.writeGoldenFilesAgain")),
+                        Option.values(MODULE, "MODULE", Messages.text("TestCommand.moduleOption")),
+                        Option.flag(UPDATE, Messages.text("TestCommand.updateOption")),
                         Options.AS_JSON)
-                .example("suil test", Messages.text("TestCommand.runAllTests"))
-                .example("suil test --module nginx --update", Messages.text("TestCommand.saveCurrentResultsModule"));
+                .example("suil test", Messages.text("TestCommand.example"))
+                .example("suil test --module nginx --update", Messages.text("TestCommand.updateExample"));
     }
 
     @Override
@@ -47,7 +47,7 @@ final class TestCommand implements Subcommand {
         for (String name : names) {
             if (!known.contains(name)) {
                 throw CommandException.usage(
-                        Messages.text("TestCommand.noModule", name), Messages.text("TestCommand.suilModulesListsThem"));
+                        Messages.text("TestCommand.noModule", name), Messages.text("TestCommand.listModulesHint"));
             }
         }
         List<TestResult> results =
@@ -71,8 +71,8 @@ final class TestCommand implements Subcommand {
             show(results, invocation.err(), false);
             throw new CommandException(
                     ExitCode.FAILED,
-                    Messages.text("TestCommand.testsModulesFailedNo"),
-                    Messages.text("TestCommand.runSuilTestSee"));
+                    Messages.text("TestCommand.testsFailed"),
+                    Messages.text("TestCommand.testsFailedHint"));
         }
         if (!invocation.json()) {
             invocation.err().println(Messages.text("TestCommand.modulesPassed", RunText.count(results.size(), "test")));

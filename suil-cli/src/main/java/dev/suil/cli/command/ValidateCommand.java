@@ -25,12 +25,12 @@ final class ValidateCommand implements Subcommand {
     @Override
     public Definition definition() {
         return Definition.of(
-                        Messages.text("ValidateCommand.checkEveryNodeEvery"),
-                        Messages.text("ValidateCommand.checksDataModulesTemplates"))
+                        Messages.text("ValidateCommand.summary"),
+                        Messages.text("ValidateCommand.details"))
                 .with(
-                        Option.value(CODE_QUALITY, "FILE", Messages.text("ValidateCommand.alsoWriteCodeQuality")),
+                        Option.value(CODE_QUALITY, "FILE", Messages.text("ValidateCommand.codeQualityOption")),
                         Options.AS_JSON)
-                .example("suil validate", Messages.text("ValidateCommand.checkWorkspaceBeforeYou"));
+                .example("suil validate", Messages.text("ValidateCommand.example"));
     }
 
     @Override

@@ -98,7 +98,7 @@ public final class Demo {
         Path file = workspace.resolve(NODE_FILE);
         String before = Files.readString(file);
         if (!before.contains(text)) {
-            throw new IOException(Messages.text("Demo.exampleNotHold", NODE_FILE, text));
+            throw new IOException(Messages.text("Demo.missingText", NODE_FILE, text));
         }
         Files.writeString(file, before.replace(text, other));
     }

@@ -30,7 +30,7 @@ public final class ExampleWorkspace {
                 Folders.copy(Path.of(uri), folder);
             }
         } catch (URISyntaxException e) {
-            throw new IOException(Messages.text("ExampleWorkspace.programFolderInvalidName", url), e);
+            throw new IOException(Messages.text("ExampleWorkspace.invalidProgramFolder", url), e);
         }
         return folder;
     }

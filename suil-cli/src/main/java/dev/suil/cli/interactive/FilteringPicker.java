@@ -29,7 +29,7 @@ public final class FilteringPicker implements Picker {
         StringBuilder typed = new StringBuilder();
         List<Choice> left = choices;
         int chosen = 0;
-        out.print(Messages.text("FilteringPicker.typeFilterListArrow"));
+        out.print(Messages.text("FilteringPicker.instructions"));
         int painted = paint(what, typed, left, chosen, choices.size());
         while (true) {
             Key key = read();

@@ -23,7 +23,7 @@ public final class PlainPicker implements Picker {
         List<Choice> left = choices;
         while (true) {
             show(left);
-            Optional<String> answer = lines.ask(Messages.text("PlainPicker.whichNumberNamePart", what));
+            Optional<String> answer = lines.ask(Messages.text("PlainPicker.prompt", what));
             if (answer.isEmpty() || answer.get().isEmpty()) {
                 return Optional.empty();
             }

@@ -59,7 +59,7 @@ public final class ManualPages {
         overview.section("EXIT STATUS")
                 .items(EXIT_CODES)
                 .section("ENVIRONMENT")
-                .paragraph(Messages.text("ManualPages.envWorkspaceCanSet"))
+                .paragraph(Messages.text("ManualPages.dotEnv"))
                 .items(SETTINGS);
         Files.writeString(folder.resolve("suil.1"), overview.toString());
     }

@@ -38,10 +38,10 @@ final class DotEnv {
         } catch (NoSuchFileException e) {
             return Map.of();
         } catch (CharacterCodingException e) {
-            throw CommandException.usage(Messages.text("DotEnv.envNotUtf"), Messages.text("DotEnv.saveUtf", file));
+            throw CommandException.usage(Messages.text("DotEnv.notUtf8"), Messages.text("DotEnv.encodingHint", file));
         } catch (IOException e) {
             throw CommandException.usage(
-                    Messages.text("DotEnv.envCannotRead"), Messages.text("DotEnv.checkMustFileYou", file));
+                    Messages.text("DotEnv.unreadable"), Messages.text("DotEnv.unreadableHint", file));
         }
     }
 
@@ -56,7 +56,7 @@ final class DotEnv {
             }
             Matcher matcher = LINE.matcher(text);
             if (!matcher.matches()) {
-                throw bad(file, number, Messages.text("DotEnv.lineNotNameValue"));
+                throw bad(file, number, Messages.text("DotEnv.invalidLine"));
             }
             values.put(matcher.group(1), value(matcher.group(2), file, number));
         }
@@ -73,7 +73,7 @@ final class DotEnv {
             if (twofold.matches()) {
                 return twofold.group(1).replaceAll("\\\\(.)", "$1");
             }
-            throw bad(file, number, Messages.text("DotEnv.quoteNotClosedText"));
+            throw bad(file, number, Messages.text("DotEnv.unclosedQuote"));
         }
         if (text.startsWith("#")) {
             return "";
@@ -84,6 +84,6 @@ final class DotEnv {
 
     /** An error that does not show the line, because the line may contain a key. */
     private static CommandException bad(String file, int number, String what) {
-        return CommandException.usage(file + ":" + number + ": " + what, Messages.text("DotEnv.writeExportNameValue"));
+        return CommandException.usage(file + ":" + number + ": " + what, Messages.text("DotEnv.syntaxHint"));
     }
 }

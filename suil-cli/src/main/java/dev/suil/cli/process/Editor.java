@@ -120,8 +120,8 @@ public final class Editor {
         if (exit != 0) {
             throw new CommandException(
                     ExitCode.FAILED,
-                    Messages.text("Editor.editorEndedNothingChanged", command, exit),
-                    exit == 127 || exit == 126 ? Messages.text("Editor.setVisualEditorProgram") : null);
+                    Messages.text("Editor.failed", command, exit),
+                    exit == 127 || exit == 126 ? Messages.text("Editor.programHint") : null);
         }
     }
 
@@ -131,11 +131,11 @@ public final class Editor {
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.FAILED,
-                    Messages.text("Editor.editorCannotStarted", command),
-                    Messages.text("Editor.setVisualEditor"));
+                    Messages.text("Editor.cannotStart", command),
+                    Messages.text("Editor.chooseEditorHint"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandException(ExitCode.INTERRUPTED, Messages.text("Editor.interruptedNothingChanged"), null);
+            throw new CommandException(ExitCode.INTERRUPTED, Messages.text("Editor.interrupted"), null);
         }
     }
 }

@@ -66,7 +66,7 @@ public final class PrivateFile implements AutoCloseable {
     /** Creates a folder in the first writable temporary location. In-memory locations are tried first. */
     private static Path folder(Map<String, String> env) throws IOException {
         String prefix = PREFIX + ProcessHandle.current().pid() + "-";
-        IOException last = new IOException(Messages.text("PrivateFile.noFolderTemporaryFiles"));
+        IOException last = new IOException(Messages.text("PrivateFile.noTemporaryFolder"));
         for (Path place : places(env)) {
             try {
                 return Files.createTempDirectory(place, prefix, mode("rwx------"));

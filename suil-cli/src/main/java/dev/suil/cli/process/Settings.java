@@ -47,7 +47,7 @@ public final class Settings {
                 values.put(name, value);
             } else if (name.startsWith("SUIL_") && !env.containsKey(name)) {
                 throw CommandException.usage(
-                        Messages.text("Settings.envCannotSet", name), Messages.text("Settings.setEnvironment"));
+                        Messages.text("Settings.envCannotSet", name), Messages.text("Settings.environmentHint"));
             }
         });
         values.putAll(env);
@@ -112,7 +112,7 @@ public final class Settings {
             return Files.readString(file);
         } catch (IOException e) {
             throw CommandException.usage(
-                    Messages.text("Settings.suilAgeKeyFile", file), Messages.text("Settings.mustHaveOneAge"));
+                    Messages.text("Settings.unreadableKeyFile", file), Messages.text("Settings.keyFormatHint"));
         }
     }
 }

@@ -121,9 +121,9 @@ public final class ProgressText implements RunListener {
     private void unchanged(RunEvent.ModuleUnchanged event) {
         String where = event.node() + ": " + event.module() + ": ";
         if (event.dataOnly()) {
-            progress(0, Messages.text("ProgressText.dataOnlyNothingDo", where));
+            progress(0, Messages.text("ProgressText.dataOnly", where));
         } else {
-            progress(1, Messages.text("ProgressText.nothingDo", where));
+            progress(1, Messages.text("ProgressText.nothingToDo", where));
         }
     }
 

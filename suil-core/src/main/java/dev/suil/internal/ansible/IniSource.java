@@ -56,7 +56,7 @@ final class IniSource {
             } else {
                 bad(
                         place,
-                        Messages.text("IniSource.notValidSection"),
+                        Messages.text("IniSource.invalidSection"),
                         "write [GROUP], [GROUP:children] or [GROUP:vars]");
             }
             return;
@@ -68,8 +68,8 @@ final class IniSource {
                 if (!Inventory.nest(group, inventory.group(name, place))) {
                     bad(
                             place,
-                            Messages.text("IniSource.groupBelowItself", name),
-                            Messages.text("IniSource.removeOneTwoLines"));
+                            Messages.text("IniSource.groupCycle", name),
+                            Messages.text("IniSource.groupCycleHint"));
                 }
             }
             default -> hosts(line, number);
@@ -79,7 +79,7 @@ final class IniSource {
     private void variable(String content, Origin place) {
         int equals = content.indexOf('=');
         if (equals < 1) {
-            bad(place, Messages.text("IniSource.notVariable"), Messages.text("IniSource.writeNameValue"));
+            bad(place, Messages.text("IniSource.invalidVariable"), Messages.text("IniSource.variableHint"));
             return;
         }
         String name = content.substring(0, equals).strip();
@@ -99,8 +99,8 @@ final class IniSource {
             if (equals < 1) {
                 bad(
                         place,
-                        Messages.text("IniSource.notVariable2", word.text()),
-                        Messages.text("IniSource.writeNameValueQuotes"));
+                        Messages.text("IniSource.invalidHostVariable", word.text()),
+                        Messages.text("IniSource.hostVariableHint"));
             } else {
                 variables.put(
                         word.text().substring(0, equals),
@@ -121,7 +121,7 @@ final class IniSource {
             Inventory inventory,
             Problems problems) {
         if (pattern.names().isEmpty()) {
-            problems.add(bad(place, Messages.text("IniSource.notValidNameHosts")));
+            problems.add(bad(place, Messages.text("IniSource.invalidHost")));
         }
         @Nullable String port = pattern.port();
         for (String name : pattern.names()) {

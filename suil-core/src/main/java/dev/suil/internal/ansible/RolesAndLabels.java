@@ -93,12 +93,12 @@ final class RolesAndLabels {
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> wrong(
-                        Messages.text("RolesAndLabels.noGroupHostsUsed", name),
+                        Messages.text("RolesAndLabels.unusableGroup", name),
                         Suggest.hint(name, left.stream().map(Group::name).toList())));
         if (!fits(kind, group)) {
             throw wrong(
-                    Messages.text("RolesAndLabels.groupSharesHostsAnother", name, kind),
-                    Messages.text("RolesAndLabels.hostOnlyOneValue"));
+                    Messages.text("RolesAndLabels.overlappingGroups", name, kind),
+                    Messages.text("RolesAndLabels.overlappingGroupsHint"));
         }
         add(kind, group);
         return group;

@@ -54,8 +54,8 @@ final class SourceFiles {
             return Optional.of(Files.readString(file));
         } catch (IOException e) {
             problems.add(
-                    IniSource.bad(Origin.file(shown(file)), Messages.text("ModulesFile.fileCannotRead", e.getMessage()))
-                            .withHint(Messages.text("Recipients.mustTextFileUtf")));
+                    IniSource.bad(Origin.file(shown(file)), Messages.text("ModulesFile.unreadable", e.getMessage()))
+                            .withHint(Messages.text("Recipients.unreadableHint")));
             return Optional.empty();
         }
     }
@@ -69,7 +69,7 @@ final class SourceFiles {
                     .toList();
         } catch (IOException e) {
             problems.add(IniSource.bad(
-                    Origin.file(shown(folder)), Messages.text("SourceFiles.folderCannotRead", e.getMessage())));
+                    Origin.file(shown(folder)), Messages.text("SourceFiles.unreadableFolder", e.getMessage())));
             return List.of();
         }
     }
@@ -98,9 +98,9 @@ final class SourceFiles {
             return (Mapping) secrets(mapping, encrypted);
         } else if (encrypted && !read.problems().isEmpty()) {
             // The original problems are not reported, because they may quote the decrypted file.
-            problems.add(IniSource.bad(Origin.file(shown), Messages.text("SourceFiles.decryptedFileNotValid")));
+            problems.add(IniSource.bad(Origin.file(shown), Messages.text("SourceFiles.invalidDecryptedYaml")));
         } else if (read.problems().isEmpty() && !(read.root() instanceof Scalar empty && empty.isNull())) {
-            problems.add(IniSource.bad(Origin.file(shown), Messages.text("SourceFiles.topLevelMustMapping")));
+            problems.add(IniSource.bad(Origin.file(shown), Messages.text("SourceFiles.expectedMapping")));
         }
         problems.addAll(encrypted ? List.<Problem>of() : read.problems());
         return nothing;

@@ -40,8 +40,8 @@ final class YamlSource {
                 part(group, mapping.entries(), i);
             }
         } else if (!isEmpty(content)) {
-            problems.add(IniSource.bad(content.origin(), Messages.text("YamlSource.groupMustMapping"))
-                    .withHint(Messages.text("YamlSource.writeHostsChildrenVars", name)));
+            problems.add(IniSource.bad(content.origin(), Messages.text("YamlSource.invalidGroup"))
+                    .withHint(Messages.text("YamlSource.groupHint", name)));
         }
         return group;
     }
@@ -65,15 +65,15 @@ final class YamlSource {
                 for (int i = 0; i < entries.size(); i++) {
                     if (!Inventory.nest(group, group(entries, i))) {
                         problems.add(IniSource.bad(
-                                entries.keyOrigin(i), Messages.text("IniSource.groupBelowItself", entries.key(i))));
+                                entries.keyOrigin(i), Messages.text("IniSource.groupCycle", entries.key(i))));
                     }
                 }
             }
             default ->
                 problems.add(IniSource.bad(
                                 parts.keyOrigin(position),
-                                Messages.text("YamlSource.unexpectedKeyGroup", parts.key(position)))
-                        .withHint(Messages.text("YamlSource.knownHostsChildrenVars")));
+                                Messages.text("YamlSource.unknownGroupKey", parts.key(position)))
+                        .withHint(Messages.text("YamlSource.knownKeysHint")));
         }
     }
 
@@ -97,7 +97,7 @@ final class YamlSource {
         } else if (value instanceof Scalar scalar && !scalar.isNull()) {
             names.add(scalar.text(), scalar.origin(), nothing(scalar.origin()));
         } else if (!isEmpty(value)) {
-            problems.add(IniSource.bad(value.origin(), Messages.text("YamlSource.mustMapping", what)));
+            problems.add(IniSource.bad(value.origin(), Messages.text("YamlSource.expectedMapping", what)));
         }
         return names.build();
     }

@@ -173,12 +173,12 @@ final class MergeWarnings {
                         Problem.of(
                                         ProblemCode.MERGE_NOTHING_DELETED,
                                         place,
-                                        Messages.text("MergeWarnings.deleteNothingDeleteNo"))
+                                        Messages.text("MergeWarnings.nothingToDelete"))
                                 .withNode(node)
                                 .withPath(path)
                                 .withHint(Suggest.nearest(name, beside)
                                         .map(near -> Messages.text("Suggest.didYouMean", near))
-                                        .orElse(Messages.text("MergeWarnings.removeMoveLayerAbove"))));
+                                        .orElse(Messages.text("MergeWarnings.nothingToDeleteHint"))));
             }
         }
 
@@ -190,11 +190,11 @@ final class MergeWarnings {
                         Problem.of(
                                         ProblemCode.MERGE_EQUAL_ITEMS,
                                         item.origin(),
-                                        Messages.text("MergeWarnings.lowerLayerSameItem"))
+                                        Messages.text("MergeWarnings.duplicateItem"))
                                 .withNode(node)
                                 .withPath(path)
                                 .withOther(below)
-                                .withHint(Messages.text("MergeWarnings.removeOneThemWrite")));
+                                .withHint(Messages.text("MergeWarnings.duplicateItemHint")));
             }
         }
     }

@@ -71,12 +71,12 @@ public final class WholeWorkspace {
                 .count();
         if (unknown > 0) {
             unchecked.add(Messages.text(
-                    "WholeWorkspace.resourcesNotCheckedUnknown", unknown, unknown == 1 ? " node" : " nodes"));
+                    "WholeWorkspace.uncheckedWithoutOs", unknown, unknown == 1 ? " node" : " nodes"));
         }
         Set<String> probing = new TreeSet<>();
         directory.nodes().forEach(node -> probing.addAll(modules.probing(node)));
         if (!probing.isEmpty()) {
-            unchecked.add(Messages.text("WholeWorkspace.resourcesNotCheckedThey", String.join(", ", probing)));
+            unchecked.add(Messages.text("WholeWorkspace.uncheckedWithoutFacts", String.join(", ", probing)));
         }
         if (nix) {
             unchecked.add(Messages.text("WholeWorkspace.nixNotChecked"));

@@ -78,11 +78,11 @@ final class WorkspaceWarnings {
                 warnings.add(Problem.of(
                                 ProblemCode.MODULE_DATA_ONLY,
                                 listed(module),
-                                Messages.text("WorkspaceWarnings.moduleOnlyDataChanges", module))
+                                Messages.text("WorkspaceWarnings.dataOnly", module))
                         .withNode(node)
                         .withPath(listed(module) == null ? null : KeyPath.of("modules"))
                         .withHint(near.map(name -> Messages.text("Suggest.didYouMean", name))
-                                .orElse(Messages.text("WorkspaceWarnings.createModulesModuleYaml", module))));
+                                .orElse(Messages.text("WorkspaceWarnings.dataOnlyHint", module))));
             }
         });
     }
@@ -136,9 +136,9 @@ final class WorkspaceWarnings {
                 warnings.add(Problem.of(
                                 ProblemCode.WORKSPACE_UNUSED_PATTERN,
                                 pattern.origin(),
-                                Messages.text("WorkspaceWarnings.noFileBelowData", pattern.text()))
+                                Messages.text("WorkspaceWarnings.unusedPattern", pattern.text()))
                         .withPath(KeyPath.of("hierarchy"))
-                        .withHint(Messages.text("WorkspaceWarnings.addFileSuchData", pattern.text())));
+                        .withHint(Messages.text("WorkspaceWarnings.unusedPatternHint", pattern.text())));
             }
         }
     }
@@ -167,15 +167,15 @@ final class WorkspaceWarnings {
                                 ? Problem.of(
                                                 ProblemCode.WORKSPACE_UNUSED_FILE,
                                                 Origin.file(path),
-                                                Messages.text("WorkspaceWarnings.noPatternHierarchyMatches"))
+                                                Messages.text("WorkspaceWarnings.unmatchedFile"))
                                         .withOther(data.common()
                                                 .hierarchy()
                                                 .nodes()
                                                 .origin())
                                         .withHint(
                                                 file.endsWith(".yml")
-                                                        ? Messages.text("WorkspaceWarnings.patternsHierarchyEndYaml")
-                                                        : Messages.text("WorkspaceWarnings.movePathPatternMatches"))
+                                                        ? Messages.text("WorkspaceWarnings.extensionHint")
+                                                        : Messages.text("WorkspaceWarnings.unmatchedFileHint"))
                                 : reasons.get(0));
             }
         }
@@ -243,8 +243,8 @@ final class WorkspaceWarnings {
                 warnings.add(Problem.of(
                                 ProblemCode.WORKSPACE_UNUSED_ROLE,
                                 Origin.file(data.roleFile(role)),
-                                Messages.text("Selection.noNodeRole", role))
-                        .withHint(Messages.text("WorkspaceWarnings.addRoleFileNode", role)));
+                                Messages.text("Selection.unusedRole", role))
+                        .withHint(Messages.text("WorkspaceWarnings.unusedRoleHint", role)));
             }
         }
     }

@@ -167,7 +167,7 @@ final class DraftedAccounts {
     private List<String> keys(String path, DraftedFiles files) {
         String text = files.take(path).orElse("");
         if (!FoundSecrets.parts(path, text).isEmpty()) {
-            draft.leaveOut(Messages.text("DraftedAccounts.keysWhoseOptionsHave"), path);
+            draft.leaveOut(Messages.text("DraftedAccounts.keysWithSecrets"), path);
             return List.of();
         }
         return text.lines()

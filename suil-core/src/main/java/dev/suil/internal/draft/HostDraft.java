@@ -38,10 +38,10 @@ public final class HostDraft {
         HostReport report = new HostReport(output.toArray());
         OsFacts os = OsRelease.facts(String.join("\n", report.column("os")), null);
         if (!os.family().equals("debian")) {
-            throw new FactException(Messages.text("HostDraft.hostBelongsFamilyBut", os.family()));
+            throw new FactException(Messages.text("HostDraft.unsupportedFamily", os.family()));
         }
         if (!report.column("uid").equals(Set.of("0"))) {
-            throw new FactException(Messages.text("HostDraft.onlyRootCanRead"));
+            throw new FactException(Messages.text("HostDraft.needsRoot"));
         }
         String distribution = Objects.requireNonNullElse(os.distribution(), os.family());
         String release =
@@ -62,7 +62,7 @@ public final class HostDraft {
                 entry -> !entry.path().matches("/(etc|usr/local/lib)/systemd/.*|/etc/cron.*|/var/spool/.*"));
         files.draft(Messages.text("HostDraft.cronJobs"), entry -> entry.path().matches("/etc/cron.*|/var/spool/.*"));
         Services.draft(report, draft, files);
-        report.column("data").forEach(folder -> draft.leaveOut(Messages.text("HostDraft.dataPrograms"), folder));
+        report.column("data").forEach(folder -> draft.leaveOut(Messages.text("HostDraft.dataAndPrograms"), folder));
         return draft;
     }
 }

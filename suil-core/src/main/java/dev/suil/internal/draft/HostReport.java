@@ -98,12 +98,12 @@ final class HostReport {
             }
         }
         if (!ended) {
-            throw new FactException(Messages.text("HostReport.answerHostEndsEarly", number));
+            throw new FactException(Messages.text("HostReport.truncated", number));
         }
     }
 
     private static FactException wrong(int number) {
-        return new FactException(Messages.text("HostReport.lineHostAnswerUnexpected", number));
+        return new FactException(Messages.text("HostReport.unexpectedLine", number));
     }
 
     private void add(String line) {

@@ -147,7 +147,7 @@ final class HostSettings {
                     && row.get(1).matches("/(usr/(?!local/)|bin/|sbin/)[\\w./+-]+")) {
                 add(SYSTEM, "alternative", row.get(0), "path", row.get(1));
             } else {
-                draft.leaveOut(Messages.text("HostSettings.alternativesNoPackageOffers"), row.get(0));
+                draft.leaveOut(Messages.text("HostSettings.unpackagedAlternatives"), row.get(0));
             }
         }
     }
@@ -219,7 +219,7 @@ final class HostSettings {
             draft.leaveOut("mounts", fields[1].equals("none") ? device : fields[1]);
             return;
         } else if (!FoundSecrets.parts("", String.join(" ", fields)).isEmpty()) {
-            draft.leaveOut(Messages.text("HostSettings.mountsPassword"), path);
+            draft.leaveOut(Messages.text("HostSettings.mountsWithPassword"), path);
             return;
         }
         List<Object> item = new ArrayList<>();

@@ -47,7 +47,7 @@ final class JqExpression {
         try {
             return new JqExpression(JsonQuery.compile(text, VERSION));
         } catch (JsonQueryException | RuntimeException | StackOverflowError e) {
-            throw new JqException(Messages.text("JqExpression.notValidJqExpression", words(e)), null);
+            throw new JqException(Messages.text("JqExpression.invalid", words(e)), null);
         }
     }
 
@@ -64,27 +64,27 @@ final class JqExpression {
             query.apply(scope, input, value -> {
                 watch.check();
                 if (values.size() == MOST_VALUES) {
-                    throw new Watch.Stopped(Messages.text("JqExpression.givesMoreThanValues", MOST_VALUES));
+                    throw new Watch.Stopped(Messages.text("JqExpression.tooManyValues", MOST_VALUES));
                 }
                 values.add(value);
             });
         } catch (Watch.Stopped e) {
             throw new JqException(
-                    Messages.text("JqExpression.expression", e.getMessage()), Messages.text("JqExpression.checkEnds"));
+                    Messages.text("JqExpression.expression", e.getMessage()), Messages.text("JqExpression.endlessHint"));
         } catch (JsonQueryException | RuntimeException e) {
             throw new JqException(Messages.text("JqExpression.jq", words(e)), hint(e, scope));
         } catch (StackOverflowError e) {
             throw new JqException(
-                    Messages.text("JqExpression.jqExpressionCallsItself"),
-                    Messages.text("JqExpression.functionCallsItselfNeeds"));
+                    Messages.text("JqExpression.endlessRecursion"),
+                    Messages.text("JqExpression.recursionHint"));
         } catch (OutOfMemoryError e) {
             throw new JqException(
-                    Messages.text("JqExpression.expressionNeedsMoreMemory"), Messages.text("JqExpression.checkEnds"));
+                    Messages.text("JqExpression.outOfMemory"), Messages.text("JqExpression.endlessHint"));
         }
         if (values.size() != 1) {
             throw new JqException(
-                    Messages.text("JqExpression.exportMustOneValue", values.isEmpty() ? "none" : values.size()),
-                    Messages.text("JqExpression.putAroundExpressionMake"));
+                    Messages.text("JqExpression.expectedOneValue", values.isEmpty() ? "none" : values.size()),
+                    Messages.text("JqExpression.collectHint"));
         }
         return values.get(0);
     }
@@ -176,7 +176,7 @@ final class JqExpression {
 
         void check() {
             if (System.nanoTime() - end > 0) {
-                throw new Stopped(Messages.text("JqExpression.takesLongerThanS", limit.toSeconds()));
+                throw new Stopped(Messages.text("JqExpression.timedOut", limit.toSeconds()));
             } else if (Thread.currentThread().isInterrupted()) {
                 throw new Stopped(Messages.text("JqExpression.interrupted"));
             }
@@ -243,7 +243,7 @@ final class JqExpression {
                 }
                 if (replaces && pattern.global && matcher.getEnd() == start && start < text.length) {
                     // The library would repeat this match forever.
-                    throw new Stopped(Messages.text("JqExpression.gsubMatchesEmptyString"));
+                    throw new Stopped(Messages.text("JqExpression.emptyGsubMatch"));
                 }
                 start = Math.max(start + 1, matcher.getEnd());
             } while (pattern.global && start <= text.length);

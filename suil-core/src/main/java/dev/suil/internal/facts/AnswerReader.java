@@ -39,7 +39,7 @@ final class AnswerReader {
     String next() {
         String line = peek();
         if (line == null) {
-            throw new FactException(Messages.text("AnswerReader.answerEndsEarlyAfter", source, read));
+            throw new FactException(Messages.text("AnswerReader.truncated", source, read));
         }
         at += line.length() + 1;
         read++;
@@ -74,6 +74,6 @@ final class AnswerReader {
 
     /** An error about the last line that was read. */
     FactException wrong() {
-        return new FactException(Messages.text("AnswerReader.lineAnswerUnexpected", read, source));
+        return new FactException(Messages.text("AnswerReader.unexpectedLine", read, source));
     }
 }

@@ -88,9 +88,9 @@ public final class CommandOutput implements FactSource<Command, CommandOutput.Ou
         int end = text.lastIndexOf('\n');
         String status = text.substring(end + 1);
         if (text.getBytes(StandardCharsets.UTF_8).length >= LONGEST) {
-            throw new FactException(Messages.text("CommandOutput.commandPrintsMoreThan", command.line(), LONGEST));
+            throw new FactException(Messages.text("CommandOutput.tooLarge", command.line(), LONGEST));
         } else if (status.equals(TIMED_OUT)) {
-            throw new FactException(Messages.text("CommandOutput.commandTakesLongerThan", command.line(), SECONDS));
+            throw new FactException(Messages.text("CommandOutput.timedOut", command.line(), SECONDS));
         } else if (end < 0 || !status.matches("\\d{1,3}")) {
             throw answer.wrong();
         }

@@ -23,7 +23,7 @@ public record Answer(Section section, int status, Bytes output) {
      */
     public String text() {
         if (output.size() > LONGEST) {
-            throw new FactException(Messages.text("Answer.hostAnsweredMoreThan", LONGEST >> 20, section.name()));
+            throw new FactException(Messages.text("Answer.tooLarge", LONGEST >> 20, section.name()));
         }
         return new String(output.toArray(), StandardCharsets.UTF_8);
     }

@@ -56,7 +56,7 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
     public Map<Fact<?, ?>, Object> parse(Answer answer) {
         if (answer.status() != 0) {
             throw new FactException(Messages.text(
-                    "FactBatch.scriptReadsEndedStatus", answer.section().name(), answer.status()));
+                    "FactBatch.scriptFailed", answer.section().name(), answer.status()));
         }
         Map<K, V> values;
         try {
@@ -64,14 +64,14 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
         } catch (FactException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
-            throw new FactException(Messages.text("FactBatch.hostAnswerNotValid"));
+            throw new FactException(Messages.text("FactBatch.invalidAnswer"));
         }
         Map<Fact<?, ?>, Object> facts = new LinkedHashMap<>();
         for (K key : keys) {
             @Nullable V value = values.get(key);
             if (value == null) {
                 throw new FactException(Messages.text(
-                        "FactBatch.nodeAnswerLacks", answer.section().name(), key));
+                        "FactBatch.incompleteAnswer", answer.section().name(), key));
             }
             facts.put(new Fact<>(source, key), value);
         }

@@ -69,9 +69,9 @@ public record Machine(OsFacts os, Map<String, Object> host, Set<HandlerRef> pend
         return List.of(Problem.of(
                         ProblemCode.OS_CHANGED,
                         null,
-                        Messages.text("Machine.hostOsFamilyBut", os.family(), before.family()))
+                        Messages.text("Machine.familyChanged", os.family(), before.family()))
                 .withNode(node.name())
-                .withHint(Messages.text("Machine.checkRightHostIf", node.name())));
+                .withHint(Messages.text("Machine.familyChangedHint", node.name())));
     }
 
     public static Set<HandlerRef> handlers(Answer answer) {

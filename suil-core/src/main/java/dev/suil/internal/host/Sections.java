@@ -56,11 +56,11 @@ public final class Sections {
             int end = begin < 0 ? -1 : text.indexOf(after, from);
             int line = end < 0 ? -1 : text.indexOf('\n', end + after.length());
             if (line < 0) {
-                throw new IOException(Messages.text("Sections.shellEndedBeforeHad", section.name()));
+                throw new IOException(Messages.text("Sections.shellEnded", section.name()));
             }
             String status = text.substring(end + after.length(), line);
             if (!status.matches("[0-9]{1,3}")) {
-                throw new IOException(Messages.text("Sections.hostAnsweredInvalidStatus", section.name()));
+                throw new IOException(Messages.text("Sections.invalidStatus", section.name()));
             }
             answers.add(new Answer(section, Integer.parseInt(status), Bytes.of(Arrays.copyOfRange(output, from, end))));
             at = line;

@@ -59,7 +59,7 @@ record LookupResult(SeenNode node, List<Value> values, List<Refused> refused) {
         } else {
             refused.add(new Refused(
                     ProblemCode.LOOKUP_BAD_VALUE,
-                    Messages.text("LookupResult.lookupFoundOnlySingle", marker.field(), Kinds.one(item), node.name()),
+                    Messages.text("LookupResult.unsupportedValue", marker.field(), Kinds.one(item), node.name()),
                     item.origin()));
         }
     }
@@ -126,7 +126,7 @@ record LookupResult(SeenNode node, List<Value> values, List<Refused> refused) {
 
     private static Refused nested(Written value, KeyPath field) {
         return new Refused(
-                ProblemCode.LOOKUP_NESTED, Messages.text("LookupResult.lookupItselfOneLookup", field), value.origin());
+                ProblemCode.LOOKUP_NESTED, Messages.text("LookupResult.nestedLookup", field), value.origin());
     }
 
     /** Without a format, the value keeps its type. With a format, a secret makes the whole string a secret. */

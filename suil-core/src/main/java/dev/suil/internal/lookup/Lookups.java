@@ -219,11 +219,11 @@ public final class Lookups {
             problems.add(Problem.of(
                             ProblemCode.LOOKUP_BAD_VALUE,
                             marker.origin(),
-                            Messages.text("Lookups.expectedOneValueBut", marker.field(), values.size()))
+                            Messages.text("Lookups.expectedOneValue", marker.field(), values.size()))
                     .withNode(asking)
                     .withPath(path)
                     .withOther(values.get(1).origin())
-                    .withHint(Messages.text("Lookups.narrowLookupNodesRole")));
+                    .withHint(Messages.text("Lookups.narrowHint")));
         }
         return values;
     }
@@ -245,8 +245,8 @@ public final class Lookups {
                             .withOther(refused.origin())
                             .withHint(
                                     refused.code() == ProblemCode.LOOKUP_NESTED
-                                            ? Messages.text("Lookups.lookUpFieldOther")
-                                            : Messages.text("Lookups.nameFieldInsideSingle")));
+                                            ? Messages.text("Lookups.nestedLookupHint")
+                                            : Messages.text("Lookups.innerFieldHint")));
                 }
             }
         }
@@ -337,16 +337,16 @@ public final class Lookups {
                         : Messages.text("Lookups.otherNodesHaveIt", others.get(0), others.size() - 1);
             }
             if (lookups.mayBeInOsLayer(marker, asking)) {
-                return Messages.text("Lookups.osLayerButOs");
+                return Messages.text("Lookups.unknownOsHint");
             } else if (workspace.mayBeInOsLayer(marker, asking)) {
-                return Messages.text("Lookups.lookupsOnlySearchNodes");
+                return Messages.text("Lookups.scopeHint");
             }
             return nearest(marker, workspace.nodes())
                     .map(near -> Messages.text("Suggest.didYouMean", near))
                     .orElse(
                             marker.self() == Self.ONLY
-                                    ? Messages.text("Lookups.setNode", marker.field())
-                                    : Messages.text("Lookups.setNodeChangeLookup", marker.field()));
+                                    ? Messages.text("Lookups.setHereHint", marker.field())
+                                    : Messages.text("Lookups.noMatchHint", marker.field()));
         }
 
         /** Suggests the role, node or field with the most similar name, if the one in the marker does not exist. */

@@ -105,10 +105,10 @@ public final class Merge {
         problems.add(Problem.of(
                         ProblemCode.MERGE_TYPE_MISMATCH,
                         above.origin(),
-                        Messages.text("Merge.cannotMergeBelow", Kinds.one(above), Kinds.of(below)))
+                        Messages.text("Merge.typeMismatch", Kinds.one(above), Kinds.of(below)))
                 .withPath(here())
                 .withOther(below.origin())
-                .withHint(Messages.text("Merge.writeReplaceBeforeValue", Kinds.of(below))));
+                .withHint(Messages.text("Merge.replaceKindHint", Kinds.of(below))));
         return below;
     }
 
@@ -121,19 +121,19 @@ public final class Merge {
                     problems.add(Problem.of(
                                     ProblemCode.MERGE_BAD_DELETE,
                                     tagged.origin(),
-                                    Messages.text("Merge.deleteCannotHaveValue"))
+                                    Messages.text("Merge.deleteWithValue"))
                             .withPath(here())
-                            .withHint(Messages.text("Merge.removeValueWriteReplace")));
+                            .withHint(Messages.text("Merge.deleteWithValueHint")));
                     yield below;
                 }
                 yield null;
             }
             case APPEND, MERGE -> {
                 if (!Contents.isList(value)) {
-                    yield notAList(tagged, Messages.text("Merge.takesListNot", Kinds.one(value)), below, null);
+                    yield notAList(tagged, Messages.text("Merge.expectedList", Kinds.one(value)), below, null);
                 }
                 if (below != null && !isNull(below) && !Contents.isListLike(below)) {
-                    yield notAList(tagged, Messages.text("Merge.needsListBelowNot", Kinds.one(below)), below, below);
+                    yield notAList(tagged, Messages.text("Merge.expectedListBelow", Kinds.one(below)), below, below);
                 }
                 if (tagged.tag() == Tag.APPEND) {
                     yield below == null || isNull(below)
@@ -174,9 +174,9 @@ public final class Merge {
             String name = itemName(item);
             if (name == null) {
                 problems.add(Problem.of(
-                                ProblemCode.MERGE_UNNAMED_ITEM, item.origin(), Messages.text("Merge.itemMergeListMust"))
+                                ProblemCode.MERGE_UNNAMED_ITEM, item.origin(), Messages.text("Merge.unnamedItem"))
                         .withPath(here())
-                        .withHint(Messages.text("Merge.giveItemNameMerge")));
+                        .withHint(Messages.text("Merge.unnamedItemHint")));
                 continue;
             }
             Written first = named.putIfAbsent(name, item);
@@ -184,10 +184,10 @@ public final class Merge {
                 problems.add(Problem.of(
                                 ProblemCode.MERGE_DUPLICATE_NAME,
                                 item.origin(),
-                                Messages.text("Merge.twoItemsMergeList", name))
+                                Messages.text("Merge.duplicateName", name))
                         .withPath(here())
                         .withOther(first.origin())
-                        .withHint(Messages.text("Merge.giveEachItemList")));
+                        .withHint(Messages.text("Merge.duplicateNameHint")));
             }
         }
         return named;
@@ -197,7 +197,7 @@ public final class Merge {
         problems.add(Problem.of(ProblemCode.MERGE_NOT_A_LIST, tagged.origin(), tagged.tag() + " " + what)
                 .withPath(here())
                 .withOther(other == null ? null : other.origin())
-                .withHint(Messages.text("Merge.writeReplaceUseValue")));
+                .withHint(Messages.text("Merge.replaceHint")));
         return below;
     }
 
@@ -223,9 +223,9 @@ public final class Merge {
                 problems.add(Problem.of(
                                 ProblemCode.MERGE_BAD_DELETE,
                                 tagged.origin(),
-                                Messages.text("Merge.deleteItemWorksOnly"))
+                                Messages.text("Merge.deleteOutsideMerge"))
                         .withPath(here())
-                        .withHint(Messages.text("Merge.writeMergeBeforeList")));
+                        .withHint(Messages.text("Merge.deleteOutsideMergeHint")));
                 continue;
             }
             Written clean = clean(item);

@@ -106,9 +106,9 @@ public final class Merged {
                     found.add(Problem.of(
                                     ProblemCode.WORKSPACE_TEMPLATE,
                                     scalar.origin(),
-                                    Messages.text("Merged.dataNotTemplateString"))
+                                    Messages.text("Merged.templateInData"))
                             .withPath(new KeyPath(path))
-                            .withHint(Messages.text("Merged.writeValueItselfMove")));
+                            .withHint(Messages.text("Merged.templateInDataHint")));
                 } else if (PlainSecrets.looksEncrypted(scalar.text())) {
                     found.add(PlainSecrets.notDecrypted(scalar, new KeyPath(path)));
                 }

@@ -64,7 +64,7 @@ record FieldReader(Templates templates, Problems problems) {
             problems.add(Problem.of(
                             ProblemCode.MODULE_RESOURCE,
                             value.origin(),
-                            Messages.text("FieldReader.mustExpressionNot", key, Kinds.one(value)))
+                            Messages.text("FieldReader.expectedExpression", key, Kinds.one(value)))
                     .withPath(parent.child(key))
                     .withHint(expressionHint(key, value)));
             return Optional.empty();
@@ -80,7 +80,7 @@ record FieldReader(Templates templates, Problems problems) {
 
     private static String expressionHint(String key, Value value) {
         if (!(value instanceof Sequence)) {
-            return Messages.text("FieldReader.suchPortQuotesIf");
+            return Messages.text("FieldReader.expressionHint");
         }
         return key.equals("when")
                 ? Messages.text("FieldReader.joinConditions")
@@ -105,7 +105,7 @@ record FieldReader(Templates templates, Problems problems) {
         } else if (isReported(value)) {
             return false;
         } else if (!(value instanceof Scalar scalar) || scalar.isNull()) {
-            wrong(value, path, Messages.text("FieldReader.stringNeededHereNot", Kinds.one(value)));
+            wrong(value, path, Messages.text("FieldReader.expectedString", Kinds.one(value)));
             return false;
         } else {
             try {

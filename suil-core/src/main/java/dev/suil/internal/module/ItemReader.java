@@ -43,7 +43,7 @@ record ItemReader(
             problems.add(Problem.of(
                             ProblemCode.MODULE_RESOURCE,
                             value.origin(),
-                            Messages.text("ItemReader.resourcesMustListNot", Kinds.one(value)))
+                            Messages.text("ItemReader.expectedList", Kinds.one(value)))
                     .withPath(RESOURCES));
         }
         return items;
@@ -54,9 +54,9 @@ record ItemReader(
             problems.add(Problem.of(
                             ProblemCode.MODULE_RESOURCE,
                             value.origin(),
-                            Messages.text("ItemReader.resourceMustMappingNot", Kinds.one(value)))
+                            Messages.text("ItemReader.expectedMapping", Kinds.one(value)))
                     .withPath(RESOURCES)
-                    .withHint(Messages.text("ItemReader.suchFileEtcMotd")));
+                    .withHint(Messages.text("ItemReader.resourceHint")));
             return Optional.empty();
         }
         Entries<Value> entries = mapping.entries();
@@ -88,9 +88,9 @@ record ItemReader(
             problems.add(Problem.of(
                             ProblemCode.MODULE_RESOURCE,
                             below.origin(),
-                            Messages.text("ItemReader.fieldsGoBesideNot", type.name()))
+                            Messages.text("ItemReader.nestedFields", type.name()))
                     .withPath(RESOURCES.child(type.name()))
-                    .withHint(Messages.text("ItemReader.takesOnlyPathName", type.name())));
+                    .withHint(Messages.text("ItemReader.nestedFieldsHint", type.name())));
             return Optional.empty();
         }
         Map<String, Texts> given = given(entries, type.name(), type.fields(), "'" + type.name() + "'");
@@ -182,7 +182,7 @@ record ItemReader(
                         ProblemCode.MODULE_RESOURCE,
                         entries.keyOrigin(entries.indexOf(second)),
                         Messages.text(
-                                "ItemReader.oneItemCannotBoth",
+                                "ItemReader.twoTypes",
                                 candidates.get(0).name(),
                                 second))
                 .withPath(RESOURCES)
@@ -212,7 +212,7 @@ record ItemReader(
         problems.add(Problem.of(
                         ProblemCode.MODULE_RESOURCE,
                         entries.isEmpty() ? mapping.origin() : entries.keyOrigin(0),
-                        Messages.text("ItemReader.noKeyItemResource"))
+                        Messages.text("ItemReader.missingType"))
                 .withPath(RESOURCES)
                 .withHint(Messages.text("ItemReader.resourceTypes", String.join(", ", names))));
     }
@@ -250,7 +250,7 @@ record ItemReader(
 
     static Problem noHandler(String name, Texts notifies, String hint) {
         return Problem.of(
-                        ProblemCode.MODULE_RESOURCE, notifies.place(), Messages.text("ItemReader.thereNoHandler", name))
+                        ProblemCode.MODULE_RESOURCE, notifies.place(), Messages.text("ItemReader.unknownHandler", name))
                 .withPath(notifies.path())
                 .withHint(hint);
     }

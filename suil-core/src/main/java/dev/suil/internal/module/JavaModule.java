@@ -166,7 +166,7 @@ record JavaModule(
                         place,
                         Messages.text("JavaModule.moduleCodeFailed", kind, shown ? ": " + cause.getMessage() : ""))
                 .withPath(KeyPath.of(name()));
-        return variables.confidential() ? problem.withHint(Messages.text("JavaModule.messageMayHoldSecret")) : problem;
+        return variables.confidential() ? problem.withHint(Messages.text("JavaModule.hiddenMessage")) : problem;
     }
 
     /** Omits code and templates, because they can be confidential. */

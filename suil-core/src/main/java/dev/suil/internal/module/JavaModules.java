@@ -170,9 +170,9 @@ record JavaModules(
                                 ProblemCode.MODULE_CODE,
                                 place,
                                 found.isEmpty()
-                                        ? Messages.text("JavaModules.noJarModuleService")
-                                        : Messages.text("JavaModules.jarsModuleHaveMore"))
-                        .withHint(Messages.text("JavaModules.nameOneClassMeta")));
+                                        ? Messages.text("JavaModules.noService")
+                                        : Messages.text("JavaModules.severalServices"))
+                        .withHint(Messages.text("JavaModules.serviceHint")));
             } catch (ServiceConfigurationError | LinkageError e) {
                 problems.add(unloadable(e));
             }
@@ -233,14 +233,14 @@ record JavaModules(
 
         private Problem none(List<String> unusable) {
             if (unusable.isEmpty()) {
-                return Problem.of(ProblemCode.MODULE_CODE, place, Messages.text("JavaModules.noClassImplementsDev"))
-                        .withHint(Messages.text("JavaModules.moduleOnePublicClass"));
+                return Problem.of(ProblemCode.MODULE_CODE, place, Messages.text("JavaModules.noClass"))
+                        .withHint(Messages.text("JavaModules.noClassHint"));
             }
             return Problem.of(
                             ProblemCode.MODULE_CODE,
                             place,
-                            Messages.text("JavaModules.cannotUsedModule", unusable.get(0)))
-                    .withHint(Messages.text("JavaModules.mustPublicPublicConstructor"));
+                            Messages.text("JavaModules.unusableClass", unusable.get(0)))
+                    .withHint(Messages.text("JavaModules.constructorHint"));
         }
 
         private Problem several(List<Constructor<?>> found) {
@@ -249,13 +249,13 @@ record JavaModules(
             return Problem.of(
                             ProblemCode.MODULE_CODE,
                             place,
-                            Messages.text("JavaModules.moreThanOneClass", String.join(", ", names)))
-                    .withHint(Messages.text("JavaModules.keepOnePublicOthers"));
+                            Messages.text("JavaModules.severalClasses", String.join(", ", names)))
+                    .withHint(Messages.text("JavaModules.severalClassesHint"));
         }
 
         private Problem unloadable(Throwable e) {
-            return Problem.of(ProblemCode.MODULE_CODE, place, Messages.text("JavaModules.classesCannotLoaded", e))
-                    .withHint(Messages.text("JavaModules.theyNeedVersionSuil"));
+            return Problem.of(ProblemCode.MODULE_CODE, place, Messages.text("JavaModules.cannotLoad", e))
+                    .withHint(Messages.text("JavaModules.cannotLoadHint"));
         }
     }
 

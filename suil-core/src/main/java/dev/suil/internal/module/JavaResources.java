@@ -158,7 +158,7 @@ final class JavaResources implements Resources {
                                         ProblemCode.MODULE_RESOURCE,
                                         one.place(),
                                         Messages.text(
-                                                "ItemReader.thereNoHandler",
+                                                "ItemReader.unknownHandler",
                                                 content.variables().confidential() ? "..." : name))
                                 .withHint(hint)));
             }
@@ -231,11 +231,11 @@ final class JavaResources implements Resources {
                 withoutValue.forEach(field -> refuse(
                         list,
                         Messages.text("JavaResources.null", field),
-                        Messages.text("JavaResources.valueNotConfigurationNull")));
+                        Messages.text("JavaResources.nullHint")));
             } else if (names.texts().isEmpty() || names.texts().equals(List.of(""))) {
                 refuse(list, Messages.text("JavaResources.empty", type), null);
             } else if (user != null && !ResourceList.isUser(user)) {
-                refuse(list, Messages.text("JavaResources.takesNameUser"), null);
+                refuse(list, Messages.text("JavaResources.invalidUser"), null);
             } else {
                 List<String> all =
                         known.fields().stream().map(RecordField::name).toList();

@@ -52,14 +52,14 @@ record ModuleContent(ModuleFolder folder, Templates templates, Variables variabl
         try {
             return folder.linkTarget("files", name);
         } catch (IOException e) {
-            throw new BadResource(Messages.text("ModuleContent.filesCannotRead", name));
+            throw new BadResource(Messages.text("ModuleContent.unreadablePath", name));
         }
     }
 
     @Override
     public List<String> moduleFiles(String name) {
         if (!Names.isFilePath(name)) {
-            throw new BadResource(Messages.text("ModuleContent.cannotNameFolderFiles", shown(name)));
+            throw new BadResource(Messages.text("ModuleContent.invalidFolderName", shown(name)));
         }
         try {
             List<String> files = folder.names("files").stream()
@@ -67,11 +67,11 @@ record ModuleContent(ModuleFolder folder, Templates templates, Variables variabl
                     .map(file -> file.substring(name.length() + 1))
                     .toList();
             if (files.isEmpty()) {
-                throw new BadResource(Messages.text("ModuleContent.thereNoFolderFiles", shown(name)));
+                throw new BadResource(Messages.text("ModuleContent.noSuchFolder", shown(name)));
             }
             return files;
         } catch (IOException e) {
-            throw new BadResource(Messages.text("ModuleContent.filesCannotRead2"));
+            throw new BadResource(Messages.text("ModuleContent.unreadableFiles"));
         }
     }
 
@@ -82,7 +82,7 @@ record ModuleContent(ModuleFolder folder, Templates templates, Variables variabl
             StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
             return templates.file(name).render(variables);
         } catch (CharacterCodingException e) {
-            throw new BadResource(Messages.text("ModuleContent.templatesModuleNotUtf", shown(name)));
+            throw new BadResource(Messages.text("ModuleContent.templateNotUtf8", shown(name)));
         } catch (TemplateException e) {
             throw new BadResource(e.problem().message(), List.of(e.problem()));
         }
@@ -107,7 +107,7 @@ record ModuleContent(ModuleFolder folder, Templates templates, Variables variabl
 
     private byte[] read(String kind, String name) {
         if (!Names.isFilePath(name)) {
-            throw new BadResource(Messages.text("ModuleContent.cannotNameFileModule", shown(name), kind));
+            throw new BadResource(Messages.text("ModuleContent.invalidFileName", shown(name), kind));
         }
         try {
             Optional<byte[]> bytes = folder.read(kind, name);
@@ -132,7 +132,7 @@ record ModuleContent(ModuleFolder folder, Templates templates, Variables variabl
     }
 
     private static Problem missing(ModuleFolder folder, String kind, String name, String shown) throws IOException {
-        return Problem.of(ProblemCode.MODULE_RESOURCE, null, Messages.text("ModuleContent.thereNoModule", shown, kind))
+        return Problem.of(ProblemCode.MODULE_RESOURCE, null, Messages.text("ModuleContent.notInFolder", shown, kind))
                 .withHint(Suggest.hint(name, folder.names(kind)));
     }
 

@@ -205,8 +205,8 @@ public final class ModuleLoader {
                     problems.add(Problem.of(
                                     ProblemCode.MODULE_CODE,
                                     folder.place(jars.get(0)),
-                                    Messages.text("ModuleLoader.thereAnotherResourceType", type.name()))
-                            .withHint(Messages.text("ModuleLoader.twoTypesCannotHave")));
+                                    Messages.text("ModuleLoader.duplicateType", type.name()))
+                            .withHint(Messages.text("ModuleLoader.duplicateTypeHint")));
                 }
             }
         } catch (IOException e) {
@@ -243,9 +243,9 @@ public final class ModuleLoader {
                 problems.add(Problem.of(
                                 ProblemCode.MODULE_CODE,
                                 folder.place(second),
-                                Messages.text("ModuleLoader.moduleEitherModuleYaml"))
+                                Messages.text("ModuleLoader.mixedKinds"))
                         .withOther(folder.place(first))
-                        .withHint(Messages.text("ModuleLoader.keepOneThemMake")));
+                        .withHint(Messages.text("ModuleLoader.mixedKindsHint")));
                 return Optional.empty();
             }
             return check(folder, sources.isEmpty() ? jars : sources, problems)
@@ -255,7 +255,7 @@ public final class ModuleLoader {
             problems.add(Problem.of(
                     ProblemCode.WORKSPACE_UNREADABLE,
                     Origin.file(folder.shown()),
-                    Messages.text("ModuleLoader.moduleCannotRead", e.getMessage())));
+                    Messages.text("ModuleLoader.unreadable", e.getMessage())));
             return Optional.empty();
         }
     }
@@ -268,7 +268,7 @@ public final class ModuleLoader {
 
     /** A link must not point outside the module, because its target would become part of the module. */
     private static List<Problem> leadingOut(ModuleFolder folder, List<String> paths) throws IOException {
-        String message = Messages.text("WorkspaceFiles.linkModuleMustPoint");
+        String message = Messages.text("WorkspaceFiles.linkOutsideModule");
         return folder.leadingOut(paths).stream()
                 .map(path -> Problem.of(ProblemCode.MODULE_CODE, folder.place(path), message))
                 .toList();
@@ -285,9 +285,9 @@ public final class ModuleLoader {
             problems.add(Problem.of(
                             ProblemCode.MODULE_CODE,
                             unpinned.get().place(),
-                            Messages.text("ModuleLoader.moduleJavaCodeNeeds", folder.name()))
+                            Messages.text("ModuleLoader.javaNeedsCommit", folder.name()))
                     .withOther(folder.place(java.get(0)))
-                    .withHint(Messages.text("ModuleLoader.runSuilInstallPin")));
+                    .withHint(Messages.text("ModuleLoader.pinHint")));
             return false;
         }
         return true;

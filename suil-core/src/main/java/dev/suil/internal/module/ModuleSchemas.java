@@ -101,7 +101,7 @@ public final class ModuleSchemas {
             problems.add(Problem.of(
                     ProblemCode.WORKSPACE_UNREADABLE,
                     place,
-                    Messages.text("ModuleSchemas.schemaCannotRead", e.getMessage())));
+                    Messages.text("ModuleSchemas.unreadable", e.getMessage())));
             return Optional.empty();
         }
     }

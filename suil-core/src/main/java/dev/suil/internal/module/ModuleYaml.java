@@ -82,7 +82,7 @@ record ModuleYaml(
                 problems.add(Problem.of(
                                 ProblemCode.MODULE_RESOURCE,
                                 value.origin(),
-                                Messages.text("ModuleYaml.moduleYamlMustMapping", Kinds.one(value)))
+                                Messages.text("ModuleYaml.expectedMapping", Kinds.one(value)))
                         .withHint(Messages.text("ModuleYaml.startWithResources")));
             }
             return new ModuleYaml(List.of(), List.of(), List.of(), Map.of());
@@ -129,7 +129,7 @@ record ModuleYaml(
             problems.add(Problem.of(
                             ProblemCode.MODULE_RESOURCE,
                             value.origin(),
-                            Messages.text("ModuleYaml.handlersMustMappingNames", Kinds.one(value)))
+                            Messages.text("ModuleYaml.invalidHandlers", Kinds.one(value)))
                     .withPath(KeyPath.of("handlers"))
                     .withHint(Messages.text("ModuleYaml.handlerForm")));
         }
@@ -144,7 +144,7 @@ record ModuleYaml(
                             value.origin(),
                             Messages.text("ModuleYaml.handlerNeedsCommand"))
                     .withPath(path)
-                    .withHint(Messages.text("ModuleYaml.listWordsOneString")));
+                    .withHint(Messages.text("ModuleYaml.commandHint")));
             return null;
         }
         Entries<Value> entries = mapping.entries();
@@ -153,7 +153,7 @@ record ModuleYaml(
                 problems.add(Problem.of(
                                 ProblemCode.MODULE_RESOURCE,
                                 entries.keyOrigin(i),
-                                Messages.text("ModuleYaml.handlerNo", entries.key(i)))
+                                Messages.text("ModuleYaml.unknownHandlerKey", entries.key(i)))
                         .withPath(path.child(entries.key(i)))
                         .withHint(Suggest.hint(entries.key(i), ModuleKeys.HANDLER)));
             }
@@ -218,7 +218,7 @@ record ModuleYaml(
                         problems.add(Problem.of(
                                         ProblemCode.MODULE_RESOURCE,
                                         mapping.entries().keyOrigin(i),
-                                        Messages.text("ModuleYaml.nameLettersDigitsNot"))
+                                        Messages.text("ModuleYaml.nameRule"))
                                 .withPath(path));
                     }
                 }
@@ -226,7 +226,7 @@ record ModuleYaml(
                 bad(
                         value,
                         KeyPath.of(key),
-                        Messages.text("ModuleYaml.mustMappingNamesNot", key, Kinds.one(value)),
+                        Messages.text("ModuleYaml.expectedNames", key, Kinds.one(value)),
                         null);
             }
             return all;
@@ -246,8 +246,8 @@ record ModuleYaml(
                 bad(
                         value,
                         path,
-                        Messages.text("ModuleYaml.factMustHaveOne", String.join(", ", kinds)),
-                        Messages.text("ModuleYaml.suchPackageNginx", name));
+                        Messages.text("ModuleYaml.missingFactKind", String.join(", ", kinds)),
+                        Messages.text("ModuleYaml.factHint", name));
                 return Optional.empty();
             }
             NamedFact.Kind kind = asked.get(0);
@@ -288,7 +288,7 @@ record ModuleYaml(
             bad(
                     value,
                     path.child(OUTPUT),
-                    Messages.text("ModuleYaml.outputMustOne", String.join(", ", ModuleKeys.OUTPUTS)),
+                    Messages.text("ModuleYaml.invalidOutput", String.join(", ", ModuleKeys.OUTPUTS)),
                     null);
             return NamedFact.Output.TEXT;
         }

@@ -77,7 +77,7 @@ record NamedFact(
         List<String> words = rendered.get().texts();
         try {
             if (kind != Kind.COMMAND && words.size() != 1) {
-                throw new BadResource(Messages.text("NamedFact.takesOneValueNot", words.size()));
+                throw new BadResource(Messages.text("NamedFact.expectedOneValue", words.size()));
             }
             return Optional.of(
                     switch (kind) {
@@ -115,9 +115,9 @@ record NamedFact(
         } catch (TemplateException e) {
             problems.add(e.problem());
         } catch (IllegalArgumentException e) {
-            problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, Messages.text("NamedFact.commandNotPrintJson"))
+            problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, Messages.text("NamedFact.notJson"))
                     .withPath(path())
-                    .withHint(Messages.text("NamedFact.writeOutputLinesOutput")));
+                    .withHint(Messages.text("NamedFact.notJsonHint")));
         }
         return null;
     }

@@ -84,7 +84,7 @@ record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) {
     private void add(Collection<?> items, List<String> texts, Problems problems) {
         for (Object item : items) {
             if (item == null || item instanceof Map || item instanceof Collection) {
-                problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, Messages.text("Texts.itemListNotString"))
+                problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, Messages.text("Texts.itemNotString"))
                         .withPath(path));
             } else {
                 texts.add(item.toString());

@@ -186,9 +186,9 @@ record YamlModule(
             problems.add(Problem.of(
                             ProblemCode.MODULE_RESOURCE,
                             texts.place(),
-                            Messages.text("YamlModule.secretCannotPartCommand"))
+                            Messages.text("YamlModule.secretInCommand"))
                     .withPath(texts.path())
-                    .withHint(Messages.text("YamlModule.passEnvironmentStdin")));
+                    .withHint(Messages.text("YamlModule.secretHint")));
             return Optional.empty();
         } else if (command.get().texts().stream().allMatch(String::isBlank)) {
             problems.add(

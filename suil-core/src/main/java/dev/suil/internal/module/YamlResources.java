@@ -191,7 +191,7 @@ record YamlResources(
             boolean written = typed.names().parts().stream().allMatch(Text.Literal.class::isInstance);
             rendered.texts().stream()
                     .filter(text -> !written && text.matches("/\\S*/"))
-                    .forEach(text -> wrong(typed.names(), Messages.text("YamlResources.emptyPartCheckValues", text)));
+                    .forEach(text -> wrong(typed.names(), Messages.text("YamlResources.emptyPart", text)));
         });
         Map<String, Value> fields = fields(typed, variables, inherited);
         if (names.isEmpty() || problems.list().size() > before) {
@@ -255,7 +255,7 @@ record YamlResources(
             if (rendered.texts().size() != 1 || rendered.texts().get(0).isEmpty()) {
                 return Optional.empty();
             } else if (!ResourceList.isUser(rendered.texts().get(0))) {
-                wrong(as, Messages.text("JavaResources.takesNameUser"));
+                wrong(as, Messages.text("JavaResources.invalidUser"));
                 return Optional.empty();
             }
             return Optional.of(rendered.texts().get(0));

@@ -64,8 +64,8 @@ public final class PhaseReader {
         if (!(value instanceof Sequence sequence)) {
             bad(
                     value.origin(),
-                    Messages.text("PhaseReader.phasesMustListNot", Kinds.one(value)),
-                    Messages.text("PhaseReader.writeNameMain"));
+                    Messages.text("PhaseReader.expectedList", Kinds.one(value)),
+                    Messages.text("PhaseReader.phaseHint"));
             return MAIN;
         }
         List<PhaseRule> rules = new ArrayList<>();
@@ -76,8 +76,8 @@ public final class PhaseReader {
             } else {
                 bad(
                         item.origin(),
-                        Messages.text("PhaseReader.phaseMustMappingNot", Kinds.one(item)),
-                        Messages.text("PhaseReader.writeNameMain"));
+                        Messages.text("PhaseReader.invalidPhase", Kinds.one(item)),
+                        Messages.text("PhaseReader.phaseHint"));
             }
         }
         return sequence.items().isEmpty() ? MAIN : rules;
@@ -89,7 +89,7 @@ public final class PhaseReader {
             if (!KEYS.contains(entries.key(i))) {
                 bad(
                         entries.keyOrigin(i),
-                        Messages.text("PhaseReader.phaseNoKey", entries.key(i)),
+                        Messages.text("PhaseReader.unknownPhaseKey", entries.key(i)),
                         Suggest.hint(entries.key(i), KEYS));
             }
         }
@@ -109,10 +109,10 @@ public final class PhaseReader {
             problems.add(Problem.of(
                             ProblemCode.PHASE_BAD,
                             name.origin(),
-                            Messages.text("PhaseReader.twoPhasesHaveName", name.text()))
+                            Messages.text("PhaseReader.duplicateName", name.text()))
                     .withPath(PATH)
                     .withOther(first)
-                    .withHint(Messages.text("PhaseReader.renameOneThemJoin")));
+                    .withHint(Messages.text("PhaseReader.duplicateNameHint")));
         }
         return Optional.of(new PhaseRule(name.text(), when, parallel, maxFailures, before, after, mapping.origin()));
     }
@@ -123,7 +123,7 @@ public final class PhaseReader {
         }
         String example = Messages.text("PhaseReader.commandHint", key);
         if (!(value instanceof Mapping mapping)) {
-            bad(value.origin(), Messages.text("PhaseReader.mustMappingBut", key, Kinds.one(value)), example);
+            bad(value.origin(), Messages.text("PhaseReader.expectedMapping", key, Kinds.one(value)), example);
             return null;
         }
         Entries<Value> entries = mapping.entries();
@@ -140,9 +140,9 @@ public final class PhaseReader {
             bad(
                     on == null ? mapping.origin() : on.origin(),
                     Messages.text(
-                            "PhaseReader.mustMappingSelectsNodes",
+                            "PhaseReader.invalidSelector",
                             key,
-                            on == null ? "" : Messages.text("PhaseReader.but", Kinds.one(on))),
+                            on == null ? "" : Messages.text("PhaseReader.actualValue", Kinds.one(on))),
                     example);
         }
         Value command = entries.get("command");
@@ -150,9 +150,9 @@ public final class PhaseReader {
             bad(
                     command == null ? mapping.origin() : command.origin(),
                     Messages.text(
-                            "PhaseReader.commandMustLineShell",
+                            "PhaseReader.invalidCommand",
                             key,
-                            command == null ? "" : Messages.text("PhaseReader.but", Kinds.one(command))),
+                            command == null ? "" : Messages.text("PhaseReader.actualValue", Kinds.one(command))),
                     example);
             return null;
         }
@@ -167,7 +167,7 @@ public final class PhaseReader {
         }
         if (!(when instanceof Mapping mapping)) {
             if (when != null) {
-                bad(when.origin(), Messages.text("PhaseReader.conditionMustExpressionMapping", Kinds.one(when)), PARTS);
+                bad(when.origin(), Messages.text("PhaseReader.invalidCondition", Kinds.one(when)), PARTS);
             }
             return new PhaseCondition.All(List.of());
         }
@@ -192,14 +192,14 @@ public final class PhaseReader {
                     if (!entries.has("field")) {
                         bad(
                                 entries.keyOrigin(i),
-                                Messages.text("PhaseReader.equalsNeedsFieldCompare"),
-                                Messages.text("PhaseReader.addFieldDottedPath"));
+                                Messages.text("PhaseReader.missingField"),
+                                Messages.text("PhaseReader.missingFieldHint"));
                     }
                 }
                 default ->
                     bad(
                             entries.keyOrigin(i),
-                            Messages.text("PhaseReader.conditionNoKey", key),
+                            Messages.text("PhaseReader.unknownConditionKey", key),
                             Suggest.hint(key, CONDITIONS));
             }
         }
@@ -208,7 +208,7 @@ public final class PhaseReader {
 
     private PhaseCondition field(Value field, @Nullable Value equal) {
         if (!(field instanceof Scalar scalar) || scalar.isNull()) {
-            bad(field.origin(), Messages.text("PhaseReader.fieldMustDottedPath", Kinds.one(field)), DOTTED);
+            bad(field.origin(), Messages.text("PhaseReader.invalidField", Kinds.one(field)), DOTTED);
             return new PhaseCondition.All(List.of());
         }
         Optional<Expression> path = expression(scalar);
@@ -240,8 +240,8 @@ public final class PhaseReader {
             } else {
                 bad(
                         item.origin(),
-                        Messages.text("PhaseReader.conditionMustCompareString", Kinds.one(item)),
-                        Messages.text("PhaseReader.writeOneDbSeveral"));
+                        Messages.text("PhaseReader.invalidComparison", Kinds.one(item)),
+                        Messages.text("PhaseReader.comparisonHint"));
             }
         }
         return texts;
@@ -260,7 +260,7 @@ public final class PhaseReader {
                 return new PhaseRule.Amount(number, percent);
             }
         }
-        bad(value.origin(), Messages.text("PhaseReader.parallelMustMorePercentage"), "write '4' or '25%'");
+        bad(value.origin(), Messages.text("PhaseReader.invalidParallel"), "write '4' or '25%'");
         return one;
     }
 
@@ -272,8 +272,8 @@ public final class PhaseReader {
         if (number < 0) {
             bad(
                     value.origin(),
-                    Messages.text("PhaseReader.maxFailuresMustMore"),
-                    Messages.text("PhaseReader.writeStopFirstNode"));
+                    Messages.text("PhaseReader.invalidMaxFailures"),
+                    Messages.text("PhaseReader.maxFailuresHint"));
         }
         return Math.max(0, number);
     }

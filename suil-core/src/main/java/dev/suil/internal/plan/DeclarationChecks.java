@@ -51,8 +51,8 @@ public final class DeclarationChecks {
                     .withOther(before.place())
                     .withHint(
                             id.type().equals("command")
-                                    ? Messages.text("DeclarationChecks.giveEachOwnName")
-                                    : Messages.text("DeclarationChecks.declareOnceSameValues")));
+                                    ? Messages.text("DeclarationChecks.ownNameHint")
+                                    : Messages.text("DeclarationChecks.duplicateHint")));
         }
     }
 
@@ -88,6 +88,6 @@ public final class DeclarationChecks {
                                 declared.resource().id(),
                                 before.resource().id()))
                 .withOther(before.place())
-                .withHint(Messages.text("DeclarationChecks.declareEachPathOnce"));
+                .withHint(Messages.text("DeclarationChecks.pathConflictHint"));
     }
 }

@@ -104,8 +104,8 @@ public record Desired(
             problems.add(Problem.of(
                             ProblemCode.MODULE_RESOURCE,
                             place,
-                            Messages.text("Desired.secretDecidesWhichResources", module))
-                    .withHint(Messages.text("Desired.useDataNotEncrypted")));
+                            Messages.text("Desired.dependsOnSecret", module))
+                    .withHint(Messages.text("Desired.plainDataHint")));
         }
         SuilException.throwIfAny(problems);
         Map<String, Handler> handlers = new LinkedHashMap<>();
@@ -121,7 +121,7 @@ public record Desired(
                         ProblemCode.MODULE_RESOURCE,
                         open.place(),
                         Messages.text("Desired.secret", what, open.resource().id()))
-                .withHint(Messages.text("Desired.useSecretsOnlyContent"));
+                .withHint(Messages.text("Desired.secretHint"));
     }
 
     /** Returns a copy with the given {@code touched} and {@code force} values. */

@@ -79,7 +79,7 @@ final class Handlers {
             return Problem.of(
                             ProblemCode.MODULE_RESOURCE,
                             place,
-                            Messages.text("Handlers.nodeNoModuleNotify", meant.module()))
+                            Messages.text("Handlers.unknownModule", meant.module()))
                     .withHint(Suggest.hint(meant.module(), modules.keySet()));
         }
         List<String> known = new ArrayList<>(asked.handlers().keySet());
@@ -87,7 +87,7 @@ final class Handlers {
         return Problem.of(
                         ProblemCode.MODULE_RESOURCE,
                         place,
-                        Messages.text("Handlers.moduleNoHandler", meant.module(), meant.name()))
+                        Messages.text("Handlers.unknownHandler", meant.module(), meant.name()))
                 .withHint(Suggest.hint(meant.name(), known));
     }
 

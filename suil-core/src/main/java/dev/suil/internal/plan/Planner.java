@@ -224,7 +224,7 @@ public final class Planner {
                         ProblemCode.MODULE_RESOURCE,
                         shown.place(),
                         Messages.text(
-                                "Planner.cannotPlanned",
+                                "Planner.cannotPlan",
                                 id,
                                 Objects.requireNonNullElse(e.getMessage(), e.toString()))));
             }
@@ -354,9 +354,9 @@ public final class Planner {
                         ProblemCode.MODULE_RESOURCE,
                         shown.place(),
                         Messages.text(
-                                "Planner.secretWouldVisibleEvery",
+                                "Planner.exposedSecret",
                                 shown.resource().id()))
-                .withHint(Messages.text("Planner.useSecretsOnlyContent"));
+                .withHint(Messages.text("Planner.exposedSecretHint"));
     }
 
     /** The changes of a plan. A change is public if the public rendering leads to the same change. */

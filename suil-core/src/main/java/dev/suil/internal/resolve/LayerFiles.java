@@ -200,17 +200,17 @@ public final class LayerFiles {
         problems.add(Problem.of(
                         ProblemCode.WORKSPACE_BAD_VALUE,
                         role.origin(),
-                        Messages.text("LayerFiles.roleNameNot", Kinds.one(role)))
+                        Messages.text("LayerFiles.invalidRole", Kinds.one(role)))
                 .withPath(KeyPath.of("role"))
-                .withHint(Messages.text("LayerFiles.writeNameAloneRole")));
+                .withHint(Messages.text("LayerFiles.roleHint")));
         return null;
     }
 
     /** The problem for a key in {@link #OWN} in a layer that is not a node or role file. */
     static Problem notOwn(String key, Origin place) {
-        return Problem.of(ProblemCode.WORKSPACE_UNKNOWN_KEY, place, Messages.text("LayerFiles.worksOnlyFileNode", key))
+        return Problem.of(ProblemCode.WORKSPACE_UNKNOWN_KEY, place, Messages.text("LayerFiles.misplacedKey", key))
                 .withPath(KeyPath.of(key))
-                .withHint(Messages.text("LayerFiles.moveFileRoleNode"));
+                .withHint(Messages.text("LayerFiles.misplacedKeyHint"));
     }
 
     private @Nullable Layer readLayer(String path, boolean ofModule) {
@@ -230,9 +230,9 @@ public final class LayerFiles {
                 problems.add(Problem.of(
                                 ProblemCode.DEPLOYMENT_NOT_HERE,
                                 entries.keyOrigin(i),
-                                Messages.text("LayerFiles.moduleOwnDataCannot"))
+                                Messages.text("LayerFiles.deploymentInModule"))
                         .withPath(KeyPath.of(key))
-                        .withHint(Messages.text("LayerFiles.moveCommonYamlRole")));
+                        .withHint(Messages.text("LayerFiles.deploymentHint")));
             } else {
                 data.add(key, entries.keyOrigin(i), entries.value(i));
             }

@@ -321,8 +321,8 @@ public final class LayeredWorkspace implements OpenWorkspace {
                 problems.add(Problem.of(
                                 ProblemCode.SELECTOR_NOTHING,
                                 null,
-                                Messages.text("LayeredWorkspace.notPathValue", assignment))
-                        .withHint(Messages.text("LayeredWorkspace.writeDottedPathYaml")));
+                                Messages.text("LayeredWorkspace.invalidOverride", assignment))
+                        .withHint(Messages.text("LayeredWorkspace.overrideHint")));
                 continue;
             }
             String key = path.get().segments().get(0);

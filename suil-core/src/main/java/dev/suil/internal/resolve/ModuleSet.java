@@ -257,8 +257,8 @@ final class ModuleSet {
                     problems.add(Problem.of(
                                     ProblemCode.REQUIRES_CYCLE,
                                     place,
-                                    Messages.text("ModuleSet.modulesRequireEachOther", String.join(" -> ", round)))
-                            .withHint(Messages.text("ModuleSet.removeOneTheseRequires")));
+                                    Messages.text("ModuleSet.cycle", String.join(" -> ", round)))
+                            .withHint(Messages.text("ModuleSet.cycleHint")));
                 }
                 return;
             }
@@ -270,7 +270,7 @@ final class ModuleSet {
                     problems.add(Problem.of(
                                     ProblemCode.REQUIRES_UNKNOWN_MODULE,
                                     at,
-                                    Messages.text("ModuleSet.moduleRequiresWhichNot", module, required))
+                                    Messages.text("ModuleSet.unknownRequirement", module, required))
                             .withHint(ReadyModules.hint(required).orElseGet(() -> Suggest.hint(required, names))));
                 }
             });

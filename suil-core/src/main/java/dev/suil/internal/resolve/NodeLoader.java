@@ -51,7 +51,7 @@ final class NodeLoader {
             problems.add(Problem.of(
                             ProblemCode.WORKSPACE_MISSING_FILE,
                             Origin.file(data.nodeFile(name)),
-                            Messages.text("NodeLoader.thereNoNode", name))
+                            Messages.text("NodeLoader.unknownNode", name))
                     .withNode(name));
             return broken(name, "", problems);
         }
@@ -65,9 +65,9 @@ final class NodeLoader {
                 problems.add(Problem.of(
                                 ProblemCode.WORKSPACE_NO_ROLE,
                                 Origin.file(own.path()),
-                                Messages.text("NodeLoader.nodeNoRole"))
+                                Messages.text("NodeLoader.missingRole"))
                         .withNode(name)
-                        .withHint(Messages.text("NodeLoader.addLineRole")));
+                        .withHint(Messages.text("NodeLoader.missingRoleHint")));
             }
             return broken(name, "", problems);
         }
@@ -75,10 +75,10 @@ final class NodeLoader {
             problems.add(Problem.of(
                             ProblemCode.WORKSPACE_NAME,
                             role.origin(),
-                            Messages.text("NodeLoader.notValidRoleName", role.text()))
+                            Messages.text("NodeLoader.invalidRole", role.text()))
                     .withNode(name)
                     .withPath(KeyPath.of("role"))
-                    .withHint(Messages.text("Labels.lettersDigitsNotStarting")));
+                    .withHint(Messages.text("Labels.nameHint")));
             return broken(name, "", problems);
         }
         OwnFile roleFile = layers.own(data.roleFile(role.text()));
@@ -86,7 +86,7 @@ final class NodeLoader {
             problems.add(Problem.of(
                             ProblemCode.WORKSPACE_MISSING_FILE,
                             Origin.file(data.roleFile(role.text())),
-                            Messages.text("NodeLoader.roleNodeNoFile", role.text()))
+                            Messages.text("NodeLoader.missingRoleFile", role.text()))
                     .withNode(name)
                     .withOther(role.origin())
                     .withHint(Suggest.hint(role.text(), data.roles())));
@@ -134,11 +134,11 @@ final class NodeLoader {
                     problems.add(Problem.of(
                                     ProblemCode.WORKSPACE_NAME,
                                     label.origin(),
-                                    Messages.text("NodeLoader.labelCannotBecomePart", label.text()))
+                                    Messages.text("NodeLoader.unsafeLabel", label.text()))
                             .withNode(node)
                             .withPath(KeyPath.of("labels", name))
                             .withOther(pattern.origin())
-                            .withHint(Messages.text("Labels.lettersDigitsNotStarting")));
+                            .withHint(Messages.text("Labels.nameHint")));
                 }
             }
         }

@@ -175,10 +175,10 @@ final class Resolution {
         problems.add(Problem.of(
                         ProblemCode.DEPLOYMENT_BAD_VALUE,
                         expanded.origin(),
-                        Messages.text("Resolution.deploymentMustMappingNot", Kinds.one(expanded)))
+                        Messages.text("Resolution.invalidDeployment", Kinds.one(expanded)))
                 .withNode(state.name())
                 .withPath(KeyPath.of(DEPLOYMENT))
-                .withHint(Messages.text("Resolution.writeKeysBelowSuch")));
+                .withHint(Messages.text("Resolution.deploymentHint")));
         return new Mapping(Entries.empty(), expanded.origin());
     }
 
@@ -194,10 +194,10 @@ final class Resolution {
         problems.add(Problem.of(
                         ProblemCode.MODULE_CONFIG,
                         expanded.origin(),
-                        Messages.text("Resolution.configurationModuleMustMapping", Kinds.one(expanded)))
+                        Messages.text("Resolution.invalidConfiguration", Kinds.one(expanded)))
                 .withNode(state.name())
                 .withPath(KeyPath.of(module))
-                .withHint(Messages.text("Resolution.writeKeysValuesBelow", module)));
+                .withHint(Messages.text("Resolution.configurationHint", module)));
         return new Mapping(Entries.empty(), expanded.origin());
     }
 
@@ -241,9 +241,9 @@ final class Resolution {
         Origin place =
                 rules.isEmpty() ? Origin.file(CommonFile.FILE) : rules.get(0).origin();
         reported.addAll(
-                List.of(Problem.of(ProblemCode.PHASE_NONE, place, Messages.text("Resolution.nodeBelongsNoPhase"))
+                List.of(Problem.of(ProblemCode.PHASE_NONE, place, Messages.text("Resolution.noPhase"))
                         .withNode(node.name())
                         .withPath(KeyPath.of("phases"))
-                        .withHint(Messages.text("Resolution.addPhaseWithoutWhen"))));
+                        .withHint(Messages.text("Resolution.noPhaseHint"))));
     }
 }

@@ -147,7 +147,7 @@ public record ResolvedNode(
             throw failed(Problem.of(
                             ProblemCode.MODULE_CONFIG,
                             value.origin(),
-                            Messages.text("ResolvedNode.mustListNot", Kinds.one(value)))
+                            Messages.text("ResolvedNode.expectedList", Kinds.one(value)))
                     .withPath(parsed));
         }
         Problems problems = new Problems();
@@ -163,7 +163,7 @@ public record ResolvedNode(
     public <T> T config(String module, Class<T> type) {
         Mapping configuration = config(module)
                 .orElseThrow(() -> failed(
-                        Problem.of(ProblemCode.MODULE_CONFIG, null, Messages.text("ResolvedNode.nodeNoModule", module))
+                        Problem.of(ProblemCode.MODULE_CONFIG, null, Messages.text("ResolvedNode.unknownModule", module))
                                 .withPath(KeyPath.of(module))
                                 .withHint(Suggest.hint(module, moduleNames()))));
         return bound(configuration, KeyPath.of(module), type).orElseThrow();

@@ -251,13 +251,13 @@ public final class ResolvedRun implements Directory {
                 ? Problem.of(
                                 ProblemCode.LOOKUP_NARROWED,
                                 null,
-                                Messages.text("ResolvedRun.hostWouldLoseValues", names(lost)))
-                        .withHint(Messages.text("ResolvedRun.runSuilFactsFirst"))
+                                Messages.text("ResolvedRun.lostByUnknownOs", names(lost)))
+                        .withHint(Messages.text("ResolvedRun.factsHint"))
                 : Problem.of(
                                 ProblemCode.LOOKUP_NARROWED,
                                 null,
-                                Messages.text("ResolvedRun.hostWouldLoseValues2", names(outside)))
-                        .withHint(Messages.text("ResolvedRun.keepThemAddScope"));
+                                Messages.text("ResolvedRun.lostByScope", names(outside)))
+                        .withHint(Messages.text("ResolvedRun.scopeHint"));
     }
 
     private static String names(Set<String> lost) {

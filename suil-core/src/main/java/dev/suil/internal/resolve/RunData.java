@@ -129,8 +129,8 @@ record RunData(
             throw bad(
                     command,
                     node,
-                    Messages.text("RunData.commandContainsSecretWhich"),
-                    Messages.text("RunData.readSecretFileHost"));
+                    Messages.text("RunData.exposedSecret"),
+                    Messages.text("RunData.exposedSecretHint"));
         }
 
         private static SuilException bad(
@@ -157,8 +157,8 @@ record RunData(
                 throw bad(
                         command,
                         null,
-                        Messages.text("RunData.selectsNoNodeWorkspace"),
-                        Messages.text("RunData.commandMustRunLeast"));
+                        Messages.text("RunData.noNodes"),
+                        Messages.text("RunData.noNodesHint"));
             }
             return nodes;
         }

@@ -76,7 +76,7 @@ final class Selection {
                 .map(entry -> entry.getKey().name())
                 .toList();
         if (!used.contains(phase) && reported.list().isEmpty()) {
-            reportNothing(Messages.text("Selection.noNodePhase", phase), Suggest.hint(phase, used));
+            reportNothing(Messages.text("Selection.emptyPhase", phase), Suggest.hint(phase, used));
         }
         Map<PhaseRule, List<ResolvedNode>> selected = new LinkedHashMap<>(byPhase);
         selected.replaceAll((rule, nodes) -> rule.name().equals(phase) ? nodes : List.of());
@@ -90,7 +90,7 @@ final class Selection {
     private List<LoadedNode> one(String name) {
         if (!Names.isNode(name) || !data.layers().files().isLayer(data.nodeFile(name))) {
             reportNothing(
-                    Messages.text("Selection.noNodeName", name),
+                    Messages.text("Selection.unknownNode", name),
                     data.roles().contains(name)
                             ? Messages.text("Selection.isRole", name)
                             : Suggest.hint(name, namesLeniently()));
@@ -107,13 +107,13 @@ final class Selection {
             boolean exists = Names.isName(role) && data.layers().files().isLayer(data.roleFile(role));
             if (!exists) {
                 reportNothing(
-                        Messages.text("Selection.noRoleName", role),
+                        Messages.text("Selection.unknownRole", role),
                         namesLeniently().contains(role)
                                 ? Messages.text("Selection.isNode", role)
                                 : Suggest.hint(role, data.roles()));
             } else if (ofRole.isEmpty()) {
                 reportNothing(
-                        Messages.text("Selection.noNodeRole", role), Messages.text("Selection.addRoleFileNode", role));
+                        Messages.text("Selection.unusedRole", role), Messages.text("Selection.unusedRoleHint", role));
             }
         }
         return ofRole;
@@ -136,7 +136,7 @@ final class Selection {
                 .toList();
         if (left.isEmpty() && !nodes.isEmpty() && !useless) {
             reportNothing(
-                    Messages.text("Selection.limitsExcludeEveryNode"), Messages.text("Selection.removeOneStarts"));
+                    Messages.text("Selection.limitsExcludeEveryNode"), Messages.text("Selection.exclusionHint"));
         }
         return left;
     }
@@ -150,8 +150,8 @@ final class Selection {
                 nodes.stream().filter(node -> wanted.contains(node.name())).toList();
         if (left.isEmpty() && !nodes.isEmpty()) {
             reportNothing(
-                    Messages.text("Selection.noneNodesAskedRun", String.join(", ", names)),
-                    Messages.text("Selection.selectTheirRoleAll"));
+                    Messages.text("Selection.nodesNotInRun", String.join(", ", names)),
+                    Messages.text("Selection.nodesNotInRunHint"));
         }
         return left;
     }
@@ -178,8 +178,8 @@ final class Selection {
                 report(Problem.of(
                                 ProblemCode.WORKSPACE_NAME,
                                 Origin.file(data.nodeFile(name)),
-                                Messages.text("Selection.notValidNameNode", name))
-                        .withHint(Messages.text("Selection.lettersDigitsNotStarting")));
+                                Messages.text("Selection.invalidNodeName", name))
+                        .withHint(Messages.text("Selection.nameHint")));
             }
         }
         return good;
@@ -213,7 +213,7 @@ final class Selection {
         } else if (label == null) {
             return Suggest.nearest(value, nodes.stream().map(LoadedNode::name).toList())
                     .map(near -> Messages.text("Suggest.didYouMean", near))
-                    .orElse(Messages.text("Selection.limitGlobOverWhole"));
+                    .orElse(Messages.text("Selection.limitHint"));
         }
         Set<String> labels = new TreeSet<>();
         Set<String> values = new TreeSet<>();
@@ -224,7 +224,7 @@ final class Selection {
             }
         }
         return values.isEmpty()
-                ? Messages.text("Selection.noNodeRunLabel", label, Suggest.hint(label, labels))
+                ? Messages.text("Selection.unknownLabel", label, Suggest.hint(label, labels))
                 : Suggest.hint(value, values);
     }
 }

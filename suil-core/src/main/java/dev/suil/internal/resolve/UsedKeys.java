@@ -117,12 +117,12 @@ public final class UsedKeys {
 
     /** @param meant the suggestion for {@code key} */
     public static Problem unused(String key, Origin place, Optional<String> meant) {
-        return Problem.of(ProblemCode.WORKSPACE_UNUSED_KEY, place, Messages.text("UsedKeys.noModuleLookupPhase", key))
+        return Problem.of(ProblemCode.WORKSPACE_UNUSED_KEY, place, Messages.text("UsedKeys.unusedKey", key))
                 .withPath(KeyPath.of(key))
                 .withHint(setting(key)
                         .map(setting -> Messages.text("UsedKeys.belowDeployment", setting.key()))
                         .or(() -> nested(key))
                         .or(() -> meant.map(near -> Messages.text("Suggest.didYouMean", near)))
-                        .orElse(Messages.text("UsedKeys.addModulesRoleNode", key)));
+                        .orElse(Messages.text("UsedKeys.unusedModuleHint", key)));
     }
 }

@@ -189,12 +189,12 @@ public final class WorkspaceData {
                 return Problem.of(
                                 ProblemCode.MODULE_MISSING,
                                 place,
-                                Messages.text("WorkspaceData.moduleMissingModulesYaml", name))
+                                Messages.text("WorkspaceData.unlistedModule", name))
                         .withOther(Origin.file(ModulesFile.FILE))
-                        .withHint(near != null ? near : Messages.text("WorkspaceData.addModulesYamlCreate", name));
+                        .withHint(near != null ? near : Messages.text("WorkspaceData.addModuleHint", name));
             }
             return Problem.of(ProblemCode.MODULE_UNKNOWN, place, Messages.text("WorkspaceData.unknownModule", name))
-                    .withHint(near != null ? near : Messages.text("WorkspaceData.createModulesModuleYaml", name));
+                    .withHint(near != null ? near : Messages.text("WorkspaceData.createModuleHint", name));
         }
 
         private boolean hasCode(String module) {

@@ -70,7 +70,7 @@ public final class Identities {
         } catch (SecretException e) {
             throw new SuilException(
                     List.of(Problem.of(ProblemCode.SECRET_WRONG_KEY, null, String.valueOf(e.getMessage()))
-                            .withHint(Messages.text("Identities.seeSuilAgeKey"))));
+                            .withHint(Messages.text("Identities.keysHint"))));
         }
     }
 
@@ -141,26 +141,26 @@ public final class Identities {
 
     private <T> T opening(Opening<T> opening) {
         if (isEmpty()) {
-            throw new SecretException(Kind.NO_KEY, Messages.text("Identities.noKeyDecryptSecret"));
+            throw new SecretException(Kind.NO_KEY, Messages.text("Identities.noKey"));
         }
         try {
             return opening.run();
         } catch (UnsupportedRecipientStanzaException e) {
-            throw new SecretException(Kind.WRONG_KEY, Messages.text("Identities.noneKeysCanDecrypt"));
+            throw new SecretException(Kind.WRONG_KEY, Messages.text("Identities.noMatchingKey"));
         } catch (GeneralSecurityException | IOException | RuntimeException e) {
-            throw new SecretException(Kind.MALFORMED, Messages.text("Identities.secretNotValidAge"));
+            throw new SecretException(Kind.MALFORMED, Messages.text("Identities.invalidSecret"));
         }
     }
 
     private static String wrong(String word, int position) {
         String lower = word.toLowerCase(Locale.ROOT);
         if (lower.startsWith("age1")) {
-            return Messages.text("Identities.keyPublicKeyUse", position);
+            return Messages.text("Identities.isPublicKey", position);
         } else if (lower.startsWith("age-secret-key-1")) {
-            return Messages.text("Identities.keyNotValidAge", position);
+            return Messages.text("Identities.invalidKey", position);
         } else if (lower.startsWith("age-secret-key-") || lower.startsWith("age-plugin-")) {
-            return Messages.text("Identities.keyUnsupportedTypeUse", position);
+            return Messages.text("Identities.unsupportedKeyType", position);
         }
-        return Messages.text("Identities.keyNotAgePrivate", position);
+        return Messages.text("Identities.notPrivateKey", position);
     }
 }

@@ -45,7 +45,7 @@ public final class Recipients {
             writers.add(writer(words.get(i), Messages.text("Recipients.numbered", i + 1)));
         }
         if (writers.isEmpty()) {
-            throw new SecretException(Kind.BAD_RECIPIENT, Messages.text("Recipients.noRecipientAddAge"));
+            throw new SecretException(Kind.BAD_RECIPIENT, Messages.text("Recipients.noRecipient"));
         }
         return new Recipients(words, writers);
     }
@@ -66,8 +66,8 @@ public final class Recipients {
             throw new SuilException(List.of(Problem.of(
                             ProblemCode.WORKSPACE_UNREADABLE,
                             Origin.file(FILE),
-                            Messages.text("Recipients.fileCannotRead"))
-                    .withHint(Messages.text("Recipients.mustTextFileUtf"))));
+                            Messages.text("Recipients.unreadable"))
+                    .withHint(Messages.text("Recipients.unreadableHint"))));
         }
         List<String> words = new ArrayList<>();
         List<Problem> problems = new ArrayList<>();
@@ -118,11 +118,11 @@ public final class Recipients {
     private static String wrong(String word, String subject) {
         String lower = word.toLowerCase(Locale.ROOT);
         if (lower.startsWith("age-secret-key-")) {
-            return Messages.text("Recipients.privateKeyUsePublic", subject);
+            return Messages.text("Recipients.isPrivateKey", subject);
         } else if (lower.startsWith("age1")) {
-            return Messages.text("Recipients.notValidAgePublic", word);
+            return Messages.text("Recipients.invalidKey", word);
         }
-        return Messages.text("Recipients.notAgePublicKey", subject);
+        return Messages.text("Recipients.notPublicKey", subject);
     }
 
     /** Splits {@code text} at whitespace and commas, ignoring comments from {@code #} to the end of the line. */

@@ -66,7 +66,7 @@ public final class Revealer implements Function<Secret, String> {
                     .decode(ByteBuffer.wrap(identities.decrypt(ciphertext.bytes())))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new SecretException(Kind.NOT_TEXT, Messages.text("Revealer.secretNotUtfText"));
+            throw new SecretException(Kind.NOT_TEXT, Messages.text("Revealer.notUtf8"));
         }
     }
 }

@@ -115,14 +115,14 @@ public final class Secrets {
     private static Problem problem(Use use, Kind kind) {
         return switch (kind) {
             case NO_KEY ->
-                problem(use, ProblemCode.SECRET_NO_KEY, Messages.text("Identities.noKeyDecryptSecret"))
-                        .withHint(Messages.text("Secrets.setSuilAgeKey"));
+                problem(use, ProblemCode.SECRET_NO_KEY, Messages.text("Identities.noKey"))
+                        .withHint(Messages.text("Secrets.noKeyHint"));
             case WRONG_KEY ->
-                problem(use, ProblemCode.SECRET_WRONG_KEY, Messages.text("Identities.noneKeysCanDecrypt"))
-                        .withHint(Messages.text("Secrets.addKeyCanDecrypt"));
+                problem(use, ProblemCode.SECRET_WRONG_KEY, Messages.text("Identities.noMatchingKey"))
+                        .withHint(Messages.text("Secrets.wrongKeyHint"));
             default ->
-                problem(use, ProblemCode.SECRET_MALFORMED, Messages.text("Identities.secretNotValidAge"))
-                        .withHint(Messages.text("Secrets.encryptValueAgainSuil"));
+                problem(use, ProblemCode.SECRET_MALFORMED, Messages.text("Identities.invalidSecret"))
+                        .withHint(Messages.text("Secrets.encryptAgainHint"));
         };
     }
 

@@ -106,7 +106,7 @@ final class DataAttributes implements AttributeResolver {
         private final transient Set<String> known;
 
         UnknownPart(String name, Set<String> known, int line, String file) {
-            super(null, Messages.text("TemplateErrors.thereNoHere", name), name, line, file);
+            super(null, Messages.text("TemplateErrors.unknownName", name), name, line, file);
             this.known = known;
         }
 

@@ -36,7 +36,7 @@ final class Effort {
     /** Counts a loop iteration, macro call or include, and aborts rendering if there are too many. */
     static void count(EvaluationContextImpl context, String what, int line, String file) {
         if (context.addAndGet(CHARACTERS) > context.getMaxRenderedSize()) {
-            throw new MistakeException(Messages.text("Effort.notEnd", what), line, file);
+            throw new MistakeException(Messages.text("Effort.endless", what), line, file);
         }
         checkTime(line, file);
     }
@@ -45,7 +45,7 @@ final class Effort {
     static void checkTime(int line, String file) {
         @Nullable Long end = END.get();
         if (end != null && System.nanoTime() - end > 0) {
-            throw new MistakeException(Messages.text("Effort.templateTakesLongerThan", SECONDS), line, file);
+            throw new MistakeException(Messages.text("Effort.timedOut", SECONDS), line, file);
         }
     }
 }

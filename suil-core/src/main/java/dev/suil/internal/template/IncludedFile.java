@@ -38,7 +38,7 @@ record IncludedFile(Expression<?> file, @Nullable MapExpression variables, int l
         int depth = scopes.get(DEPTH) instanceof Integer outer ? outer + 1 : 1;
         if (depth > DEEPEST) {
             throw new MistakeException(
-                    Messages.text("IncludedFile.templatesIncludeEachOther", DEEPEST), line, self.getName());
+                    Messages.text("IncludedFile.tooDeep", DEEPEST), line, self.getName());
         }
         Map<Object, Object> given = new HashMap<>(variables == null ? Map.of() : variables.evaluate(self, context));
         given.put(DEPTH, depth);
@@ -67,7 +67,7 @@ record IncludedFile(Expression<?> file, @Nullable MapExpression variables, int l
                 Expression<?> given = parser.getExpressionParser().parseExpression();
                 if (!(given instanceof MapExpression map)) {
                     throw new MistakeException(
-                            Messages.text("IncludedFile.takesMappingSuchName"),
+                            Messages.text("IncludedFile.expectedMapping"),
                             token.getLineNumber(),
                             stream.getFilename());
                 }

@@ -21,7 +21,7 @@ record Printed(Expression<?> expression, int line) implements Expression<String>
             return text(expression.evaluate(self, context));
         } catch (IllegalArgumentException e) {
             throw new MistakeException(
-                    String.valueOf(e.getMessage()), Messages.text("Printed.writeJoinJsonYaml"), line, self.getName());
+                    String.valueOf(e.getMessage()), Messages.text("Printed.notPrintableHint"), line, self.getName());
         }
     }
 

@@ -36,7 +36,7 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
     TemplateException compiling(RuntimeException e, Origin place) {
         @Nullable PebbleException deepest = deepest(e);
         if (deepest == null) {
-            return problem(place, Messages.text("TemplateErrors.templateCannotRead"), null);
+            return problem(place, Messages.text("TemplateErrors.unreadable"), null);
         }
         String message = message(deepest);
         Matcher block = OPEN_BLOCK.matcher(message);
@@ -67,9 +67,9 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
         String word = deepest instanceof AttributeNotFoundException unknown ? unknown.getAttributeName() : null;
         Origin place = place(deepest, start, word);
         if (e instanceof StackOverflowError) {
-            return problem(place, Messages.text("TemplateErrors.templateCallsItselfWithout"), null);
+            return problem(place, Messages.text("TemplateErrors.endlessRecursion"), null);
         } else if (e instanceof OutOfMemoryError) {
-            return problem(place, Messages.text("TemplateErrors.templateNeedsTooMuch"), null);
+            return problem(place, Messages.text("TemplateErrors.outOfMemory"), null);
         } else if (deepest instanceof MistakeException mistake) {
             return problem(place, message(mistake), mistake.hint());
         } else if (deepest instanceof DataAttributes.UnknownPart unknown) {
@@ -79,24 +79,24 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
         } else if (variables.confidential()) {
             return problem(
                     place,
-                    Messages.text("TemplateErrors.templateCannotRendered"),
-                    Messages.text("TemplateErrors.reasonMayHoldSecret"));
+                    Messages.text("TemplateErrors.cannotRender"),
+                    Messages.text("TemplateErrors.hiddenReason"));
         }
         return problem(
                 place,
-                deepest == null ? Messages.text("TemplateErrors.templateCannotRendered") : message(deepest),
+                deepest == null ? Messages.text("TemplateErrors.cannotRender") : message(deepest),
                 null);
     }
 
     /** The error for a known name that has no value. */
     TemplateException noValue(Origin place, String name) {
         return problem(
-                place, Messages.text("ItemReader.noValue", name), Messages.text("TemplateErrors.giveOneWriteDefault"));
+                place, Messages.text("ItemReader.noValue", name), Messages.text("TemplateErrors.defaultHint"));
     }
 
     /** The error for a path that has no value. {@code known} lists the valid names at that point. */
     TemplateException missing(Origin place, String key, Set<String> known) {
-        return problem(place, Messages.text("TemplateErrors.thereNoHere", key), Suggest.hint(key, known));
+        return problem(place, Messages.text("TemplateErrors.unknownName", key), Suggest.hint(key, known));
     }
 
     /**
@@ -109,7 +109,7 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
                 .matcher(source)
                 .find();
         return Problem.of(ProblemCode.MODULE_TEMPLATE, place(file, line, place, wrong.word()), wrong.message())
-                .withHint(subtracted ? Messages.text("TemplateErrors.keyWrittenBC") : wrong.hint());
+                .withHint(subtracted ? Messages.text("TemplateErrors.dashedKeyHint") : wrong.hint());
     }
 
     /** Creates an error located at {@code place}. */

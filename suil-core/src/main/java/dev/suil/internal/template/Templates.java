@@ -87,13 +87,13 @@ public final class Templates {
         } else if (text.contains("{{") || text.contains("{%")) {
             throw errors.problem(
                     place,
-                    Messages.text("Templates.expressionNoBraces"),
+                    Messages.text("Templates.bracesInExpression"),
                     Messages.text("Jinja.write", text.replaceAll("\\{\\{\\s*|\\s*}}", "")));
         }
         PebbleText compiled = compiled("{{ " + text + " }}", place);
         if (compiled.template().expression() == null) {
             throw errors.problem(
-                    place, Messages.text("Templates.notExpression"), Messages.text("Templates.suchPortNotLegacy"));
+                    place, Messages.text("Templates.notExpression"), Messages.text("Templates.expressionHint"));
         }
         return compiled;
     }

@@ -92,7 +92,7 @@ final class Tests {
                 case "<=", "le" -> order <= 0;
                 case ">", "gt" -> order > 0;
                 case ">=", "ge" -> order >= 0;
-                default -> throw new MistakeException(Messages.text("Tests.operatorsVersion"), line, self.getName());
+                default -> throw new MistakeException(Messages.text("Tests.invalidOperator"), line, self.getName());
             };
         }
     }
@@ -132,7 +132,7 @@ final class Tests {
                 return List.of();
             } else if (end - start < 0 || end - start >= LONGEST_RANGE) { // negative on overflow
                 throw new MistakeException(
-                        Messages.text("Tests.rangeMostNumbers", LONGEST_RANGE), line, self.getName());
+                        Messages.text("Tests.rangeTooLarge", LONGEST_RANGE), line, self.getName());
             }
             return LongStream.rangeClosed(start, end).boxed().toList();
         }

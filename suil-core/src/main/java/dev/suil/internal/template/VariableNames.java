@@ -52,7 +52,7 @@ public record VariableNames(Map<String, Set<String>> parts) {
         return use.part() == null || below == ANYTHING || below.contains(use.part())
                 ? Optional.empty()
                 : Optional.of(new Wrong(
-                        Messages.text("VariableNames.no", use.name(), use.part()),
+                        Messages.text("VariableNames.unknownMember", use.name(), use.part()),
                         use.part(),
                         Suggest.hint(use.part(), new TreeSet<>(below))));
     }

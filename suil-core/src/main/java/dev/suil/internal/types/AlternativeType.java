@@ -29,7 +29,7 @@ public record AlternativeType(
 
     public AlternativeType {
         if (!name.matches("(?!-)[^\\s/\\p{Cntrl}]+")) {
-            throw new BadResource(Messages.text("AlternativeType.cannotNameAlternativeUse", name));
+            throw new BadResource(Messages.text("AlternativeType.invalidName", name));
         }
         path = path.filter(given -> !given.equals(Alternatives.AUTO)).map(Check::path);
     }
@@ -51,13 +51,13 @@ public record AlternativeType(
                 Need.of(
                         Alternatives.of(name),
                         Group::exists,
-                        Messages.text("AlternativeType.hostNoAlternatives", name)),
+                        Messages.text("AlternativeType.noAlternatives", name)),
                 Need.of(
                         Alternatives.of(name),
                         group -> !group.exists()
                                 || path.isEmpty()
                                 || group.paths().contains(wanted),
-                        Messages.text("AlternativeType.notOneAlternatives", wanted, name)));
+                        Messages.text("AlternativeType.unknownAlternative", wanted, name)));
     }
 
     @Override

@@ -22,7 +22,7 @@ public record Anchor(@Nullable String after, @Nullable String before) {
 
     public Anchor {
         if (after != null && before != null) {
-            throw new BadResource(Messages.text("Anchor.useAfterBeforeNot"));
+            throw new BadResource(Messages.text("Anchor.conflictingAnchors"));
         }
         if (after != null) {
             Ere.compile("after", after);

@@ -74,14 +74,14 @@ enum Apt implements PackageManager {
                         release,
                         is -> is,
                         Messages.text(
-                                "Apt.noRepositoryHostRelease",
+                                "Apt.unknownRelease",
                                 options.defaultRelease().orElse("")))
                 .orBroughtBy(Needs.filesBelow("/etc/apt/"))));
         if (wanted instanceof PackageState.Version exact && options.url().isEmpty()) {
             needs.add(Need.of(
                             AptVersions.of(name, exact.version()),
                             listed -> listed,
-                            Messages.text("Apt.noPackageIndexVersion", exact.version(), name))
+                            Messages.text("Apt.unknownVersion", exact.version(), name))
                     .orBroughtBy(Needs.filesBelow("/etc/apt/")));
         } else if (wanted instanceof PackageState.Latest) {
             Fact<?, PackageStatus> newest = fact(name, options.newest());
@@ -91,7 +91,7 @@ enum Apt implements PackageManager {
                     reads,
                     facts -> !PackageStatus.NEWEST.equals(facts.get(newest).candidate())
                             || known.isPresent() && !facts.get(known.get()),
-                    Messages.text("Apt.packageIndexCannotUpdated"),
+                    Messages.text("Apt.updateFailed"),
                     Needs.filesBelow("/etc/")));
         }
         return needs;

@@ -97,7 +97,7 @@ public record ArchiveResource(
         FileState folder = facts.get(FilesSource.attributes(path));
         switch (folder.type()) {
             case FILE, LINK, SPECIAL ->
-                throw new PlanException(Messages.text("ArchiveResource.existsNotDirectory", path));
+                throw new PlanException(Messages.text("ArchiveResource.notDirectory", path));
             default -> {}
         }
         FileState there = folder.exists() ? facts.get(stamp()) : FileState.ABSENT;
@@ -131,7 +131,7 @@ public record ArchiveResource(
         FileState archive = facts.get(FilesSource.digest(compared));
         switch (archive.type()) {
             case LINK ->
-                throw new PlanException(Messages.text("ArchiveResource.linkUseTarget", compared, archive.target()));
+                throw new PlanException(Messages.text("ArchiveResource.isLink", compared, archive.target()));
             case DIRECTORY, SPECIAL -> throw new PlanException(Messages.text("ArchiveResource.notFile", compared));
             default -> {}
         }

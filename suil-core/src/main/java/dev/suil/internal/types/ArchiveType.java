@@ -54,11 +54,11 @@ record ArchiveType(
     ArchiveType {
         path = Check.pathBelowRoot(path);
         if (url.isPresent() == source.isPresent()) {
-            throw new BadResource(Messages.text("ArchiveType.archiveNeedsUrlSource"));
+            throw new BadResource(Messages.text("ArchiveType.missingSource"));
         } else if (strip.orElse(0L) < 0 || strip.orElse(0L) > 99) {
-            throw new BadResource(Messages.text("ArchiveType.stripTakesNumber"));
+            throw new BadResource(Messages.text("ArchiveType.invalidStrip"));
         } else if (mode.isPresent() && !mode.get().text().matches("0[0-7]{3}")) {
-            throw new BadResource(Messages.text("ArchiveType.modeTakesThreeDigits"));
+            throw new BadResource(Messages.text("ArchiveType.invalidMode"));
         }
     }
 
@@ -80,7 +80,7 @@ record ArchiveType(
     private static List<String> names(String field, Optional<List<String>> names) {
         List<String> paths = Check.noNul(names.orElse(List.of()));
         if (!paths.stream().allMatch(name -> name.matches("[^/].*"))) {
-            throw new BadResource(Messages.text("ArchiveType.takesPathsBelowDirectory", field));
+            throw new BadResource(Messages.text("ArchiveType.invalidPath", field));
         }
         return paths.stream().map(name -> name.replaceFirst("/+$", "")).toList();
     }
@@ -89,7 +89,7 @@ record ArchiveType(
         String is = bytes == null ? "" : "sha256:" + bytes.sha256();
         String wanted = Fetched.checksum(checksum).orElse(is);
         if (wanted.startsWith("sha256:") && !wanted.equals(is)) {
-            throw new BadResource(Messages.text("ArchiveType.fileAnotherChecksum", is));
+            throw new BadResource(Messages.text("ArchiveType.checksumMismatch", is));
         }
         return wanted;
     }
@@ -98,7 +98,7 @@ record ArchiveType(
         if (format.isPresent()) {
             return format.filter(FORMATS::contains)
                     .orElseThrow(() ->
-                            new BadResource(Messages.text("ArchiveType.formatTakesOne", String.join(", ", FORMATS))));
+                            new BadResource(Messages.text("ArchiveType.invalidFormat", String.join(", ", FORMATS))));
         }
         String plain = name.replaceFirst("[?#].*", "")
                 .replaceFirst("[.]tgz$", ".tar.gz")
@@ -108,6 +108,6 @@ record ArchiveType(
                 .filter(known -> plain.endsWith("." + known))
                 .findFirst()
                 .orElseThrow(() ->
-                        new BadResource(Messages.text("ArchiveType.fileNameNotShow", String.join(", ", FORMATS))));
+                        new BadResource(Messages.text("ArchiveType.unknownFormat", String.join(", ", FORMATS))));
     }
 }

@@ -44,7 +44,7 @@ record AuthorizedKeyType(
         if (exact) {
             return List.of(new AuthorizedKeyResource(file, keys, true, false));
         } else if (keys.isEmpty()) {
-            throw new BadResource(Messages.text("AuthorizedKeyType.authorizedKeyNeedsKey"));
+            throw new BadResource(Messages.text("AuthorizedKeyType.missingKey"));
         }
         return keys.stream()
                 .<Resource>map(one -> new AuthorizedKeyResource(file, List.of(one), false, absent))
@@ -54,7 +54,7 @@ record AuthorizedKeyType(
     private String path(String pattern) {
         String path = Check.pathBelowRoot(pattern.replace("%u", user));
         if (path.contains("%")) {
-            throw new BadResource(Messages.text("AuthorizedKeyType.pathCanHaveU"));
+            throw new BadResource(Messages.text("AuthorizedKeyType.invalidPlaceholder"));
         }
         return path;
     }

@@ -36,12 +36,12 @@ record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, boolean 
 
     BlockEdit {
         if (!marker.contains(MARK) || marker.chars().anyMatch(c -> c == '\n' || c == '\r' || c == 0)) {
-            throw new BadResource(Messages.text("BlockEdit.markerMustOneLine"));
+            throw new BadResource(Messages.text("BlockEdit.invalidMarker"));
         }
         if (content != null) {
             TextLines lines = TextLines.of(content);
             if (lines.count(line(marker, "BEGIN")::equals) > 0 || lines.count(line(marker, "END")::equals) > 0) {
-                throw new BadResource(Messages.text("BlockEdit.contentContainsMarkerChoose"));
+                throw new BadResource(Messages.text("BlockEdit.markerInContent"));
             }
         }
     }
@@ -58,7 +58,7 @@ record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, boolean 
         int to = old.last(end::equals);
         if (old.count(begin::equals) > 1 || old.count(end::equals) > 1 || from < 0 != to < 0 || to < from) {
             throw new PlanException(Messages.text(
-                    "BlockEdit.eachMarkerMustFile", marker.replace(MARK, "BEGIN"), marker.replace(MARK, "END")));
+                    "BlockEdit.misplacedMarkers", marker.replace(MARK, "BEGIN"), marker.replace(MARK, "END")));
         }
         if (content == null) {
             return from < 0 ? old : old.replace(from, to + 1, List.of());

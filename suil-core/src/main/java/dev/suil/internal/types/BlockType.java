@@ -37,7 +37,7 @@ record BlockType(
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
         Bytes bytes = content.bytes(files).orElse(null);
         if (bytes == null && !absent) {
-            throw new BadResource(Messages.text("BlockType.blockNeedsContentTemplate"));
+            throw new BadResource(Messages.text("BlockType.missingContent"));
         }
         return List.of(new BlockResource(
                 edit.file(path),

@@ -39,7 +39,7 @@ public record CertificateCheck(String path, long days) implements Resource {
         return List.of(new Need(
                 reads(),
                 facts -> facts.get(fact()).days() >= days,
-                Messages.text("CertificateCheck.mustValidMoreDays", days),
+                Messages.text("CertificateCheck.requiredValidity", days),
                 changed ->
                         changed.key() instanceof FileKey file && file.path().equals(path) || Needs.bringsFiles(changed),
                 facts -> found(facts.get(fact()))));
@@ -55,7 +55,7 @@ public record CertificateCheck(String path, long days) implements Resource {
         String expires = is.expires().isEmpty() ? null : is.expires();
         String script = valid
                 ? ":\n"
-                : "echo " + Sh.quote(Messages.text("CertificateCheck.mustValidMoreDays", days) + found(is))
+                : "echo " + Sh.quote(Messages.text("CertificateCheck.requiredValidity", days) + found(is))
                         + " >&2\nexit 1\n";
         return new Plan(
                 valid
@@ -68,7 +68,7 @@ public record CertificateCheck(String path, long days) implements Resource {
 
     private static String found(Certificate is) {
         return is.expires().isEmpty()
-                ? Messages.text("CertificateCheck.butThereNoCertificate")
+                ? Messages.text("CertificateCheck.butMissing")
                 : is.days() < 0
                         ? Messages.text("CertificateCheck.butExpired", is.expires())
                         : Messages.text("CertificateCheck.butExpires", is.expires());

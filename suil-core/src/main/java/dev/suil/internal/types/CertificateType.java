@@ -45,13 +45,13 @@ record CertificateType(
         boolean makes =
                 key.isPresent() || validDays.isPresent() || owner.isPresent() || group.isPresent() || mode.isPresent();
         if (selfSigned.isEmpty() && makes) {
-            throw new BadResource(Messages.text("CertificateType.keyValidDaysOwner"));
+            throw new BadResource(Messages.text("CertificateType.onlySelfSigned"));
         } else if (selfSigned.isPresent() && key.orElse(path).equals(path)) {
-            throw new BadResource(Messages.text("CertificateType.selfSignedCertificateNeeds"));
+            throw new BadResource(Messages.text("CertificateType.missingKey"));
         } else if (days.orElse(30L) < 0 || validDays.orElse(365L) > 36_500) {
-            throw new BadResource(Messages.text("CertificateType.daysValidDaysTake"));
+            throw new BadResource(Messages.text("CertificateType.invalidDays"));
         } else if (selfSigned.isPresent() && validDays.orElse(365L) <= days.orElse(30L)) {
-            throw new BadResource(Messages.text("CertificateType.validDaysMustMore"));
+            throw new BadResource(Messages.text("CertificateType.validityTooShort"));
         }
     }
 
@@ -77,7 +77,7 @@ record CertificateType(
     private static String name(String text) {
         return Check.address(text).map(InetAddress::getHostAddress).orElseGet(() -> {
             if (!text.matches("([*][.])?[A-Za-z0-9_-]+([.][A-Za-z0-9_-]+)*")) {
-                throw new BadResource(Messages.text("CertificateType.selfSignedTakesNames", text));
+                throw new BadResource(Messages.text("CertificateType.invalidName", text));
             }
             return text.toLowerCase(Locale.ROOT);
         });

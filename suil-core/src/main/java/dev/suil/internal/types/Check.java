@@ -30,15 +30,15 @@ final class Check {
     /** Checks an absolute path. Each path has only one valid form, without empty, {@code .} or {@code ..} parts. */
     static String path(String path) {
         if (!path.startsWith("/")) {
-            throw new BadResource(Messages.text("Check.notAbsolutePathMust", path));
+            throw new BadResource(Messages.text("Check.relativePath", path));
         }
         if (path.contains("//")) {
-            throw new BadResource(Messages.text("Check.emptyPartCheckValues", path));
+            throw new BadResource(Messages.text("Check.emptyPart", path));
         }
         String plain = path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
         for (String part : plain.split("/")) {
             if (part.equals("..") || part.equals(".")) {
-                throw new BadResource(Messages.text("Check.mustWrittenWithoutParts", path));
+                throw new BadResource(Messages.text("Check.dotsInPath", path));
             }
         }
         noNul(List.of(plain));
@@ -48,7 +48,7 @@ final class Check {
     /** Fails if a host needs {@code path}: system folders and a few files must not be removed. */
     static void removable(String path) {
         if (SYSTEM.matcher(path).matches()) {
-            throw new BadResource(Messages.text("Check.belongsSystemSuilNot", path));
+            throw new BadResource(Messages.text("Check.systemPath", path));
         }
     }
 
@@ -62,7 +62,7 @@ final class Check {
     static String pathBelowRoot(String path) {
         String checked = path(path);
         if (checked.equals("/")) {
-            throw new BadResource(Messages.text("Check.itselfCannotManaged"));
+            throw new BadResource(Messages.text("Check.rootPath"));
         }
         return checked;
     }
@@ -70,7 +70,7 @@ final class Check {
     /** Checks the name or number of a user or group. */
     static String account(String what, String name) {
         if (!name.matches("[A-Za-z0-9_][A-Za-z0-9_.@\\\\-]{0,255}\\$?")) {
-            throw new BadResource(Messages.text("Check.cannotName", name, what));
+            throw new BadResource(Messages.text("Check.invalidName", name, what));
         }
         return name;
     }
@@ -78,7 +78,7 @@ final class Check {
     /** Checks the name for a new user or group. */
     static String newAccount(String what, String name) {
         if (!name.matches("[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?")) {
-            throw new BadResource(Messages.text("Check.cannotName", name, what));
+            throw new BadResource(Messages.text("Check.invalidName", name, what));
         }
         return name;
     }
@@ -86,7 +86,7 @@ final class Check {
     /** Checks a user or group ID. */
     static Long id(String field, long number) {
         if (number < 0 || number >= 0xFFFF_FFFFL) {
-            throw new BadResource(Messages.text("Check.mustNumber", field));
+            throw new BadResource(Messages.text("Check.invalidId", field));
         }
         return number;
     }
@@ -99,7 +99,7 @@ final class Check {
     /** Checks a field of {@code /etc/passwd}: a colon or a line break would end the field. */
     static String passwdText(String field, String text) {
         if (text.chars().anyMatch(c -> c == ':' || c < ' ' || c == 0x7f)) {
-            throw new BadResource(Messages.text("Check.cannotHoldColonControl", field));
+            throw new BadResource(Messages.text("Check.forbiddenCharacter", field));
         }
         return text;
     }
@@ -117,7 +117,7 @@ final class Check {
     static void family(String what, NodeContext node, String... supported) {
         if (!List.of(supported).contains(node.os().family())) {
             throw new BadResource(Messages.text(
-                    "Check.familyCannotManagedThose", what, node.os().family(), String.join(", ", supported)));
+                    "Check.unsupportedFamily", what, node.os().family(), String.join(", ", supported)));
         }
     }
 
@@ -125,7 +125,7 @@ final class Check {
     static List<String> noNul(List<String> texts) {
         for (String text : texts) {
             if (text.indexOf('\0') >= 0) {
-                throw new BadResource(Messages.text("Check.nulCannotPartPath"));
+                throw new BadResource(Messages.text("Check.containsNul"));
             }
         }
         return texts;

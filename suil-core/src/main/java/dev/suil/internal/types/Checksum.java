@@ -49,7 +49,7 @@ record Checksum(String algorithm, String value) {
         if (DIGITS.containsKey(algorithm) && value.matches("(https?|ftp)://[!-~]+")) {
             return new Checksum(algorithm, value);
         } else if (!value.matches("[0-9a-fA-F]{" + DIGITS.getOrDefault(algorithm, 0) + "}") || value.isEmpty()) {
-            throw new BadResource(Messages.text("Checksum.checksumTakesShaHex"));
+            throw new BadResource(Messages.text("Checksum.invalid"));
         }
         return new Checksum(algorithm, value.toLowerCase(Locale.ROOT));
     }
@@ -67,7 +67,7 @@ record Checksum(String algorithm, String value) {
 
     /** The error message for a file whose digest cannot be read from the list. */
     String notListed(String url) {
-        return Messages.text("Checksum.cannotReadNo", value, algorithm, name(url));
+        return Messages.text("Checksum.digestNotFound", value, algorithm, name(url));
     }
 
     private static String name(String url) {

@@ -56,10 +56,10 @@ public record CommandResource(
             @Nullable Bytes triggers) {
         public When {
             if (creates == null && unless == null && onlyIf == null && triggers == null) {
-                throw new ResourceType.BadResource(Messages.text("CommandResource.commandNeedsCreatesUnless"));
+                throw new ResourceType.BadResource(Messages.text("CommandResource.missingGuard"));
             }
             if (unless != null && unless.equals(onlyIf)) {
-                throw new ResourceType.BadResource(Messages.text("CommandResource.unlessOnlyIfSame"));
+                throw new ResourceType.BadResource(Messages.text("CommandResource.identicalGuards"));
             }
         }
 

@@ -57,11 +57,11 @@ public record CommandRun(
         Map<String, Bytes> environment = new LinkedHashMap<>();
         variables.forEach((name, value) -> {
             if (!name.matches("[A-Za-z_][A-Za-z0-9_]*")) {
-                throw new BadResource(Messages.text("CommandRun.environmentTakesNamesValues"));
+                throw new BadResource(Messages.text("CommandRun.invalidEnvironment"));
             }
             Check.noNul(List.of(value));
             if (value.getBytes(StandardCharsets.UTF_8).length > LONGEST_VALUE) {
-                throw new BadResource(Messages.text("CommandRun.variableCanHaveMost", name, LONGEST_VALUE));
+                throw new BadResource(Messages.text("CommandRun.variableTooLong", name, LONGEST_VALUE));
             }
             environment.put(name, Bytes.of(value));
         });

@@ -54,7 +54,7 @@ record CommandType(
 
     CommandType {
         if (timeout.orElse(1L) < 1) {
-            throw new BadResource(Messages.text("CommandType.timeoutMustLeastSecond"));
+            throw new BadResource(Messages.text("CommandType.invalidTimeout"));
         }
     }
 

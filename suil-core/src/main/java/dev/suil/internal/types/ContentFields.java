@@ -20,7 +20,7 @@ record ContentFields(
 
     ContentFields {
         if (Stream.of(content, template, source).filter(Optional::isPresent).count() > 1) {
-            throw new BadResource(Messages.text("ContentFields.useOnlyOneContent"));
+            throw new BadResource(Messages.text("ContentFields.conflictingSources"));
         }
     }
 

@@ -34,7 +34,7 @@ final class CronSchedule {
         }
         String[] fields = schedule.split("[ \\t]+", -1);
         if (fields.length != FIELDS.size()) {
-            throw new BadResource(Messages.text("CronSchedule.notValidScheduleUse", schedule));
+            throw new BadResource(Messages.text("CronSchedule.invalid", schedule));
         }
         for (int i = 0; i < fields.length; i++) {
             FIELDS.get(i).check(fields[i]);
@@ -54,7 +54,7 @@ final class CronSchedule {
                 boolean good = range[0].equals("*") || from >= first && from <= to && to <= last;
                 if (!good || range.length == 2 && !range[1].matches("[1-9][0-9]{0,2}")) {
                     throw new BadResource(
-                            Messages.text("CronSchedule.cannotScheduleTakesSuch", text, name, first, last));
+                            Messages.text("CronSchedule.invalidField", text, name, first, last));
                 }
             }
         }

@@ -41,7 +41,7 @@ record CronType(
 
     CronType {
         if (!name.matches("[A-Za-z0-9_][A-Za-z0-9_-]*")) {
-            throw new BadResource(Messages.text("CronType.cannotNameJobCron", name));
+            throw new BadResource(Messages.text("CronType.invalidName", name));
         }
     }
 
@@ -54,12 +54,12 @@ record CronType(
     private String text() {
         String line = command.orElseThrow(() -> new BadResource(Messages.text("CronType.jobNeedsCommand")));
         if (line.chars().anyMatch(c -> c == '\n' || c == '\0')) {
-            throw new BadResource(Messages.text("CronType.commandMustOneLine"));
+            throw new BadResource(Messages.text("CronType.multilineCommand"));
         }
         StringBuilder text = new StringBuilder("# managed by suil\n");
         environment.orElse(Map.of()).forEach((variable, value) -> {
             if (!(variable + "=" + value).matches("[A-Za-z_][A-Za-z0-9_]*=.*")) {
-                throw new BadResource(Messages.text("CronType.environmentTakesLinesName"));
+                throw new BadResource(Messages.text("CronType.invalidEnvironment"));
             }
             text.append(variable).append('=').append(value).append('\n');
         });
@@ -78,7 +78,7 @@ record CronType(
         List<Optional<String>> times = List.of(minute, hour, day, month, weekday);
         boolean anyTime = times.stream().anyMatch(Optional::isPresent);
         if (schedule.isPresent() && anyTime) {
-            throw new BadResource(Messages.text("CronType.useScheduleMinuteHour"));
+            throw new BadResource(Messages.text("CronType.conflictingSchedules"));
         } else if (schedule.isEmpty() && !anyTime) {
             throw new BadResource(Messages.text("CronType.jobNeedsSchedule"));
         }

@@ -58,7 +58,7 @@ final class DatabaseEdit {
      */
     static void checkName(String what, String name, int bytes) {
         if (name.getBytes(StandardCharsets.UTF_8).length > bytes || name.chars().anyMatch(Character::isISOControl)) {
-            throw new BadResource(Messages.text("DatabaseEdit.cannotNameCanHave", name, what, bytes));
+            throw new BadResource(Messages.text("DatabaseEdit.invalidName", name, what, bytes));
         }
     }
 
@@ -67,7 +67,7 @@ final class DatabaseEdit {
         return new Need(
                 Set.of(fact),
                 facts -> facts.get(fact).server() == Server.ANSWERS,
-                Messages.text("DatabaseEdit.notAnswerSocketInstall", fact.key().server()),
+                Messages.text("DatabaseEdit.serverDown", fact.key().server()),
                 changed -> false);
     }
 
@@ -76,7 +76,7 @@ final class DatabaseEdit {
         return Need.of(
                 fact,
                 entry -> entry.server() != Server.ANSWERS || entry.exists(),
-                Messages.text("DatabaseEdit.notExist", thing));
+                Messages.text("DatabaseEdit.missing", thing));
     }
 
     /**
@@ -131,7 +131,7 @@ final class DatabaseEdit {
     /** The plan that removes a database. */
     Plan remove(DatabaseRemoval removal) {
         if (!removal.removeData() && !before.all("table").isEmpty()) {
-            throw new PlanException(Messages.text("DatabaseEdit.databaseTablesSuchRemove", before.get("table")));
+            throw new PlanException(Messages.text("DatabaseEdit.notEmpty", before.get("table")));
         }
         return remove("DROP DATABASE IF EXISTS " + fact.key().server().identifier(name) + ";");
     }

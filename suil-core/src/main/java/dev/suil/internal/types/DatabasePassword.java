@@ -46,7 +46,7 @@ final class DatabasePassword {
         String text = text(password);
         if (!Normalizer.isNormalized(text, Normalizer.Form.NFKC)
                 || CHANGEABLE.matcher(text).find()) {
-            throw new BadResource(Messages.text("DatabasePassword.passwordCharacterClientsPostgresql"));
+            throw new BadResource(Messages.text("DatabasePassword.unsafeCharacter"));
         }
     }
 

@@ -26,7 +26,7 @@ public record DatabaseRemoval(
 
     void check(String name) {
         if (absent && SYSTEM.contains(name)) {
-            throw new BadResource(Messages.text("DatabaseRemoval.serverItselfNeedsDatabase", name));
+            throw new BadResource(Messages.text("DatabaseRemoval.systemDatabase", name));
         }
     }
 }

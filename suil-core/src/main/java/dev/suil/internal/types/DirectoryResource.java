@@ -117,7 +117,7 @@ public record DirectoryResource(
         FileState state = facts.get(FilesSource.attributes(path));
         switch (state.type()) {
             case FILE, LINK, SPECIAL ->
-                throw new PlanException(Messages.text("ArchiveResource.existsNotDirectory", path));
+                throw new PlanException(Messages.text("ArchiveResource.notDirectory", path));
             default -> {}
         }
         return absent ? planAbsent(state, facts, force) : planPresent(state, facts, force);
@@ -145,7 +145,7 @@ public record DirectoryResource(
         Set<String> mounted = MountedBelow.points(path, facts);
         if (!mounted.isEmpty()) {
             throw new PlanException(
-                    Messages.text("DirectoryResource.somethingMountedUnmountBefore", String.join(", ", mounted)));
+                    Messages.text("DirectoryResource.mounted", String.join(", ", mounted)));
         }
         if (recurse) {
             return;
@@ -157,7 +157,7 @@ public record DirectoryResource(
                 .toList();
         if (!left.isEmpty() && is.settled()) {
             throw new PlanException(
-                    Messages.text("DirectoryResource.notEmptyRecurseTrue", path, DirectoryPurge.shown(path, left)));
+                    Messages.text("DirectoryResource.notEmpty", path, DirectoryPurge.shown(path, left)));
         }
     }
 

@@ -51,7 +51,7 @@ record DirectoryType(
     DirectoryType {
         path = Check.pathBelowRoot(path);
         if (recurse && !absent && owner.attributes(mode).equals(Attributes.ANY)) {
-            throw new BadResource(Messages.text("DirectoryType.recurseNeedsOwnerGroup"));
+            throw new BadResource(Messages.text("DirectoryType.recurseAlone"));
         }
     }
 

@@ -69,7 +69,7 @@ public record EditedFile(
         } else if (!is.exists() && !create) {
             boolean adds = !edit.apply(old).equals(old);
             throw new PlanException(Messages.text(
-                    "EditedFile.notExist", path, adds ? Messages.text("EditedFile.createTrueNotSet") : ""));
+                    "EditedFile.missing", path, adds ? Messages.text("EditedFile.createNotSet") : ""));
         }
         Bytes then = edit.apply(old);
         if (is.exists() && then.equals(old)) {
@@ -88,17 +88,17 @@ public record EditedFile(
             return Bytes.of("");
         } else if (is.type() != Type.FILE) {
             throw new PlanException(Messages.text(
-                    "EditedFile.onlyRegularFileCan",
+                    "EditedFile.notRegularFile",
                     path,
                     is.type(),
                     is.type() == Type.LINK ? Messages.text("EditedFile.useTarget", is.target()) : ""));
         } else if (is.content() == null) {
             throw new PlanException(
-                    Messages.text("EditedFile.largerThanKibToo", path, FilesSource.CONTENT_LIMIT / 1024));
+                    Messages.text("EditedFile.tooLarge", path, FilesSource.CONTENT_LIMIT / 1024));
         }
         for (byte b : is.content().toArray()) {
             if (b == 0) {
-                throw new PlanException(Messages.text("EditedFile.containsNulBytesNot", path));
+                throw new PlanException(Messages.text("EditedFile.binary", path));
             }
         }
         return is.content();

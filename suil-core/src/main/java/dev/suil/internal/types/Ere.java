@@ -56,7 +56,7 @@ final class Ere {
 
     private Pattern compile() {
         if (text.chars().anyMatch(c -> c < ' ' && c != '\t')) {
-            throw new BadResource(Messages.text("Ere.matchedAgainstSingleLines", field));
+            throw new BadResource(Messages.text("Ere.controlCharacter", field));
         }
         int depth = 0;
         while (at < text.length()) {
@@ -72,7 +72,7 @@ final class Ere {
                 }
                 case ')' -> {
                     if (--depth < 0) {
-                        throw wrong(Messages.text("Ere.without"));
+                        throw wrong(Messages.text("Ere.unopenedParenthesis"));
                     }
                     plain(")", true);
                 }
@@ -84,7 +84,7 @@ final class Ere {
             }
         }
         if (depth > 0) {
-            throw wrong(Messages.text("Ere.without2"));
+            throw wrong(Messages.text("Ere.unclosedParenthesis"));
         }
         return Pattern.compile(translated.toString(), Pattern.DOTALL);
     }
@@ -96,7 +96,7 @@ final class Ere {
 
     private void escaped() {
         if (at == text.length()) {
-            throw wrong(Messages.text("Ere.ends"));
+            throw wrong(Messages.text("Ere.trailingBackslash"));
         }
         char c = text.charAt(at++);
         if (Character.isLetterOrDigit(c) || c == '<' || c == '>' || c == '`' || c == '\'' || c > '~') {
@@ -107,7 +107,7 @@ final class Ere {
 
     private void repeat(String quantifier) {
         if (!repeatable) {
-            throw wrong(Messages.text("Ere.nothingBeforeRepeat", quantifier));
+            throw wrong(Messages.text("Ere.nothingToRepeat", quantifier));
         }
         plain(quantifier, false);
     }
@@ -116,7 +116,7 @@ final class Ere {
         int end = text.indexOf('}', at);
         String inside = end < 0 ? "" : text.substring(at, end);
         if (!inside.matches("\\d{1,3}(,\\d{0,3})?")) {
-            throw wrong(Messages.text("Ere.notWriteCharacter"));
+            throw wrong(Messages.text("Ere.invalidBrace"));
         }
         at = end + 1;
         repeat("{" + inside + "}");
@@ -149,7 +149,7 @@ final class Ere {
                 set.append(c == '-' && inRange(set) ? "-" : literal(c));
             }
         }
-        throw wrong(Messages.text("Ere.without3"));
+        throw wrong(Messages.text("Ere.unclosedBracket"));
     }
 
     /** True if a {@code -} here is between two members and means a range. Otherwise it is a member. */
@@ -164,7 +164,7 @@ final class Ere {
         String translated = CLASSES.get(name);
         if (translated == null) {
             throw wrong(Messages.text(
-                    "Ere.classNotEveryNode",
+                    "Ere.unportableClass",
                     String.join(", ", CLASSES.keySet().stream().sorted().toList())));
         }
         at = end + 2;
@@ -177,7 +177,7 @@ final class Ere {
     }
 
     private BadResource unknown(char escaped) {
-        return wrong(Messages.text("Ere.whichNotEveryNode", escaped));
+        return wrong(Messages.text("Ere.unportableEscape", escaped));
     }
 
     private BadResource wrong(String what) {

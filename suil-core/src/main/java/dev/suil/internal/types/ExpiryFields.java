@@ -51,7 +51,7 @@ record ExpiryFields(
     String lock(String hash) {
         boolean locked = hash.startsWith("!");
         if (locked && !passwordLock.orElse(true)) {
-            throw new BadResource(Messages.text("ExpiryFields.passwordLockNoNeeds"));
+            throw new BadResource(Messages.text("ExpiryFields.unlockNeedsPassword"));
         }
         return !locked && passwordLock.orElse(false) ? "!" + hash : hash;
     }
@@ -59,7 +59,7 @@ record ExpiryFields(
     private static void put(Map<Days, Long> days, Days field, Optional<String> number) {
         number.ifPresent(text -> {
             if (!text.matches("[0-9]{1,5}|" + NEVER)) {
-                throw new BadResource(Messages.text("ExpiryFields.takesNumberDaysNever", field.key(), text));
+                throw new BadResource(Messages.text("ExpiryFields.invalidDays", field.key(), text));
             }
             days.put(field, text.matches(NEVER) ? -1 : Long.parseLong(text));
         });
@@ -74,6 +74,6 @@ record ExpiryFields(
         } catch (DateTimeException e) {
             // The message below says what is valid.
         }
-        throw new BadResource(Messages.text("ExpiryFields.expiresTakesDateSuch", date));
+        throw new BadResource(Messages.text("ExpiryFields.invalidDate", date));
     }
 }

@@ -43,7 +43,7 @@ record Fetched(String url, String checksum) implements FileContent {
 
     Fetched {
         if (!url.matches("(https?|ftp)://[!-~]+|file:///[!-~]+")) {
-            throw new BadResource(Messages.text("Fetched.urlMustStartHttps"));
+            throw new BadResource(Messages.text("Fetched.invalidUrl"));
         }
     }
 
@@ -52,7 +52,7 @@ record Fetched(String url, String checksum) implements FileContent {
         return url.map(from -> new Fetched(
                 from,
                 checksum(checksum)
-                        .orElseThrow(() -> new BadResource(Messages.text("Fetched.urlNeedsChecksumBecause")))));
+                        .orElseThrow(() -> new BadResource(Messages.text("Fetched.missingChecksum")))));
     }
 
     static Optional<String> checksum(Optional<String> field) {

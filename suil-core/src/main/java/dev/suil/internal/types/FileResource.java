@@ -167,7 +167,7 @@ public record FileResource(
 
     private Plan planAbsent(FileState state, boolean force) {
         if (state.type() == Type.DIRECTORY) {
-            throw new PlanException(Messages.text("FileResource.directoryDirectoryResourceRemoves", path));
+            throw new PlanException(Messages.text("FileResource.cannotRemoveDirectory", path));
         }
         if (!state.exists() && !force) {
             return Plan.nothing();
@@ -229,11 +229,11 @@ public record FileResource(
 
     private void refuse(FileState state, @Nullable FileContent content) {
         if (state.type() == Type.DIRECTORY) {
-            throw new PlanException(Messages.text("FileResource.directoryFileCannotReplace", path));
+            throw new PlanException(Messages.text("FileResource.cannotReplaceDirectory", path));
         } else if (content != null && !existing.keep()) {
             return;
         } else if (state.type() == Type.LINK) {
-            throw new PlanException(Messages.text("FileResource.linkFollowTrueManages", path));
+            throw new PlanException(Messages.text("FileResource.isLink", path));
         } else if (state.type() == Type.SPECIAL) {
             throw new PlanException(Messages.text("Fetched.notRegularFile", path));
         }

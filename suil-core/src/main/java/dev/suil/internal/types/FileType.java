@@ -52,7 +52,7 @@ record FileType(
 
     static void checkValidate(Optional<Command> validate) {
         if (validate.isPresent() && validate.get().words().stream().noneMatch(word -> word.contains("%s"))) {
-            throw new BadResource(Messages.text("FileType.validateMustContainS"));
+            throw new BadResource(Messages.text("FileType.missingPlaceholder"));
         }
     }
 
@@ -67,14 +67,14 @@ record FileType(
                         from -> new Fetched(from, Fetched.checksum(checksum).orElse("")))
                 .orElse(null);
         if (given != null && fetched != null) {
-            throw new BadResource(Messages.text("FileType.useOnlyOneContent"));
+            throw new BadResource(Messages.text("FileType.conflictingSources"));
         } else if (fetched == null && checksum.isPresent()) {
             throw new BadResource(Messages.text("FileType.checksumNeedsUrl"));
         }
         FileContent wanted = given != null ? given : fetched;
         if (wanted == null && (validate.isPresent() || force.isPresent())) {
             throw new BadResource(
-                    Messages.text("FileType.needsContentTemplateSource", validate.isPresent() ? "validate" : "force"));
+                    Messages.text("FileType.missingContent", validate.isPresent() ? "validate" : "force"));
         }
         boolean keep = !force.orElse(true) || fetched != null && fetched.isFetchedOnce();
         return new FileResource(

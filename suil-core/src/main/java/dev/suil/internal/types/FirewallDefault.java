@@ -44,7 +44,7 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
      * Whether the kernel has the rules that the unit last loaded. The unit's digest of them does not survive a restart.
      */
     private static final Fact<CommandCheck, Boolean> LOADED = CommandChecks.holds(
-            Messages.text("FirewallDefault.rulesFirewallLoaded"),
+            Messages.text("FirewallDefault.rulesLoaded"),
             "[ \"$(nft -s list table inet suil | sha256sum)\" = \"$(cat /run/suil-firewall)\" ]");
 
     private static final String RULES = """

@@ -55,7 +55,7 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
                 : List.of(Need.of(
                         FilesSource.attributes(FirewallDefault.TABLE),
                         table -> table.exists(),
-                        Messages.text("FirewallRules.everyoneCanUseThese")));
+                        Messages.text("FirewallRules.noDefaultPolicy")));
     }
 
     @Override

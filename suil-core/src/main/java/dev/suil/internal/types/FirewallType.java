@@ -46,15 +46,15 @@ record FirewallType(
     FirewallType {
         boolean accepts = ports.isPresent() || protocol.isPresent() || from.isPresent();
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9_-]*")) {
-            throw new BadResource(Messages.text("FirewallType.cannotNameFirewallItem", name));
+            throw new BadResource(Messages.text("FirewallType.invalidName", name));
         } else if (name.equals(DEFAULT) && accepts) {
-            throw new BadResource(Messages.text("FirewallType.itemDefaultTakesOnly"));
+            throw new BadResource(Messages.text("FirewallType.onlyPolicy"));
         } else if (name.equals(DEFAULT) && !absent && !policy.orElse("").matches("drop|reject")) {
-            throw new BadResource(Messages.text("FirewallType.itemDefaultNeedsPolicy"));
+            throw new BadResource(Messages.text("FirewallType.missingPolicy"));
         } else if (!name.equals(DEFAULT) && policy.isPresent()) {
-            throw new BadResource(Messages.text("FirewallType.policyOnlyItemFirewall"));
+            throw new BadResource(Messages.text("FirewallType.misplacedPolicy"));
         } else if (!name.equals(DEFAULT) && !absent && ports.isEmpty() && from.isEmpty()) {
-            throw new BadResource(Messages.text("FirewallType.firewallItemNeedsPorts"));
+            throw new BadResource(Messages.text("FirewallType.emptyRule"));
         } else if (ports.isEmpty() && protocol.isPresent()) {
             throw new BadResource(Messages.text("FirewallType.protocolNeedsPorts"));
         }
@@ -65,7 +65,7 @@ record FirewallType(
         if (!name.equals(DEFAULT)) {
             return List.of(new FirewallRules(name, absent ? null : Bytes.of(rules()), from.isPresent(), false));
         } else if (!absent && !HostFacts.init(node).equals("systemd")) {
-            throw new BadResource(Messages.text("FirewallType.firewallNeedsSystemdWhich"));
+            throw new BadResource(Messages.text("FirewallType.needsSystemd"));
         }
         return List.of(new FirewallDefault(absent ? null : policy.orElseThrow()));
     }
@@ -81,7 +81,7 @@ record FirewallType(
             }
             for (String one : ports.isEmpty() ? List.<String>of() : protocol.orElse(List.of("tcp"))) {
                 if (!one.matches("tcp|udp")) {
-                    throw new BadResource(Messages.text("FirewallType.protocolTakesTcpUdp", one));
+                    throw new BadResource(Messages.text("FirewallType.invalidProtocol", one));
                 }
                 rules.append(source)
                         .append(one)
@@ -97,7 +97,7 @@ record FirewallType(
         boolean six = text.contains(":");
         boolean valid = IpLiteral.is(text, six ? Ip.V6 : Ip.V4) && !text.contains("%");
         if (!valid) {
-            throw new BadResource(Messages.text("FirewallType.takesAddressesNetworksSuch", text));
+            throw new BadResource(Messages.text("FirewallType.invalidAddress", text));
         }
         return (six ? "ip6" : "ip") + " saddr " + text + " ";
     }
@@ -110,7 +110,7 @@ record FirewallType(
             int first = ports.matches() ? Integer.parseInt(ports.group(1)) : 0;
             int last = first > 0 && ports.group(2) != null ? Integer.parseInt(ports.group(2)) : first;
             if (first < 1 || last < first || last > 0xFFFF) {
-                throw new BadResource(Messages.text("FirewallType.portsTakesNumbersRanges", text));
+                throw new BadResource(Messages.text("FirewallType.invalidPorts", text));
             }
             open.set(first, last + 1);
         }

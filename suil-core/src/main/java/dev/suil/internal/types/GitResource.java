@@ -98,7 +98,7 @@ public record GitResource(
         }
         if (!force) {
             needs.add(Need.of(
-                    fact(), is -> byHand(is).isEmpty(), Messages.text("GitResource.filesWereChangedHand", path)));
+                    fact(), is -> byHand(is).isEmpty(), Messages.text("GitResource.localChanges", path)));
         }
         return needs;
     }

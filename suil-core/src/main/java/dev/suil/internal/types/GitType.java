@@ -48,7 +48,7 @@ record GitType(
     GitType {
         path = Check.pathBelowRoot(path);
         if (depth.orElse(1L) < 1) {
-            throw new BadResource(Messages.text("GitType.depthMustLeast"));
+            throw new BadResource(Messages.text("GitType.invalidDepth"));
         }
     }
 
@@ -57,13 +57,13 @@ record GitType(
         if (absent) {
             return List.of(new GitResource(path, "", "HEAD", false, false));
         }
-        String url = repository.orElseThrow(() -> new BadResource(Messages.text("GitType.gitTreeNeedsRepository")));
+        String url = repository.orElseThrow(() -> new BadResource(Messages.text("GitType.missingRepository")));
         if (url.startsWith("-") || !url.matches("[!-~]+") || url.startsWith("ext::")) {
-            throw new BadResource(Messages.text("GitType.repositoryMustUrlGit"));
+            throw new BadResource(Messages.text("GitType.invalidUrl"));
         }
         String wanted = version.orElse("HEAD");
         if (!wanted.matches("[A-Za-z0-9_][A-Za-z0-9_./+@-]*") || wanted.contains("..") || wanted.contains("@{")) {
-            throw new BadResource(Messages.text("GitType.cannotBranchTagCommit", wanted));
+            throw new BadResource(Messages.text("GitType.invalidRevision", wanted));
         }
         GitResource.Fetch fetch = new GitResource.Fetch(
                 depth.orElse(0L),

@@ -97,7 +97,7 @@ public record GroupResource(
                 facts -> facts.get(LocalUsers.ALL).stream()
                         .noneMatch(user ->
                                 Objects.equals(user.get("gid"), facts.get(group).gid())),
-                Messages.text("GroupResource.primaryGroupUser"),
+                Messages.text("GroupResource.primaryGroup"),
                 changed -> changed.key() instanceof UserKey);
     }
 

@@ -25,7 +25,7 @@ public record HostnameResource(@Description(single = true) String hostname) impl
     public HostnameResource {
         if (!hostname.matches("[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*")
                 || hostname.length() > 64) {
-            throw new BadResource(Messages.text("HostnameResource.cannotHostnameLettersDigits", hostname));
+            throw new BadResource(Messages.text("HostnameResource.invalidName", hostname));
         }
     }
 

@@ -50,11 +50,11 @@ record HttpType(
 
     HttpType {
         if (!url.matches("https?://[!-~]+")) {
-            throw new BadResource(Messages.text("HttpType.notWebAddressMust", url));
+            throw new BadResource(Messages.text("HttpType.invalidUrl", url));
         }
         for (String one : status.orElse(List.of())) {
             if (!one.matches("[1-5][0-9]{2}")) {
-                throw new BadResource(Messages.text("HttpType.statusTakesNumbersSuch", one));
+                throw new BadResource(Messages.text("HttpType.invalidStatus", one));
             }
         }
         contains.ifPresent(text -> Check.noNul(List.of(text)));

@@ -18,7 +18,7 @@ record IndexFields(
 
     IndexFields {
         if (cacheValidTime.orElse(0L) < 0) {
-            throw new BadResource(Messages.text("IndexFields.cacheValidTimeTakes"));
+            throw new BadResource(Messages.text("IndexFields.invalidCacheTime"));
         }
     }
 

@@ -96,9 +96,9 @@ public record KeyFile(String user, String path) {
     private Plan planInHome(Function<List<String>, KeysEdit> wanted, Facts facts, boolean force) {
         SshFiles.Content is = facts.get(inHome());
         if (is.link()) {
-            throw new PlanException(Messages.text("KeyFile.folderLinkSuilNot", shown()));
+            throw new PlanException(Messages.text("KeyFile.isLink", shown()));
         } else if (is.bytes().size() > SshFiles.LIMIT) {
-            throw new PlanException(Messages.text("EditedFile.largerThanKibToo", shown(), SshFiles.LIMIT / 1024));
+            throw new PlanException(Messages.text("EditedFile.tooLarge", shown(), SshFiles.LIMIT / 1024));
         }
         KeysEdit edit = edit(wanted, is.bytes());
         if (edit.removes() && !facts.get(UsersSource.of(user, false)).exists()) {

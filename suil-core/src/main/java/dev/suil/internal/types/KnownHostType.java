@@ -37,10 +37,10 @@ record KnownHostType(
 
     KnownHostType {
         if (!host.matches("[A-Za-z0-9*?:][A-Za-z0-9*?:._%-]*")) {
-            throw new BadResource(Messages.text("KnownHostType.notNameAddressOne", host));
+            throw new BadResource(Messages.text("KnownHostType.invalidHost", host));
         }
         port.filter(number -> number < 1 || number > LAST_PORT).ifPresent(number -> {
-            throw new BadResource(Messages.text("KnownHostType.portMustNumber", LAST_PORT));
+            throw new BadResource(Messages.text("KnownHostType.invalidPort", LAST_PORT));
         });
         user.ifPresent(name -> Check.account(Messages.text("Check.user"), name));
     }
@@ -69,7 +69,7 @@ record KnownHostType(
             throw new BadResource(Messages.text("KnownHostType.knownHostNeedsKey"));
         } else if (own.isEmpty()) {
             throw new BadResource(
-                    Messages.text("KnownHostType.noKeyButAdd", name, all.get(0).before()));
+                    Messages.text("KnownHostType.hostMismatch", name, all.get(0).before()));
         }
         return own;
     }

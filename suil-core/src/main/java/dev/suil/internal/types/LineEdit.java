@@ -47,9 +47,9 @@ record LineEdit(@Nullable String text, @Nullable String match, Search search, An
         Predicate<String> matching = match == null ? line -> true : search.matching(match);
         if (text == null && (match == null || !absent)) {
             throw new BadResource(
-                    Messages.text("LineEdit.lineNeedsText", absent ? Messages.text("LineEdit.matchSearchString") : ""));
+                    Messages.text("LineEdit.lineNeedsText", absent ? Messages.text("LineEdit.orMatchFields") : ""));
         } else if (text != null && match != null && absent) {
-            throw new BadResource(Messages.text("LineEdit.useTextRemoveLines", search.field()));
+            throw new BadResource(Messages.text("LineEdit.ambiguousRemoval", search.field()));
         } else if (text != null && !matching.test(TextLines.bytesOf(checked("text", text)))) {
             throw new BadResource(Messages.text("LineEdit.mustAlsoMatchText", search.field()));
         }
@@ -58,7 +58,7 @@ record LineEdit(@Nullable String text, @Nullable String match, Search search, An
     /** Checks a field that takes a line, or a part of one. */
     static String checked(String field, String text) {
         if (text.chars().anyMatch(c -> c == '\n' || c == '\r' || c == 0)) {
-            throw new BadResource(Messages.text("LineEdit.mustOneLineUse", field));
+            throw new BadResource(Messages.text("LineEdit.multiline", field));
         }
         return text;
     }

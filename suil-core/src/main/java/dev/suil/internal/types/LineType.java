@@ -40,7 +40,7 @@ record LineType(
     @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
         if (match.isPresent() && searchString.isPresent()) {
-            throw new BadResource(Messages.text("LineType.useMatchSearchString"));
+            throw new BadResource(Messages.text("LineType.conflictingMatchers"));
         }
         return List.of(new LineResource(edit.file(path), backrefs ? rewrite() : set()));
     }
@@ -53,7 +53,7 @@ record LineType(
 
     private FileEdit rewrite() {
         if (match.isEmpty() || text.isEmpty()) {
-            throw new BadResource(Messages.text("LineType.backrefsNeedsMatchText"));
+            throw new BadResource(Messages.text("LineType.incompleteBackrefs"));
         } else if (edit.create() || !edit.anchor().equals(Anchor.END)) {
             throw new BadResource(Messages.text("LineType.backrefsAddsNoLine"));
         }

@@ -111,9 +111,9 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
         if (other && target == null) {
             throw new PlanException(Messages.text("LinkResource.notLink", path));
         } else if (state.type() == Type.DIRECTORY) {
-            throw new PlanException(Messages.text("LinkResource.directoryLinkCannotReplace", path));
+            throw new PlanException(Messages.text("LinkResource.cannotReplaceDirectory", path));
         } else if (other && !force) {
-            throw new PlanException(Messages.text("LinkResource.existsNotLinkForce", path));
+            throw new PlanException(Messages.text("LinkResource.needsForce", path));
         }
     }
 

@@ -28,7 +28,7 @@ record LinkType(
         path = Check.pathBelowRoot(path);
         Check.noNul(target.stream().toList());
         if (target.isEmpty() && !absent) {
-            throw new BadResource(Messages.text("LinkType.linkNeedsTargetAbsent"));
+            throw new BadResource(Messages.text("LinkType.missingTarget"));
         }
     }
 

@@ -110,13 +110,13 @@ enum ListedPackages implements PackageManager {
             case ZYPPER -> name + "=" + exact(version);
             case APK ->
                 version.endsWith("*") ? name + "~" + version.substring(0, version.length() - 1) : name + "=" + version;
-            case PACMAN -> throw new BadResource(Messages.text("ListedPackages.pacmanOneVersionEach"));
+            case PACMAN -> throw new BadResource(Messages.text("ListedPackages.pacmanVersion"));
         };
     }
 
     private static String exact(String version) {
         if (version.endsWith("*")) {
-            throw new BadResource(Messages.text("ListedPackages.zypperTakesWholeVersion"));
+            throw new BadResource(Messages.text("ListedPackages.zypperWildcard"));
         }
         return version;
     }

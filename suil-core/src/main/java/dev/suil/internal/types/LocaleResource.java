@@ -57,9 +57,9 @@ public record LocaleResource(
 
     public LocaleResource {
         if (!locale.equals(BUILT_IN) && !locale.matches("[a-z]{2,3}_[A-Z]{2}\\.[A-Za-z0-9-]+(@[a-z]+)?")) {
-            throw new BadResource(Messages.text("LocaleResource.cannotNameLocaleUse", locale));
+            throw new BadResource(Messages.text("LocaleResource.invalidName", locale));
         } else if (absent && default_) {
-            throw new BadResource(Messages.text("LocaleResource.absentLocaleCannotDefault"));
+            throw new BadResource(Messages.text("LocaleResource.absentDefault"));
         }
         locale = locale.replaceFirst("(?i)[.]utf-?8", ".UTF-8");
     }
@@ -101,11 +101,11 @@ public record LocaleResource(
         String language = Sh.quote(sources + "locales/" + locale.substring(0, dot));
         return List.of(Need.of(
                 CommandChecks.holds(
-                        Messages.text("LocaleResource.localeCanMade", locale),
+                        Messages.text("LocaleResource.available", locale),
                         "[ ! -d " + sources + "locales ] || { [ -e " + language + " ] && ls " + sources + "charmaps/"
                                 + Sh.quote(set) + "*; }"),
                 known -> known,
-                Messages.text("LocaleResource.nodeKnowsNoLocale", locale)));
+                Messages.text("LocaleResource.unsupported", locale)));
     }
 
     @Override
@@ -133,7 +133,7 @@ public record LocaleResource(
         if (!list.exists() && (absent || usable)) {
             return;
         } else if (!list.exists()) {
-            throw new PlanException(Messages.text("LocaleResource.notExistInstallPackage", LIST));
+            throw new PlanException(Messages.text("LocaleResource.missingPackage", LIST));
         }
         parts.add("list", entry());
         Change change = new Change.Attribute("locale", Check.presence(usable), Check.presence(!absent));

@@ -52,7 +52,7 @@ public record MariadbDatabaseType(
 
     private static String word(String field, String given) {
         if (!given.matches("[A-Za-z0-9_]+")) {
-            throw new BadResource(Messages.text("MariadbDatabaseType.takesNameSuchUtf", field, given));
+            throw new BadResource(Messages.text("MariadbDatabaseType.invalidName", field, given));
         }
         return given.toLowerCase(Locale.ROOT);
     }

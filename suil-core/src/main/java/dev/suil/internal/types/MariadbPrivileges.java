@@ -30,9 +30,9 @@ final class MariadbPrivileges {
             Matcher parts = LEVEL.matcher(level);
             if (!parts.matches()
                     || parts.group(1).equals("*") && !parts.group(2).equals("*")) {
-                throw new BadResource(Messages.text("MariadbPrivileges.privilegesNeedsNamesSuch", level));
+                throw new BadResource(Messages.text("MariadbPrivileges.invalidTarget", level));
             } else if (!list.matches("[A-Za-z ]+(,[A-Za-z ]+)*")) {
-                throw new BadResource(Messages.text("MariadbPrivileges.privilegesMustListSuch", level, list));
+                throw new BadResource(Messages.text("MariadbPrivileges.invalidPrivileges", level, list));
             }
             levels.put(
                     MariadbGrants.ON + name(parts.group(1), parts.group(2)),

@@ -60,7 +60,7 @@ public record MariadbUserType(
         password = password.filter(given -> given.size() > 0);
         privileges = privileges.map(MariadbPrivileges::levels);
         if (SYSTEM.contains(name) && (absent || privileges.isPresent())) {
-            throw new BadResource(Messages.text("MariadbUserType.suilServerNeedUser", name));
+            throw new BadResource(Messages.text("MariadbUserType.systemUser", name));
         }
     }
 

@@ -57,7 +57,7 @@ public record MountResource(
 
     public MountResource {
         if (Boolean.FALSE.equals(mounted) && isOfSystem(path)) {
-            throw new BadResource(Messages.text("MountResource.hostNeedsFileSystem", path));
+            throw new BadResource(Messages.text("MountResource.systemMount", path));
         }
     }
 

@@ -43,7 +43,7 @@ record MountType(
 
     MountType {
         if (type.orElse("").equals(SWAP) && (device.isPresent() || !path.startsWith("/"))) {
-            throw new BadResource(Messages.text("MountType.swapUseOnlyPath"));
+            throw new BadResource(Messages.text("MountType.invalidSwap"));
         }
         path = Check.path(path);
     }
@@ -62,7 +62,7 @@ record MountType(
 
     private String entry() {
         if (device.isEmpty() || type.isEmpty()) {
-            throw new BadResource(Messages.text("MountType.mountNeedsDeviceType"));
+            throw new BadResource(Messages.text("MountType.missingDeviceOrType"));
         }
         return entry(device.get(), path, type.get());
     }
@@ -85,7 +85,7 @@ record MountType(
 
     private static String checked(String field, String text) {
         if (text.chars().anyMatch(c -> c < ' ' || c == 0x7f) || text.startsWith("#")) {
-            throw new BadResource(Messages.text("MountType.cannotHoldControlCharacters", field));
+            throw new BadResource(Messages.text("MountType.forbiddenCharacter", field));
         }
         return Mounts.field(text);
     }
@@ -93,7 +93,7 @@ record MountType(
     private static String digit(Optional<Long> number) {
         long digit = number.orElse(0L);
         if (digit < 0 || digit > 9) {
-            throw new BadResource(Messages.text("MountType.dumpPassTakeNumber"));
+            throw new BadResource(Messages.text("MountType.invalidDumpOrPass"));
         }
         return Long.toString(digit);
     }

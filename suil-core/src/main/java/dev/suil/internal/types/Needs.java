@@ -38,7 +38,7 @@ public final class Needs {
 
     /** {@code path} must exist. */
     public static Need exists(String path) {
-        return at(path, state -> true, Messages.text("DatabaseEdit.notExist", path));
+        return at(path, state -> true, Messages.text("DatabaseEdit.missing", path));
     }
 
     /**
@@ -77,7 +77,7 @@ public final class Needs {
                 reads,
                 facts -> above.stream()
                         .noneMatch(folder -> FILES.contains(facts.get(folder).type())),
-                Messages.text("Needs.filePlaceDirectoryAbove", path),
+                Messages.text("Needs.parentIsFile", path),
                 changed -> false);
     }
 
@@ -94,7 +94,7 @@ public final class Needs {
         return Need.of(
                 Accounts.of(Accounts.Kind.USER, name),
                 Accounts.Entry::exists,
-                Messages.text("Needs.userNotExist", name));
+                Messages.text("Needs.missingUser", name));
     }
 
     /** The group must exist; {@code name} is its name or number. */
@@ -102,13 +102,13 @@ public final class Needs {
         return Need.of(
                 Accounts.of(Accounts.Kind.GROUP, name),
                 Accounts.Entry::exists,
-                Messages.text("Needs.groupNotExist", name));
+                Messages.text("Needs.missingGroup", name));
     }
 
     /** The programs that change accounts must be installed. On every OS family they are in one package. */
     static Need accountPrograms() {
         Need need = program("useradd");
-        return new Need(need.reads(), need.isMet(), Messages.text("Needs.useraddNotInstalledInstall"), need.mayBring());
+        return new Need(need.reads(), need.isMet(), Messages.text("Needs.missingUseradd"), need.mayBring());
     }
 
     /** Owner and group must exist, unless they are numbers. */

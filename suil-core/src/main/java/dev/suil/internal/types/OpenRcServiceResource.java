@@ -34,7 +34,7 @@ public record OpenRcServiceResource(
 
     public OpenRcServiceResource {
         if (!NAME.matcher(service).matches()) {
-            throw new BadResource(Messages.text("OpenRcServiceResource.cannotNameService", service));
+            throw new BadResource(Messages.text("OpenRcServiceResource.invalidName", service));
         }
     }
 
@@ -65,7 +65,7 @@ public record OpenRcServiceResource(
                 ? List.of(Need.of(
                                 OpenRcServices.of(service),
                                 is -> !is.state().isEmpty(),
-                                Messages.text("OpenRcServiceResource.serviceNotExist", service))
+                                Messages.text("OpenRcServiceResource.missingService", service))
                         .orBroughtBy(Needs.filesBelow("/etc/init.d/")))
                 : List.of();
     }

@@ -59,13 +59,13 @@ record PackageOptions(
 
     PackageOptions {
         if (!defaultRelease.orElse("x").matches("[A-Za-z0-9][A-Za-z0-9./_-]*")) {
-            throw new BadResource(Messages.text("PackageOptions.defaultReleaseTakesName"));
+            throw new BadResource(Messages.text("PackageOptions.invalidRelease"));
         }
         debconf.orElse(Map.of()).forEach((question, answer) -> {
             if (!question.matches("[A-Za-z0-9][A-Za-z0-9+._/-]*")) {
-                throw new BadResource(Messages.text("PackageOptions.debconfTakesQuestionsAnswers"));
+                throw new BadResource(Messages.text("PackageOptions.invalidDebconf"));
             } else if (answer.chars().anyMatch(c -> c < ' ')) {
-                throw new BadResource(Messages.text("PackageOptions.answerMustOneLine", question));
+                throw new BadResource(Messages.text("PackageOptions.multilineAnswer", question));
             }
         });
         Fetched.of(url, checksum);

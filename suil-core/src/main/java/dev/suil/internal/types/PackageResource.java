@@ -57,14 +57,14 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         names = names.stream().distinct().toList();
         for (String name : names) {
             if (!manager.isName(name)) {
-                throw new BadResource(Messages.text("PackageResource.cannotNamePackage", name, advice(name)));
+                throw new BadResource(Messages.text("PackageResource.invalidName", name, advice(name)));
             }
         }
     }
 
     private static String advice(String wrongName) {
         if (wrongName.indexOf('=') > 0) {
-            return Messages.text("PackageResource.useFieldVersionVersion");
+            return Messages.text("PackageResource.versionHint");
         }
         String list = wrongName.strip().replaceAll("[,\\s]+", ", ");
         return list.contains(",") ? Messages.text("PackageResource.useList", list) : "";
@@ -92,7 +92,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
             manager.word(resource.names.get(0), exact.version());
         }
         if (manager != Apt.INSTANCE && !options.equals(PackageOptions.NONE)) {
-            throw new BadResource(Messages.text("PackageResource.familyPackageTakesNo", family));
+            throw new BadResource(Messages.text("PackageResource.unsupportedFields", family));
         }
         return resource;
     }
@@ -102,7 +102,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         PackageManager manager = BY_FAMILY.get(family);
         if (manager == null) {
             throw new BadResource(Messages.text(
-                    "PackageResource.packagesFamilyCannotManaged",
+                    "PackageResource.unsupportedFamily",
                     family,
                     String.join(", ", new TreeMap<>(BY_FAMILY).keySet())));
         }
@@ -139,12 +139,12 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
             boolean differs = !isAsWanted(is);
             if (differs && is.installed() && is.held() && options.hold().isEmpty()) {
                 throw new PlanException(Messages.text(
-                        "PackageResource.heldRelease",
+                        "PackageResource.held",
                         name,
                         is.version(),
                         isAbsent()
-                                ? Messages.text("PackageResource.runAptMarkUnhold")
-                                : Messages.text("PackageResource.setHoldNo")));
+                                ? Messages.text("PackageResource.aptUnholdHint")
+                                : Messages.text("PackageResource.unholdHint")));
             }
             if (differs) {
                 changes.add(new Change.Attribute(name, shown(is), shownWanted(name, is, facts)));
@@ -179,7 +179,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         boolean unforeseen = work.containsKey(kind());
         if (unforeseen && options.autoremove() && !changes.isEmpty()) {
             removedToo(
-                    manager.removedWith(names, facts), Messages.text("PackageResource.noPackageNeeds"), changes, then);
+                    manager.removedWith(names, facts), Messages.text("PackageResource.unneeded"), changes, then);
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(PackageManager.known(then, facts));
         predicted.putAll(PackageUpgrades.without(then.keySet(), facts));

@@ -31,13 +31,13 @@ record PackageType(
 
     PackageType {
         if (version.isPresent() && latest) {
-            throw new BadResource(Messages.text("PackageType.versionLatestExcludeEach"));
+            throw new BadResource(Messages.text("PackageType.versionWithLatest"));
         } else if (!version.orElse("1").matches("[A-Za-z0-9.+:~-]+\\*?")) {
-            throw new BadResource(Messages.text("PackageType.versionTakesLettersDigits"));
+            throw new BadResource(Messages.text("PackageType.invalidVersion"));
         } else if (options.url().isPresent() && latest) {
-            throw new BadResource(Messages.text("PackageType.latestLooksVersionsRepositories"));
+            throw new BadResource(Messages.text("PackageType.latestWithUrl"));
         } else if (!absent && (options.purge() || options.autoremove())) {
-            throw new BadResource(Messages.text("PackageType.purgeAutoremoveNeedAbsent"));
+            throw new BadResource(Messages.text("PackageType.needsAbsent"));
         }
     }
 

@@ -97,13 +97,13 @@ public record PostgresqlDatabaseType(
         owner.ifPresent(role -> needs.add(DatabaseEdit.exists(
                 PostgresqlUserType.fact(server(), role), Messages.text("PostgresqlDatabaseType.role", role))));
         locale.ifPresent(one -> needs.add(Need.of(
-                Locales.of(one), usable -> usable, Messages.text("PostgresqlDatabaseType.hostNoLocaleDeclare", one))));
+                Locales.of(one), usable -> usable, Messages.text("PostgresqlDatabaseType.missingLocale", one))));
         extensions
                 .orElse(List.of())
                 .forEach(one -> needs.add(Need.of(
                         available(),
                         server -> !server.exists() || server.all("extensions").contains(one),
-                        Messages.text("PostgresqlDatabaseType.serverNoExtensionInstall", one))));
+                        Messages.text("PostgresqlDatabaseType.missingExtension", one))));
         return needs;
     }
 
@@ -132,7 +132,7 @@ public record PostgresqlDatabaseType(
             edit.set(what, List.of(wanted), "");
         } else if (!Locales.listedName(wanted).equals(Locales.listedName(is.get(what)))) {
             throw new PlanException(
-                    Messages.text("PostgresqlDatabaseType.notCannotChangedDump", what, is.get(what), wanted));
+                    Messages.text("PostgresqlDatabaseType.immutableSetting", what, is.get(what), wanted));
         }
     }
 

@@ -16,7 +16,7 @@ public record PostgresqlPort(
 
     public PostgresqlPort {
         if (port.orElse(1L) < 1 || port.orElse(1L) > 65_535) {
-            throw new BadResource(Messages.text("PostgresqlPort.portMustNumber"));
+            throw new BadResource(Messages.text("PostgresqlPort.invalidPort"));
         }
     }
 

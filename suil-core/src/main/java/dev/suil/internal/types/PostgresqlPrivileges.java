@@ -80,7 +80,7 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
                 .toList();
         if (!OF_DATABASE.containsAll(words)) {
             throw new BadResource(Messages.text(
-                    "PostgresqlPrivileges.privilegesMustSomeNot",
+                    "PostgresqlPrivileges.invalidPrivileges",
                     database,
                     String.join(", ", LEVELS),
                     String.join(", ", OF_DATABASE),

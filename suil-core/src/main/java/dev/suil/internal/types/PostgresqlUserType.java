@@ -97,11 +97,11 @@ public record PostgresqlUserType(
         for (String attribute : attributes.orElse(List.of())) {
             if (!ATTRIBUTES.contains(attribute)) {
                 throw new BadResource(Messages.text(
-                        "PostgresqlUserType.attributesTakesNotName", String.join(", ", ATTRIBUTES), attribute));
+                        "PostgresqlUserType.invalidAttribute", String.join(", ", ATTRIBUTES), attribute));
             }
         }
         if (name.equals(ADMINISTRATOR) && (absent || attributes.isPresent())) {
-            throw new BadResource(Messages.text("PostgresqlUserType.suilItselfUsesRole"));
+            throw new BadResource(Messages.text("PostgresqlUserType.systemRole"));
         }
     }
 
@@ -145,7 +145,7 @@ public record PostgresqlUserType(
             needs.add(Need.of(
                             fact(server(), name),
                             role -> role.all("owner in").isEmpty(),
-                            Messages.text("PostgresqlUserType.ownsDatabasesTablesThem"))
+                            Messages.text("PostgresqlUserType.ownsObjects"))
                     .orBroughtBy(PostgresqlDatabaseType::isDatabase));
         }
         return needs;

@@ -66,18 +66,18 @@ record RepositoryType(
 
     RepositoryType {
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9_-]*")) {
-            throw new BadResource(Messages.text("RepositoryType.cannotNameRepositoryTakes", name));
+            throw new BadResource(Messages.text("RepositoryType.invalidName", name));
         } else if (Stream.of(key, keySource, keyUrl, signedBy)
                         .filter(Optional::isPresent)
                         .count()
                 > 1) {
-            throw new BadResource(Messages.text("RepositoryType.useOnlyOneKey"));
+            throw new BadResource(Messages.text("RepositoryType.conflictingKeys"));
         } else if (keyChecksum.isPresent() && keyUrl.isEmpty()) {
-            throw new BadResource(Messages.text("RepositoryType.keyChecksumNeedsKey"));
+            throw new BadResource(Messages.text("RepositoryType.checksumNeedsUrl"));
         } else if (keyChecksum.isEmpty() && !keyUrl.orElse("https://").matches("(https|file)://.*")) {
-            throw new BadResource(Messages.text("RepositoryType.keyUrlNeedsHttps"));
+            throw new BadResource(Messages.text("RepositoryType.insecureKeyUrl"));
         } else if (key.isPresent() && !PublicKeys.areArmoured(key.get())) {
-            throw new BadResource(Messages.text("RepositoryType.keyMustArmouredKey"));
+            throw new BadResource(Messages.text("RepositoryType.keyNotArmored"));
         }
         signedBy = signedBy.map(Check::path);
     }
@@ -128,7 +128,7 @@ record RepositoryType(
 
     private static void onlyForApt(String field, Optional<List<String>> value) {
         if (value.isPresent()) {
-            throw new BadResource(Messages.text("RepositoryType.worksOnlyAptFamily", field));
+            throw new BadResource(Messages.text("RepositoryType.aptOnly", field));
         }
     }
 
@@ -142,7 +142,7 @@ record RepositoryType(
         String codename = node.os().codename();
         List<String> all = words("suites", suites);
         if (all.isEmpty() && codename == null) {
-            throw new BadResource(Messages.text("RepositoryType.repositoryNeedsSuitesNode"));
+            throw new BadResource(Messages.text("RepositoryType.missingSuites"));
         } else if (all.isEmpty() && codename != null) {
             all = List.of(codename);
         }
@@ -184,11 +184,11 @@ record RepositoryType(
         Map<String, String> more = options.orElse(Map.of());
         more.forEach((field, value) -> {
             if (OWN.contains(field.toLowerCase(Locale.ROOT))) {
-                throw new BadResource(Messages.text("RepositoryType.optionsCannotContainRepository", field));
+                throw new BadResource(Messages.text("RepositoryType.reservedOption", field));
             } else if (!field.matches("[A-Za-z][A-Za-z0-9_-]*")
                     || value.isBlank()
                     || value.chars().anyMatch(c -> c < ' ')) {
-                throw new BadResource(Messages.text("RepositoryType.optionsTakesNamesValues"));
+                throw new BadResource(Messages.text("RepositoryType.invalidOptions"));
             }
         });
         return more;
@@ -208,7 +208,7 @@ record RepositoryType(
                 .filter(word -> !word.isEmpty())
                 .toList();
         if (words.stream().anyMatch(word -> word.chars().anyMatch(c -> c < ' '))) {
-            throw new BadResource(Messages.text("RepositoryType.cannotHoldControlCharacters", field));
+            throw new BadResource(Messages.text("RepositoryType.controlCharacter", field));
         }
         return words;
     }

@@ -71,7 +71,7 @@ public record SelfSignedCertificate(
         if (file.type() == Type.DIRECTORY) {
             throw new PlanException(Messages.text("SelfSignedCertificate.directory", path));
         } else if (keyFile.exists() && keyFile.type() != Type.FILE && keyFile.type() != Type.UNKNOWN) {
-            throw new PlanException(Messages.text("SelfSignedCertificate.keyMustRegularFile", key, keyFile.type()));
+            throw new PlanException(Messages.text("SelfSignedCertificate.keyNotRegularFile", key, keyFile.type()));
         }
         List<Change> changes = changes(is, keyFile.exists());
         // Only checks the attributes of an existing key. A missing key is handled above.

@@ -30,7 +30,7 @@ record ServiceType(
 
     ServiceType {
         if (running.isEmpty() && enabled.isEmpty() && masked.isEmpty()) {
-            throw new BadResource(Messages.text("ServiceType.serviceNeedsRunningEnabled"));
+            throw new BadResource(Messages.text("ServiceType.missingState"));
         }
     }
 
@@ -42,9 +42,9 @@ record ServiceType(
             return List.of(
                     new SystemdServiceResource(name, running.orElse(null), enabled.orElse(null), masked.orElse(null)));
         } else if (!init.equals("openrc")) {
-            throw new BadResource(Messages.text("ServiceType.servicesFamilyStartedCannot", family, init));
+            throw new BadResource(Messages.text("ServiceType.unsupportedInit", family, init));
         } else if (masked.isPresent()) {
-            throw new BadResource(Messages.text("ServiceType.openrcWhichStartsServices", family));
+            throw new BadResource(Messages.text("ServiceType.openrcCannotMask", family));
         }
         return List.of(new OpenRcServiceResource(name, running.orElse(null), enabled.orElse(null)));
     }

@@ -35,7 +35,7 @@ public record SshKey(String blob, String line) {
     static SshKey of(String text, String options) {
         if (text.strip().chars().anyMatch(c -> c < ' ' && c != '\t')
                 || options.chars().anyMatch(c -> c < ' ')) {
-            throw new BadResource(Messages.text("SshKey.keyOneLinePub"));
+            throw new BadResource(Messages.text("SshKey.multiline"));
         }
         SshKey key = find(text).orElseThrow(() -> new BadResource(Messages.text("SshKey.notSshPublicKey")));
         return options.isEmpty() ? key : new SshKey(key.blob, options + " " + key.line);

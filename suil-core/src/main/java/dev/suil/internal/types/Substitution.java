@@ -39,9 +39,9 @@ final class Substitution {
         GROUP.matcher(text).results().map(group -> group.group(1)).forEach(number -> {
             int group = Integer.parseInt(number) - 1;
             if (group >= repeated.size()) {
-                throw new BadResource(Messages.text("Substitution.textButMatchNo", number));
+                throw new BadResource(Messages.text("Substitution.unknownGroup", number));
             } else if (repeated.get(group)) {
-                throw new BadResource(Messages.text("Substitution.textButGroupMatch", number));
+                throw new BadResource(Messages.text("Substitution.repeatedGroup", number));
             }
         });
     }

@@ -71,7 +71,7 @@ public record SysctlResource(String path, @Nullable String value, String file) i
                 : List.of(Need.of(
                         Sysctls.of(path),
                         Sysctls.Setting::exists,
-                        Messages.text("SysctlResource.kernelNoSetting", id().name())));
+                        Messages.text("SysctlResource.unknownSetting", id().name())));
     }
 
     @Override

@@ -29,7 +29,7 @@ record SysctlType(
         if (value.isEmpty() && !absent) {
             throw new BadResource(Messages.text("SysctlType.settingNeedsValue"));
         } else if (value.orElse("").chars().anyMatch(c -> c < ' ')) {
-            throw new BadResource(Messages.text("SysctlType.valueCannotHoldControl"));
+            throw new BadResource(Messages.text("SysctlType.controlCharacter"));
         }
     }
 
@@ -54,7 +54,7 @@ record SysctlType(
             path = turned.toString();
         }
         if (!path.matches("[A-Za-z0-9_][A-Za-z0-9_.:@-]*(/[A-Za-z0-9_][A-Za-z0-9_.:@-]*)+")) {
-            throw new BadResource(Messages.text("SysctlType.cannotNameSetting", name));
+            throw new BadResource(Messages.text("SysctlType.invalidName", name));
         }
         return path;
     }

@@ -52,7 +52,7 @@ public record SystemdServiceResource(
     public SystemdServiceResource {
         unit = SystemdUnitName.full(unit);
         if (Boolean.TRUE.equals(masked) && (Boolean.TRUE.equals(running) || Boolean.TRUE.equals(enabled))) {
-            throw new BadResource(Messages.text("SystemdServiceResource.maskedUnitCanNeither"));
+            throw new BadResource(Messages.text("SystemdServiceResource.maskedConflict"));
         }
     }
 
@@ -74,11 +74,11 @@ public record SystemdServiceResource(
         Need there = Need.of(
                 SystemdUnits.of(unit),
                 is -> !is.load().equals("not-found"),
-                Messages.text("SystemdServiceResource.unitNotExist", unit));
+                Messages.text("SystemdServiceResource.missingUnit", unit));
         Need sound = Need.of(
                 SystemdUnits.of(unit),
                 is -> !is.load().equals("error") && !is.load().equals("bad-setting"),
-                Messages.text("SystemdServiceResource.systemdCannotLoadSystemctl", unit));
+                Messages.text("SystemdServiceResource.cannotLoad", unit));
         return Stream.of(there, sound)
                 .map(need -> need.orBroughtBy(Needs.filesBelow(UNIT_SOURCES)))
                 .toList();
@@ -89,7 +89,7 @@ public record SystemdServiceResource(
         SystemdUnit before = facts.get(SystemdUnits.of(unit));
         boolean startsOrEnables = Boolean.TRUE.equals(running) && !before.running() || Boolean.TRUE.equals(enabled);
         if (masked == null && before.masked() && startsOrEnables) {
-            throw new PlanException(Messages.text("SystemdServiceResource.maskedMaskedFalseUnmasks", unit));
+            throw new PlanException(Messages.text("SystemdServiceResource.masked", unit));
         }
         Steps steps = new Steps(before, force);
         if (masked != null && !masked) {

@@ -17,11 +17,11 @@ final class SystemdUnitName {
     static String full(String name) {
         // A name must not look like a pattern or an option to a shell or systemctl.
         if (!name.matches("[A-Za-z0-9:_.@\\\\][A-Za-z0-9:_.@\\\\-]*") || name.length() > LONGEST) {
-            throw new BadResource(Messages.text("OpenRcServiceResource.cannotNameService", name));
+            throw new BadResource(Messages.text("OpenRcServiceResource.invalidName", name));
         }
         String full = KINDS.contains(name.substring(name.lastIndexOf('.') + 1)) ? name : name + ".service";
         if (full.contains("@.")) {
-            throw new BadResource(Messages.text("SystemdUnitName.templateAddNameInstance", name));
+            throw new BadResource(Messages.text("SystemdUnitName.missingInstance", name));
         }
         return full;
     }

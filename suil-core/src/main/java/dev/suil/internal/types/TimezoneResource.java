@@ -26,7 +26,7 @@ public record TimezoneResource(@Description(single = true) String zone) implemen
 
     public TimezoneResource {
         if (!zone.matches("[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*")) {
-            throw new BadResource(Messages.text("TimezoneResource.cannotNameTimeZone", zone));
+            throw new BadResource(Messages.text("TimezoneResource.invalidName", zone));
         }
     }
 
@@ -48,7 +48,7 @@ public record TimezoneResource(@Description(single = true) String zone) implemen
     @Override
     public Plan plan(Facts facts, boolean force) {
         if (!facts.get(FilesSource.attributes(DATABASE + zone)).exists()) {
-            throw new PlanException(Messages.text("TimezoneResource.nodeNoTimeZone", zone));
+            throw new PlanException(Messages.text("TimezoneResource.unknownZone", zone));
         }
         FileState localtime = facts.get(FilesSource.attributes(LOCALTIME));
         // The target can be written in several ways, for example relative to /etc.

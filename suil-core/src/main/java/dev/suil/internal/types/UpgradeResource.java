@@ -47,7 +47,7 @@ record UpgradeResource(PackageManager manager, IndexFields index, boolean autore
         return List.of(new Need(
                 Set.of(fact()),
                 facts -> facts.get(fact()).known(),
-                Messages.text("UpgradeResource.hostCannotTellWhat"),
+                Messages.text("UpgradeResource.cannotList"),
                 Needs.filesBelow("/etc/")));
     }
 

@@ -33,7 +33,7 @@ record UpgradeType(
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
         String family = node.os().family();
         if (!family.equals("debian") && (index.age().isPresent() || autoremove || reboot)) {
-            throw new BadResource(Messages.text("UpgradeType.familyUpgradeTakesNo", family));
+            throw new BadResource(Messages.text("UpgradeType.unsupportedFields", family));
         }
         List<Resource> resources = new ArrayList<>();
         resources.add(new UpgradeResource(PackageResource.manager(family), index, autoremove));

@@ -66,7 +66,7 @@ record UserType(
         if (removeHome && !absent) {
             throw new BadResource(Messages.text("UserType.removeHomeNeedsAbsent"));
         } else if (password.isPresent() && initialPassword.isPresent()) {
-            throw new BadResource(Messages.text("UserType.passwordInitialPasswordExclude"));
+            throw new BadResource(Messages.text("UserType.conflictingPasswords"));
         }
     }
 

@@ -38,7 +38,7 @@ public record WaitForResource(ResourceId id, Command probe, long seconds, List<S
 
     public WaitForResource {
         if (seconds < 1 || seconds > 86_400) {
-            throw new ResourceType.BadResource(Messages.text("WaitForResource.timeoutTakesSeconds"));
+            throw new ResourceType.BadResource(Messages.text("WaitForResource.invalidTimeout"));
         }
     }
 

@@ -59,8 +59,8 @@ public record CommonFile(
             problems.add(Problem.of(
                             ProblemCode.WORKSPACE_MISSING_FILE,
                             Origin.file(FILE),
-                            Messages.text("CommonFile.notFoundNotWorkspace"))
-                    .withHint(Messages.text("CommonFile.startSuilWorkspaceFolder")));
+                            Messages.text("CommonFile.notWorkspace"))
+                    .withHint(Messages.text("CommonFile.notWorkspaceHint")));
             return null;
         }
         problems.addAll(read.problems());
@@ -74,10 +74,10 @@ public record CommonFile(
                 problems.add(Problem.of(
                                 ProblemCode.WORKSPACE_UNKNOWN_KEY,
                                 entries.keyOrigin(i),
-                                Messages.text("CommonFile.commonYamlNoKey", entries.key(i)))
+                                Messages.text("CommonFile.unknownKey", entries.key(i)))
                         .withPath(KeyPath.of(entries.key(i)))
                         .withHint(Messages.text(
-                                "CommonFile.configurationModuleAllNodes", Suggest.hint(entries.key(i), KEYS))));
+                                "CommonFile.moduleDataHint", Suggest.hint(entries.key(i), KEYS))));
             } else if (entries.key(i).equals("deployment")) {
                 own.add("deployment", entries.keyOrigin(i), entries.value(i));
             }
@@ -105,9 +105,9 @@ public record CommonFile(
             problems.add(Problem.of(
                             ProblemCode.WORKSPACE_BAD_VALUE,
                             value.origin(),
-                            Messages.text("CommonFile.mustWorkspaceRunBut", word))
+                            Messages.text("CommonFile.invalidScope", word))
                     .withPath(KeyPath.of("lookups"))
-                    .withHint(Messages.text("CommonFile.workspaceLookupsSearchEvery")));
+                    .withHint(Messages.text("CommonFile.scopeHint")));
             return Run.Scope.RUN;
         });
     }
@@ -120,7 +120,7 @@ public record CommonFile(
             problems.add(Problem.of(
                             ProblemCode.WORKSPACE_HIERARCHY,
                             value.origin(),
-                            Messages.text("CommonFile.hierarchyMustListLayer", Kinds.one(value)))
+                            Messages.text("CommonFile.invalidHierarchy", Kinds.one(value)))
                     .withPath(KeyPath.of("hierarchy")));
             return null;
         }
@@ -134,9 +134,9 @@ public record CommonFile(
                 problems.add(Problem.of(
                                 ProblemCode.WORKSPACE_HIERARCHY,
                                 item.origin(),
-                                Messages.text("CommonFile.layerPatternMustString", Kinds.one(item)))
+                                Messages.text("CommonFile.invalidPattern", Kinds.one(item)))
                         .withPath(KeyPath.of("hierarchy"))
-                        .withHint(Messages.text("CommonFile.quotePatternStartsPlaceholder")));
+                        .withHint(Messages.text("CommonFile.quotePatternHint")));
             }
         }
         Hierarchy hierarchy = Hierarchy.read(texts, sequence.origin(), problems).orElse(null);
@@ -163,7 +163,7 @@ public record CommonFile(
             problems.add(Problem.of(
                             ProblemCode.EXPORT_BAD,
                             value.origin(),
-                            Messages.text("CommonFile.exportsMustMappingNames", Kinds.one(value)))
+                            Messages.text("CommonFile.invalidExports", Kinds.one(value)))
                     .withPath(KeyPath.of("exports")));
             return exports;
         }
@@ -176,7 +176,7 @@ public record CommonFile(
                 problems.add(Problem.of(
                                 ProblemCode.EXPORT_BAD,
                                 expression.origin(),
-                                Messages.text("CommonFile.exportMustJqExpression", Kinds.one(expression)))
+                                Messages.text("CommonFile.invalidExport", Kinds.one(expression)))
                         .withPath(KeyPath.of("exports", mapping.entries().key(i))));
             }
         }

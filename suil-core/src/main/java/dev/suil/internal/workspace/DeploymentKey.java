@@ -37,7 +37,7 @@ public enum DeploymentKey {
         TEXT("string"),
         TEXTS(Messages.text("DeploymentKey.strings")),
         CREDENTIAL(Messages.text("DeploymentKey.credential")),
-        BOOLEAN(Messages.text("Scalars.yesNo")),
+        BOOLEAN(Messages.text("Scalars.yesOrNo")),
         PORT(Messages.text("DeploymentKey.port")),
         COUNT(Messages.text("DeploymentKey.count")),
         /** A number of seconds, which can have a fraction. */

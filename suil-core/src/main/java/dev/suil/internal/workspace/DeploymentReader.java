@@ -49,7 +49,7 @@ public final class DeploymentReader {
                 problems.add(Problem.of(
                                 ProblemCode.DEPLOYMENT_UNKNOWN_KEY,
                                 entries.keyOrigin(i),
-                                Messages.text("DeploymentReader.deploymentNoKey", key))
+                                Messages.text("DeploymentReader.unknownKey", key))
                         .withPath(PATH.child(key))
                         .withHint(DeploymentKey.ofAnsible(key.startsWith("ansible_") ? key : "ansible_" + key)
                                 .map(same -> Messages.text("Suggest.didYouMean", same.key()))
@@ -59,7 +59,7 @@ public final class DeploymentReader {
                                 ProblemCode.DEPLOYMENT_BAD_VALUE,
                                 value.origin(),
                                 Messages.text(
-                                        "DeploymentReader.takesNot",
+                                        "DeploymentReader.wrongType",
                                         key,
                                         known.takes().words(),
                                         value instanceof Scalar scalar ? "'" + scalar.text() + "'" : Kinds.one(value)))

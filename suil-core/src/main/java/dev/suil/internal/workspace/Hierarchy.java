@@ -108,19 +108,19 @@ public record Hierarchy(List<LayerPattern> patterns, LayerPattern nodes, LayerPa
             problems.add(Problem.of(
                             ProblemCode.WORKSPACE_HIERARCHY,
                             whole,
-                            Messages.text("Hierarchy.noPatternHierarchyAlone", placeholder))
+                            Messages.text("Hierarchy.missingPattern", placeholder))
                     .withPath(PATH)
-                    .withHint(Messages.text("Hierarchy.addPatternSuch", example)));
+                    .withHint(Messages.text("Hierarchy.missingPatternHint", example)));
             return Optional.empty();
         }
         for (LayerPattern more : found.subList(1, found.size())) {
             problems.add(Problem.of(
                             ProblemCode.WORKSPACE_HIERARCHY,
                             more.origin(),
-                            Messages.text("Hierarchy.secondPatternAlone", placeholder))
+                            Messages.text("Hierarchy.duplicatePattern", placeholder))
                     .withPath(PATH)
                     .withOther(found.get(0).origin())
-                    .withHint(Messages.text("Hierarchy.onlyOnePatternCan")));
+                    .withHint(Messages.text("Hierarchy.duplicatePatternHint")));
         }
         return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
     }

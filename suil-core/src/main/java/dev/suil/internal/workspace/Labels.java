@@ -37,9 +37,9 @@ public final class Labels {
             problems.add(Problem.of(
                             ProblemCode.WORKSPACE_BAD_VALUE,
                             labels.origin(),
-                            Messages.text("Labels.labelsMustMappingNames", Kinds.one(labels)))
+                            Messages.text("Labels.expectedMapping", Kinds.one(labels)))
                     .withPath(PATH)
-                    .withHint(Messages.text("Labels.writeEachLabelOwn")));
+                    .withHint(Messages.text("Labels.mappingHint")));
             return Map.of();
         }
         Map<String, Label> read = new LinkedHashMap<>();
@@ -50,16 +50,16 @@ public final class Labels {
                 problems.add(Problem.of(
                                 ProblemCode.WORKSPACE_NAME,
                                 entries.keyOrigin(i),
-                                Messages.text("Labels.notValidLabelName", name))
+                                Messages.text("Labels.invalidName", name))
                         .withPath(PATH.child(name))
-                        .withHint(Messages.text("Labels.lettersDigitsNotStarting")));
+                        .withHint(Messages.text("Labels.nameHint")));
             } else if (!(label instanceof Scalar scalar)) {
                 problems.add(Problem.of(
                                 ProblemCode.WORKSPACE_BAD_VALUE,
                                 label.origin(),
-                                Messages.text("Labels.labelMustSingleValue", Kinds.one(label)))
+                                Messages.text("Labels.expectedScalar", Kinds.one(label)))
                         .withPath(PATH.child(name))
-                        .withHint(Messages.text("Labels.putListsMappingsInto")));
+                        .withHint(Messages.text("Labels.scalarHint")));
             } else if (!scalar.isNull()) {
                 read.put(name, new Label(scalar.text(), scalar.origin()));
             }

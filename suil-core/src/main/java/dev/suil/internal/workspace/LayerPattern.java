@@ -63,14 +63,14 @@ public record LayerPattern(String text, Origin origin, List<String> placeholders
     /** Reads a pattern. */
     public static LayerPattern parse(String text, Origin origin) throws BadPattern {
         if (text.isEmpty()) {
-            throw new BadPattern(Messages.text("LayerPattern.layerPatternCannotEmpty"));
+            throw new BadPattern(Messages.text("LayerPattern.empty"));
         }
         if (text.startsWith("/") || text.indexOf('\\') >= 0 || text.indexOf('\0') >= 0) {
-            throw new BadPattern(Messages.text("LayerPattern.layerPatternRelativePath", text));
+            throw new BadPattern(Messages.text("LayerPattern.notRelative", text));
         }
         for (String segment : text.split("/", -1)) {
             if (segment.isEmpty() || segment.equals(".") || segment.equals("..")) {
-                throw new BadPattern(Messages.text("LayerPattern.layerPatternCannotHave", text));
+                throw new BadPattern(Messages.text("LayerPattern.invalidSegment", text));
             }
         }
         List<String> placeholders = new ArrayList<>();
@@ -83,7 +83,7 @@ public record LayerPattern(String text, Origin origin, List<String> placeholders
             placeholders.add(name);
         }
         if (PLACEHOLDER.matcher(text).replaceAll("").matches(".*[{}].*")) {
-            throw new BadPattern(Messages.text("LayerPattern.braceNotClosedNot", text));
+            throw new BadPattern(Messages.text("LayerPattern.unbalancedBrace", text));
         }
         return new LayerPattern(text, origin, placeholders);
     }

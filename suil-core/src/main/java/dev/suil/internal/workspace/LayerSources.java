@@ -157,6 +157,6 @@ final class LayerSources {
         return Problem.of(
                 ProblemCode.WORKSPACE_UNREADABLE,
                 Origin.file(path),
-                Messages.text("LayerSources.cannotReadWhereComes", WorkspaceFiles.reason(e)));
+                Messages.text("LayerSources.unreadable", WorkspaceFiles.reason(e)));
     }
 }

@@ -69,7 +69,7 @@ public record ModuleHomes(
         String name = source == null ? code : ModulesFile.module(code);
         if (!Names.isModule(name)) {
             problems.add(
-                    Problem.of(ProblemCode.WORKSPACE_NAME, null, Messages.text("ModuleNames.notValidModuleName", name)));
+                    Problem.of(ProblemCode.WORKSPACE_NAME, null, Messages.text("ModuleNames.invalidName", name)));
             return Optional.empty();
         }
         if (source instanceof ModuleSource.Git git) {
@@ -84,11 +84,11 @@ public record ModuleHomes(
         }
         if (modules.present() && modules.problems().isEmpty()) {
             Origin place = source == null ? Origin.file(ModulesFile.FILE) : source.place();
-            problems.add(missing(name, place, Messages.text("ModuleHomes.thereNoFolderModules", name))
+            problems.add(missing(name, place, Messages.text("ModuleHomes.missingFolder", name))
                     .withHint(
                             source == null
                                     ? Suggest.hint(name, modules.sources().keySet())
-                                    : Messages.text("ModuleHomes.createFolderSetGit")));
+                                    : Messages.text("ModuleHomes.missingFolderHint")));
         }
         return Optional.empty();
     }
@@ -120,16 +120,16 @@ public record ModuleHomes(
                 warnings.add(Problem.of(
                                 ProblemCode.MODULE_UNPINNED,
                                 git.place(),
-                                Messages.text("ModuleHomes.moduleNoCommitTag", name))
+                                Messages.text("ModuleHomes.unpinned", name))
                         .withPath(KeyPath.of("modules", name))
-                        .withHint(Messages.text("ModuleHomes.runSuilInstallPin")));
+                        .withHint(Messages.text("ModuleHomes.pinHint")));
             } else if (isReplaced(name, source)) {
                 warnings.add(Problem.of(
                                 ProblemCode.MODULE_REPLACED,
                                 source.place(),
-                                Messages.text("ModuleHomes.folderModulesReplacesSuil", name))
+                                Messages.text("ModuleHomes.shadowsBuiltin", name))
                         .withPath(KeyPath.of("modules", name))
-                        .withHint(Messages.text("ModuleHomes.writeIfIntendedRemove", name)));
+                        .withHint(Messages.text("ModuleHomes.shadowsBuiltinHint", name)));
             }
         });
         return warnings;
@@ -149,11 +149,11 @@ public record ModuleHomes(
             if (Files.isDirectory(folder)) {
                 return Optional.of(new Home(name, folder, folder.toString(), files));
             }
-            problems.add(missing(name, source.place(), Messages.text("ModuleHomes.suilNoModuleOwn", name))
+            problems.add(missing(name, source.place(), Messages.text("ModuleHomes.unknownBuiltin", name))
                     .withHint(Suggest.hint(name, ReadyModules.names(cache))));
         } catch (IOException e) {
             problems.add(
-                    missing(name, source.place(), Messages.text("ModuleHomes.suilOwnModulesCannot", e.getMessage()))
+                    missing(name, source.place(), Messages.text("ModuleHomes.cannotUnpack", e.getMessage()))
                             .withHint(Messages.text("ModuleHomes.checkPermissions", cache)));
         }
         return Optional.empty();
@@ -166,8 +166,8 @@ public record ModuleHomes(
             problems.add(missing(
                             name,
                             git.place(),
-                            Messages.text("ModuleHomes.versionModuleNotInstalled", git.version(), name))
-                    .withHint(Messages.text("ModuleHomes.runSuilInstall")));
+                            Messages.text("ModuleHomes.notInstalled", git.version(), name))
+                    .withHint(Messages.text("ModuleHomes.installHint")));
             return Optional.empty();
         }
         try {
@@ -176,18 +176,18 @@ public record ModuleHomes(
                 if (others.isEmpty()) {
                     return Optional.of(new Home(name, folder, folder.toString(), files));
                 }
-                problems.add(missing(name, git.place(), Messages.text("ModuleHomes.repositoryModulesFolders"))
-                        .withHint(Messages.text("ModuleHomes.chooseOnePath", String.join(", ", others))));
+                problems.add(missing(name, git.place(), Messages.text("ModuleHomes.modulesInFolders"))
+                        .withHint(Messages.text("ModuleHomes.choosePathHint", String.join(", ", others))));
                 return Optional.empty();
             }
             problems.add(missing(
                             name,
                             git.place(),
-                            Messages.text("ModuleHomes.versionRepositoryNoFolder", git.version(), git.path()))
+                            Messages.text("ModuleHomes.folderNotInRepository", git.version(), git.path()))
                     .withHint(Suggest.hint(String.valueOf(git.path()), modulesIn(checkout))));
         } catch (IOException e) {
             problems.add(
-                    missing(name, git.place(), Messages.text("ModuleHomes.moduleFolderCannotRead", e.getMessage())));
+                    missing(name, git.place(), Messages.text("ModuleHomes.unreadableFolder", e.getMessage())));
         }
         return Optional.empty();
     }

@@ -52,17 +52,17 @@ public record ModuleNames(Map<String, Origin> names, boolean replaces) {
                     problems.add(Problem.of(
                                     ProblemCode.WORKSPACE_NAME,
                                     scalar.origin(),
-                                    Messages.text("ModuleNames.notValidModuleName", scalar.text()))
+                                    Messages.text("ModuleNames.invalidName", scalar.text()))
                             .withPath(path)
-                            .withHint(Messages.text("ModuleNames.lettersDigitsNotStarting")));
+                            .withHint(Messages.text("ModuleNames.nameHint")));
                 }
             } else {
                 problems.add(Problem.of(
                                 ProblemCode.WORKSPACE_BAD_VALUE,
                                 item.origin(),
-                                Messages.text("ModuleNames.moduleNameMustString", Kinds.one(item)))
+                                Messages.text("ModuleNames.expectedString", Kinds.one(item)))
                         .withPath(path)
-                        .withHint(Messages.text("ModuleNames.writeOnlyNamePut")));
+                        .withHint(Messages.text("ModuleNames.onlyNameHint")));
             }
         }
         return new ModuleNames(names, replaces);
@@ -75,9 +75,9 @@ public record ModuleNames(Map<String, Origin> names, boolean replaces) {
         problems.add(Problem.of(
                         ProblemCode.WORKSPACE_BAD_VALUE,
                         list.origin(),
-                        Messages.text("ModuleNames.modulesMustListNames", Kinds.one(list)))
+                        Messages.text("ModuleNames.expectedList", Kinds.one(list)))
                 .withPath(path)
-                .withHint(Messages.text("ModuleNames.writeThemListBase")));
+                .withHint(Messages.text("ModuleNames.listHint")));
         return List.of();
     }
 

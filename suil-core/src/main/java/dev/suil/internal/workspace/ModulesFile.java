@@ -105,7 +105,7 @@ public record ModulesFile(
             Problem unreadable = Problem.of(
                     ProblemCode.WORKSPACE_UNREADABLE,
                     Origin.file(FILE),
-                    Messages.text("ModulesFile.fileCannotRead", e.getMessage()));
+                    Messages.text("ModulesFile.unreadable", e.getMessage()));
             return new ModulesFile(true, Map.of(), Map.of(), List.of(unreadable));
         }
     }
@@ -121,7 +121,7 @@ public record ModulesFile(
             readTop(root, sources, versions, problems);
         } else if (read.root() instanceof Value root) {
             problems.add(
-                    bad(root.origin(), null, Messages.text("ModulesFile.modulesYamlMustMapping", Kinds.one(root))));
+                    bad(root.origin(), null, Messages.text("ModulesFile.expectedMapping", Kinds.one(root))));
         }
         addRequired(sources);
         return new ModulesFile(true, sources, versions, problems.list());
@@ -159,7 +159,7 @@ public record ModulesFile(
                 problems.add(bad(
                         entries.value(i).origin(),
                         KeyPath.of("modules"),
-                        Messages.text("ModulesFile.modulesMustMappingNames", Kinds.one(entries.value(i)))));
+                        Messages.text("ModulesFile.invalidModules", Kinds.one(entries.value(i)))));
             }
         }
     }
@@ -175,9 +175,9 @@ public record ModulesFile(
         KeyPath path = KeyPath.of("modules", name);
         if (!Names.isModule(name)) {
             problems.add(
-                    Problem.of(ProblemCode.WORKSPACE_NAME, place, Messages.text("ModuleNames.notValidModuleName", name))
+                    Problem.of(ProblemCode.WORKSPACE_NAME, place, Messages.text("ModuleNames.invalidName", name))
                             .withPath(path)
-                            .withHint(Messages.text("Labels.lettersDigitsNotStarting")));
+                            .withHint(Messages.text("Labels.nameHint")));
             return;
         }
         Value value = modules.value(position);
@@ -195,7 +195,7 @@ public record ModulesFile(
             }
         } else {
             problems.add(
-                    bad(value.origin(), path, Messages.text("ModulesFile.moduleMappingGitBuiltin", Kinds.one(value))));
+                    bad(value.origin(), path, Messages.text("ModulesFile.invalidModule", Kinds.one(value))));
         }
     }
 
@@ -235,12 +235,12 @@ public record ModulesFile(
                 return problems.list().size() > before ? null : source;
             }
             if (versions == null || texts.containsKey("commit")) {
-                problems.add(bad(place, path, Messages.text("ModulesFile.versionCommitMustHave")));
+                problems.add(bad(place, path, Messages.text("ModulesFile.limitsDiffer")));
                 return null;
             }
             if (!versions.entries().has(DEFAULT)) {
                 problems.add(bad(
-                        versions.origin(), path.child("version"), Messages.text("ModulesFile.defaultAllOtherNodes")));
+                        versions.origin(), path.child("version"), Messages.text("ModulesFile.missingDefault")));
             }
             ModuleSource source = null;
             for (String limit : versions.entries().keys()) {
@@ -268,7 +268,7 @@ public record ModulesFile(
                 texts.put(key, scalar);
             } else {
                 Origin of = value == null ? byLimit.origin() : value.origin();
-                problems.add(bad(of, path.child(key), Messages.text("ModulesFile.mustString", key, limit)));
+                problems.add(bad(of, path.child(key), Messages.text("ModulesFile.expectedStringForLimit", key, limit)));
             }
         }
 
@@ -283,16 +283,16 @@ public record ModulesFile(
             Scalar builtin = texts.remove("builtin");
             boolean ready = builtin != null && Boolean.TRUE.equals(Truth.ofWord(builtin.text()));
             if (ready && !texts.isEmpty()) {
-                problems.add(bad(place, path, Messages.text("ModulesFile.moduleBuiltinComesSuil")));
+                problems.add(bad(place, path, Messages.text("ModulesFile.builtinWithKeys")));
                 return null;
             }
             Scalar git = texts.get("git");
             Scalar version = texts.get("version");
             if (git == null && !texts.isEmpty()) {
-                problems.add(bad(place, path, Messages.text("ModulesFile.onlyModuleGitCan")));
+                problems.add(bad(place, path, Messages.text("ModulesFile.needsGit")));
             } else if (git != null && version == null && !entry.entries().has("version")) {
-                problems.add(bad(place, path, Messages.text("ModulesFile.moduleGitNeedsVersion"))
-                        .withHint(Messages.text("ModulesFile.tagFullCommitId")));
+                problems.add(bad(place, path, Messages.text("ModulesFile.missingVersion"))
+                        .withHint(Messages.text("ModulesFile.versionHint")));
             }
             Scalar commit = texts.get("commit");
             if (version != null
@@ -300,7 +300,7 @@ public record ModulesFile(
                     && ModuleSource.Git.isCommit(version.text())
                     && !version.text().equals(commit.text())) {
                 problems.add(
-                        bad(commit.origin(), path.child("commit"), Messages.text("ModulesFile.commitVersionDiffer")));
+                        bad(commit.origin(), path.child("commit"), Messages.text("ModulesFile.commitMismatch")));
             }
             if (problems.list().size() > before) {
                 return null;
@@ -326,7 +326,7 @@ public record ModulesFile(
                     problems.add(bad(
                             value.origin(),
                             path.child(key),
-                            Messages.text("ModulesFile.mustStringNot", key, Kinds.one(value))));
+                            Messages.text("ModulesFile.expectedString", key, Kinds.one(value))));
                 }
             }
         }
@@ -340,14 +340,14 @@ public record ModulesFile(
     /** The problem with the value of {@code key}; null if it is valid. */
     private static @Nullable String wrong(String key, String text) {
         if (text.startsWith("-")) {
-            return Messages.text("ModulesFile.mustNotStart", key);
+            return Messages.text("ModulesFile.leadingDash", key);
         }
         return switch (key) {
-            case "git" -> isUrl(text) ? null : Messages.text("ModulesFile.gitMustHttpsSsh");
-            case "builtin" -> Truth.ofWord(text) == null ? Messages.text("ModulesFile.builtinMustYesNo", text) : null;
-            case "version" -> isVersion(text) ? null : Messages.text("ModulesFile.neitherTagNorFull", text);
-            case "path" -> Names.isFilePath(text) ? null : Messages.text("ModulesFile.pathMustFolderInside");
-            default -> ModuleSource.Git.isCommit(text) ? null : Messages.text("ModulesFile.commitMustFullCommit");
+            case "git" -> isUrl(text) ? null : Messages.text("ModulesFile.invalidUrl");
+            case "builtin" -> Truth.ofWord(text) == null ? Messages.text("ModulesFile.invalidBuiltin", text) : null;
+            case "version" -> isVersion(text) ? null : Messages.text("ModulesFile.invalidVersion", text);
+            case "path" -> Names.isFilePath(text) ? null : Messages.text("ModulesFile.invalidPath");
+            default -> ModuleSource.Git.isCommit(text) ? null : Messages.text("ModulesFile.invalidCommit");
         };
     }
 

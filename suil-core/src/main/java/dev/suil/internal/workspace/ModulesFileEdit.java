@@ -68,7 +68,7 @@ public final class ModulesFileEdit {
             write(file, after);
         } catch (IOException e) {
             throw failed(
-                    Origin.file(ModulesFile.FILE), Messages.text("ModulesFileEdit.fileCannotEdited", e.getMessage()));
+                    Origin.file(ModulesFile.FILE), Messages.text("ModulesFileEdit.cannotEdit", e.getMessage()));
         }
     }
 
@@ -76,7 +76,7 @@ public final class ModulesFileEdit {
     static byte[] edit(byte[] bytes, Map<String, Move> moves) {
         Value root = plain(bytes);
         if (!(root instanceof Mapping top && top.entries().get("modules") instanceof Mapping modules)) {
-            throw failed(Origin.file(ModulesFile.FILE), Messages.text("ModulesFileEdit.fileNoModules"));
+            throw failed(Origin.file(ModulesFile.FILE), Messages.text("ModulesFileEdit.noModules"));
         }
         ModulesFileEdit edit = new ModulesFileEdit(new String(bytes, StandardCharsets.UTF_8), modules);
         moves.forEach(edit::add);
@@ -181,9 +181,9 @@ public final class ModulesFileEdit {
 
     private static SuilException cannot(Origin place, KeyPath path, String now) {
         return new SuilException(List.of(Problem.of(
-                        ProblemCode.MODULE_SOURCE, place, Messages.text("ModulesFileEdit.suilCannotChangeValue", now))
+                        ProblemCode.MODULE_SOURCE, place, Messages.text("ModulesFileEdit.cannotChangeValue", now))
                 .withPath(path)
-                .withHint(Messages.text("ModulesFileEdit.writePlainTextWithout"))));
+                .withHint(Messages.text("ModulesFileEdit.plainTextHint"))));
     }
 
     private int offset(Origin origin) {
@@ -217,7 +217,7 @@ public final class ModulesFileEdit {
     private void check(byte[] after, Map<String, Move> moves) {
         ModulesFile before = ModulesFile.of(text.getBytes(StandardCharsets.UTF_8));
         if (!summary(ModulesFile.of(after), Map.of()).equals(summary(before, moves))) {
-            throw failed(Origin.file(ModulesFile.FILE), Messages.text("ModulesFileEdit.suilCannotChangeThese"));
+            throw failed(Origin.file(ModulesFile.FILE), Messages.text("ModulesFileEdit.cannotChangeVersions"));
         }
     }
 

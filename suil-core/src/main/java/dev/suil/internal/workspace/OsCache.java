@@ -55,10 +55,10 @@ public final class OsCache {
             problems.add(Problem.of(
                             ProblemCode.OS_BAD_VALUE,
                             scalar.origin(),
-                            Messages.text("OsCache.cannotNode", scalar.text(), key))
+                            Messages.text("OsCache.invalidValue", scalar.text(), key))
                     .withNode(node)
                     .withPath(KeyPath.of(key))
-                    .withHint(Messages.text("OsCache.lettersDigitsFirstLetter")));
+                    .withHint(Messages.text("OsCache.invalidValueHint")));
             return null;
         }
         return scalar.text();

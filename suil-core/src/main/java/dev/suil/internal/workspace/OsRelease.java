@@ -118,8 +118,8 @@ public final class OsRelease {
             throw new SuilException(List.of(Problem.of(
                             ProblemCode.OS_BAD_VALUE,
                             null,
-                            Messages.text("OsRelease.nodeCannotUsed", what, shown(value)))
-                    .withHint(Messages.text("OsRelease.lettersDigitsCanSee"))));
+                            Messages.text("OsRelease.invalidValue", what, shown(value)))
+                    .withHint(Messages.text("OsRelease.invalidValueHint"))));
         }
         return value;
     }

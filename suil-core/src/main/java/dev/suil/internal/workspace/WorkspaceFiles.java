@@ -96,7 +96,7 @@ public final class WorkspaceFiles {
                             place(other, path),
                             Messages.text("WorkspaceFiles.layerExistsTwice"))
                     .withOther(place(first, path))
-                    .withHint(Messages.text("MappingBuilder.keepOneTwo")));
+                    .withHint(Messages.text("MappingBuilder.duplicateKeyHint")));
         }
         return new ReadFile(first.root(), problems);
     }
@@ -210,7 +210,7 @@ public final class WorkspaceFiles {
 
     private static ReadFile read(byte[] bytes, String name, BiFunction<byte[], String, ReadFile> reader) {
         return bytes.length > LIMIT
-                ? failed(ProblemCode.YAML_LIMIT, name, Messages.text("SourceText.fileLargerThanMib"))
+                ? failed(ProblemCode.YAML_LIMIT, name, Messages.text("SourceText.fileTooLarge"))
                 : reader.apply(bytes, name);
     }
 
@@ -220,7 +220,7 @@ public final class WorkspaceFiles {
         Path file = resolve(path, checkout);
         try {
             if (checkout != null && !file.toRealPath().startsWith(checkout.toRealPath())) {
-                throw new IOException(Messages.text("WorkspaceFiles.linkModuleMustPoint"));
+                throw new IOException(Messages.text("WorkspaceFiles.linkOutsideModule"));
             }
             Optional<byte[]> ofModule = path.startsWith(MODULES) ? ofModules.read(file) : Optional.empty();
             return ofModule.isPresent() ? ofModule.get() : bytes(file);

@@ -32,8 +32,8 @@ final class FileProblems {
             throw new GiveUp(Problem.of(
                             ProblemCode.YAML_LIMIT,
                             problem.place(),
-                            Messages.text("FileProblems.moreThanProblemsOne", MAX_PROBLEMS))
-                    .withHint(Messages.text("FileProblems.fixProblemsAboveRun")));
+                            Messages.text("FileProblems.tooMany", MAX_PROBLEMS))
+                    .withHint(Messages.text("FileProblems.tooManyHint")));
         }
         found.add(problem.withPath(path()));
     }

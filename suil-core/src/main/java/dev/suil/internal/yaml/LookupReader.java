@@ -49,8 +49,8 @@ final class LookupReader {
             findings.add(
                     ProblemCode.LOOKUP_BAD_KEY,
                     place,
-                    Messages.text("LookupReader.lookupNeedsMappingNot", Kinds.of(value)),
-                    Messages.text("LookupReader.writeLookupFieldPath"));
+                    Messages.text("LookupReader.expectedMapping", Kinds.of(value)),
+                    Messages.text("LookupReader.syntaxHint"));
             return null;
         }
         return new LookupReader(findings).read(entries, place);
@@ -63,18 +63,18 @@ final class LookupReader {
             if (!LookupMarker.KEYS.contains(key)) {
                 refuse(
                         entries.keyOrigin(i),
-                        Messages.text("LookupReader.notValidKeyLookup", Excerpt.of(key)),
+                        Messages.text("LookupReader.unknownKey", Excerpt.of(key)),
                         Suggest.hint(key, LookupMarker.KEYS));
             } else if (entries.value(i) instanceof Scalar scalar && !scalar.isNull()) {
                 take(key, scalar);
             } else {
                 String kind = Kinds.one(entries.value(i));
-                refuse(entries.value(i).origin(), Messages.text("LookupReader.lookupMustStringBut", key, kind), null);
+                refuse(entries.value(i).origin(), Messages.text("LookupReader.expectedString", key, kind), null);
             }
             findings.leave();
         }
         if (!entries.has("field")) {
-            refuse(place, Messages.text("LookupReader.lookupNoField"), Messages.text("LookupReader.addPathReadEach"));
+            refuse(place, Messages.text("LookupReader.missingField"), Messages.text("LookupReader.missingFieldHint"));
         }
         return sound && field != null ? new LookupMarker(field, nodes, role, ip, format, self, one, place) : null;
     }
@@ -96,15 +96,15 @@ final class LookupReader {
         if (path.isEmpty()) {
             refuse(
                     value.origin(),
-                    Messages.text("LookupReader.notPathKeys", Excerpt.of(value.text())),
-                    Messages.text("LookupReader.writeKeysDotsBetween"));
+                    Messages.text("LookupReader.invalidPath", Excerpt.of(value.text())),
+                    Messages.text("LookupReader.pathHint"));
         }
         return path.orElse(null);
     }
 
     private String notEmpty(String key, Scalar value) {
         if (value.text().isEmpty()) {
-            refuse(value.origin(), Messages.text("LookupReader.lookupEmpty", key), null);
+            refuse(value.origin(), Messages.text("LookupReader.emptyValue", key), null);
         }
         return value.text();
     }
@@ -127,7 +127,7 @@ final class LookupReader {
             refuse(
                     value.origin(),
                     Messages.text(
-                            "LookupReader.lookupMustOneNot", key, String.join(", ", words), Excerpt.of(value.text())),
+                            "LookupReader.unknownChoice", key, String.join(", ", words), Excerpt.of(value.text())),
                     Suggest.nearest(value.text(), words)
                             .map(near -> Messages.text("Suggest.didYouMean", near))
                             .orElse(null));
@@ -139,7 +139,7 @@ final class LookupReader {
     private boolean isYes(Scalar value) {
         Boolean word = Truth.ofWord(value.text());
         if (word == null) {
-            refuse(value.origin(), Messages.text("LookupReader.oneMustTrueFalse", Excerpt.of(value.text())), null);
+            refuse(value.origin(), Messages.text("LookupReader.expectedBoolean", Excerpt.of(value.text())), null);
         }
         return Boolean.TRUE.equals(word);
     }
@@ -185,13 +185,13 @@ final class LookupReader {
                     at += 2;
                 } else if (c == '}') {
                     throw new BadFormat(
-                            Messages.text("LookupReader.withoutFormat"), Messages.text("LookupReader.writeBraceText"));
+                            Messages.text("LookupReader.unopenedBrace"), Messages.text("LookupReader.closingBraceHint"));
                 } else {
                     int close = format.indexOf('}', at);
                     if (close < 0) {
                         throw new BadFormat(
-                                Messages.text("LookupReader.notClosedFormat"),
-                                Messages.text("LookupReader.writeBraceText2"));
+                                Messages.text("LookupReader.unclosedBrace"),
+                                Messages.text("LookupReader.openingBraceHint"));
                     }
                     if (!literal.isEmpty()) {
                         parts.add(new Literal(literal.toString()));
@@ -210,7 +210,7 @@ final class LookupReader {
         private static Placeholder placeholder(String name) throws BadFormat {
             if (!NAMES.contains(name)) {
                 throw new BadFormat(
-                        Messages.text("LookupReader.notPlaceholderFormat", Excerpt.of(name)),
+                        Messages.text("LookupReader.unknownPlaceholder", Excerpt.of(name)),
                         Suggest.hint(name, NAMES));
             }
             return Placeholder.valueOf(name.toUpperCase(Locale.ROOT));

@@ -83,8 +83,8 @@ final class MappingBuilder {
                         Problem.of(
                                         ProblemCode.YAML_BAD_KEY,
                                         source.origin(),
-                                        Messages.text("MappingBuilder.needsMappingListMappings", Kinds.of(source)))
-                                .withHint(Messages.text("MappingBuilder.quoteIfNameKey")));
+                                        Messages.text("MappingBuilder.invalidMerge", Kinds.of(source)))
+                                .withHint(Messages.text("MappingBuilder.quoteKeyHint")));
             }
         }
     }
@@ -156,6 +156,6 @@ final class MappingBuilder {
                                 second,
                                 Messages.text("MappingBuilder.duplicateKey", Excerpt.of(key)))
                         .withOther(first)
-                        .withHint(Messages.text("MappingBuilder.keepOneTwo")));
+                        .withHint(Messages.text("MappingBuilder.duplicateKeyHint")));
     }
 }

@@ -53,7 +53,7 @@ record SourceText(String file, String text, @Nullable Problem flaw) {
             return flawed(
                     file,
                     Problem.of(ProblemCode.YAML_ENCODING, place, Messages.text("SourceText.byteOrderMarkInside"))
-                            .withHint(Messages.text("SourceText.removeInvisibleCharacterU")));
+                            .withHint(Messages.text("SourceText.byteOrderMarkHint")));
         }
         if (!marked.isEmpty() && Character.isHighSurrogate(marked.charAt(marked.length() - 1))) {
             // The library detects an unpaired surrogate too, but at the end of the text it reports the wrong location.
@@ -76,8 +76,8 @@ record SourceText(String file, String text, @Nullable Problem flaw) {
                             Problem.of(
                                             ProblemCode.YAML_LIMIT,
                                             new Origin(file, line, 1),
-                                            Messages.text("SourceText.lineLongerThanMib"))
-                                    .withHint(Messages.text("SourceText.putLargeTextsInto")));
+                                            Messages.text("SourceText.lineTooLong"))
+                                    .withHint(Messages.text("SourceText.lineTooLongHint")));
                 }
                 boolean pair = i + 1 < text.length() && text.charAt(i) == '\r' && text.charAt(i + 1) == '\n';
                 i += pair ? 1 : 0;
@@ -134,8 +134,8 @@ record SourceText(String file, String text, @Nullable Problem flaw) {
     private static SourceText tooLarge(String file) {
         return flawed(
                 file,
-                Problem.of(ProblemCode.YAML_LIMIT, Origin.file(file), Messages.text("SourceText.fileLargerThanMib"))
-                        .withHint(Messages.text("SourceText.splitPutLargeTexts")));
+                Problem.of(ProblemCode.YAML_LIMIT, Origin.file(file), Messages.text("SourceText.fileTooLarge"))
+                        .withHint(Messages.text("SourceText.fileTooLargeHint")));
     }
 
     private static SourceText flawed(String file, Problem flaw) {

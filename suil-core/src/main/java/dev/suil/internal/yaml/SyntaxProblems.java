@@ -50,7 +50,7 @@ final class SyntaxProblems {
                 ProblemCode.YAML_SYNTAX,
                 reached.map(places::of).orElseGet(() -> places.at(0)),
                 Messages.text(
-                        "SyntaxProblems.notValidYaml",
+                        "SyntaxProblems.invalidWithReason",
                         message == null
                                 ? ""
                                 : ": " + message.lines().findFirst().orElse("")));
@@ -61,8 +61,8 @@ final class SyntaxProblems {
         return Problem.of(
                         ProblemCode.YAML_SYNTAX,
                         places.at(refusal.getPosition()),
-                        Messages.text("SyntaxProblems.characterNotAllowedYaml", name))
-                .withHint(Messages.text("SyntaxProblems.removeWriteEscapeInside"));
+                        Messages.text("SyntaxProblems.forbiddenCharacter", name))
+                .withHint(Messages.text("SyntaxProblems.forbiddenCharacterHint"));
     }
 
     private Problem marked(MarkedYamlEngineException refusal) {
@@ -77,7 +77,7 @@ final class SyntaxProblems {
         Origin other = refusal.getContextMark().map(places::of).orElse(place);
         if (refusal.getContextMark().map(places::restOfLine).orElse("").startsWith("!ENC[")) {
             return Problem.of(ProblemCode.SECRET_MALFORMED, other, Messages.text("SyntaxProblems.encNotClosed"))
-                    .withHint(Messages.text("SyntaxProblems.suilEncryptPrintsWhat"));
+                    .withHint(Messages.text("SyntaxProblems.encryptHint"));
         }
         return Problem.of(ProblemCode.YAML_SYNTAX, place, inPlainWords(message))
                 .withOther(other.equals(place) ? null : other)
@@ -102,25 +102,25 @@ final class SyntaxProblems {
         String line = mark.map(places::line).orElse("");
         String before = mark.map(places::lineBefore).orElse("");
         if ((before + line).codePoints().anyMatch(c -> c > 0x7F && Character.isSpaceChar(c))) {
-            return Messages.text("SyntaxProblems.lineOneBeforeNo");
+            return Messages.text("SyntaxProblems.specialSpaceHint");
         } else if (message.contains("TAB") || (line.isBlank() && line.indexOf('\t') >= 0)) {
-            return Messages.text("SyntaxProblems.indentSpacesNeverTabs");
+            return Messages.text("SyntaxProblems.tabHint");
         } else if (message.contains(ALIAS)) {
-            return Messages.text("SyntaxProblems.putQuotesAroundAll");
+            return Messages.text("SyntaxProblems.quoteAllHint");
         } else if (message.contains("while scanning a tag")) {
             return message.contains("'['")
-                    ? Messages.text("SyntaxProblems.writeEncryptedValueEnc")
-                    : Messages.text("SyntaxProblems.tagNeedsSpaceAfter");
+                    ? Messages.text("SyntaxProblems.tagHint")
+                    : Messages.text("SyntaxProblems.tagNeedsSpace");
         } else if (message.contains("mapping values are not allowed here")) {
-            return Messages.text("SyntaxProblems.quoteStringContainsIndent");
+            return Messages.text("SyntaxProblems.colonHint");
         } else if (message.contains("could not find expected ':'")) {
-            return Messages.text("SyntaxProblems.keyNeedsAfterString");
+            return Messages.text("SyntaxProblems.missingColonHint");
         } else if (message.contains("that cannot start any token")) {
-            return Messages.text("SyntaxProblems.quoteStringStartsSpecial");
+            return Messages.text("SyntaxProblems.specialStartHint");
         } else if (message.startsWith(MISPLACED)) {
             return message.contains("'<scalar>'")
-                    ? Messages.text("SyntaxProblems.putQuotesAroundAll")
-                    : Messages.text("SyntaxProblems.indentAllKeysMapping");
+                    ? Messages.text("SyntaxProblems.quoteAllHint")
+                    : Messages.text("SyntaxProblems.indentationHint");
         } else if (message.contains("unexpected end of stream")) {
             return Messages.text("SyntaxProblems.closeQuotes");
         }

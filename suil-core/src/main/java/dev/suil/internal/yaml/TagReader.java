@@ -25,7 +25,7 @@ import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 /** Reads a node according to its tag. */
 final class TagReader {
 
-    private static final String HINT = Messages.text("SyntaxProblems.suilEncryptPrintsWhat");
+    private static final String HINT = Messages.text("SyntaxProblems.encryptHint");
 
     private static final String PREFIX = "tag:yaml.org,2002:";
 
@@ -88,7 +88,7 @@ final class TagReader {
     private Written core(String tag, NodeEvent event, Origin place, int depth) {
         Optional<String> misfit = misfit(tag, event);
         if (misfit.isPresent()) {
-            findings.add(ProblemCode.YAML_SYNTAX, place, misfit.get(), Messages.text("TagReader.removeTagFixValue"));
+            findings.add(ProblemCode.YAML_SYNTAX, place, misfit.get(), Messages.text("TagReader.invalidValueHint"));
             return tree.content(event, place, depth);
         }
         Scalar.Type type = type(tag);
@@ -103,7 +103,7 @@ final class TagReader {
                 && scalar.isPlain()
                 && scalar.getValue().isEmpty();
         if (form < 0) {
-            report(Messages.text("TagReader.writeEncryptedValueEnc"), place, findings);
+            report(Messages.text("TagReader.encSyntaxHint"), place, findings);
         } else if (!alone) {
             report(Messages.text("TagReader.unexpectedTextAfterEnc"), place, findings);
         } else {
@@ -121,7 +121,7 @@ final class TagReader {
     private Written plainSecret(NodeEvent event, Origin place, int depth) {
         if (!(event instanceof ScalarEvent scalar)
                 || (scalar.isPlain() && scalar.getValue().isEmpty())) {
-            reportPlain(Messages.text("TagReader.secretNeedsStringAfter"), place, findings);
+            reportPlain(Messages.text("TagReader.secretNeedsString"), place, findings);
             return tree.content(event, place, depth);
         }
         int[] range = events.tagged(event);
@@ -140,7 +140,7 @@ final class TagReader {
 
     private void reportUnknown(String tag, Origin place) {
         if (tag.equals(TagSet.SECRET)) {
-            reportPlain(Messages.text("TagReader.valueAfterSecretNot"), place, findings);
+            reportPlain(Messages.text("TagReader.unencryptedSecret"), place, findings);
             return;
         }
         List<String> tags = known.known();
@@ -214,12 +214,12 @@ final class TagReader {
         try {
             ciphertext = Base64.getDecoder().decode(withoutSpace(payload));
         } catch (IllegalArgumentException e) {
-            report(Messages.text("TagReader.contentEncNotBase"), place, findings);
+            report(Messages.text("TagReader.notBase64"), place, findings);
             return null;
         }
         Optional<String> flaw = AgeHeader.flaw(ciphertext);
         if (flaw.isPresent()) {
-            report(Messages.text("TagReader.contentEncNotAge", flaw.get()), place, findings);
+            report(Messages.text("TagReader.notAgeFile", flaw.get()), place, findings);
             return null;
         }
         return Secret.of(ciphertext, place);
@@ -230,7 +230,7 @@ final class TagReader {
     }
 
     static void reportPlain(String message, Origin place, FileProblems findings) {
-        findings.add(ProblemCode.SECRET_MALFORMED, place, message, Messages.text("TagReader.runSuilEditFile"));
+        findings.add(ProblemCode.SECRET_MALFORMED, place, message, Messages.text("TagReader.encryptHint"));
     }
 
     private static String withoutSpace(String payload) {

@@ -96,7 +96,7 @@ final class TreeBuilder {
                 ProblemCode.YAML_DOCUMENTS,
                 second,
                 Messages.text("TreeBuilder.secondDocumentStartsHere"),
-                Messages.text("TreeBuilder.keepOneDocumentFile"));
+                Messages.text("TreeBuilder.secondDocumentHint"));
     }
 
     /**
@@ -109,7 +109,7 @@ final class TreeBuilder {
             throw new GiveUp(Problem.of(
                             ProblemCode.YAML_LIMIT,
                             events.start(event),
-                            Messages.text("TreeBuilder.fileMoreThanValues", MAX_VALUES))
+                            Messages.text("TreeBuilder.tooManyValues", MAX_VALUES))
                     .withPath(findings.path())
                     .withHint(Messages.text("TreeBuilder.splitIntoSeveralFiles")));
         }
@@ -203,15 +203,15 @@ final class TreeBuilder {
         String shown = Excerpt.of(name);
         Anchors.Anchored anchored = anchors.get(name);
         if (anchored == null && name.endsWith(":") && anchors.get(name.substring(0, name.length() - 1)) != null) {
-            throw new GiveUp(Problem.of(ProblemCode.YAML_SYNTAX, place, Messages.text("TreeBuilder.partAlias", shown))
+            throw new GiveUp(Problem.of(ProblemCode.YAML_SYNTAX, place, Messages.text("TreeBuilder.colonInAlias", shown))
                     .withPath(findings.path())
-                    .withHint(Messages.text("TreeBuilder.putSpaceBefore")));
+                    .withHint(Messages.text("TreeBuilder.colonInAliasHint")));
         }
         if (anchored == null) {
             findings.add(
                     ProblemCode.YAML_SYNTAX,
                     place,
-                    Messages.text("TreeBuilder.noAnchorComesBefore", shown),
+                    Messages.text("TreeBuilder.unknownAnchor", shown),
                     Suggest.nearest(name, anchors.names())
                             .map(near -> Messages.text("Suggest.didYouMean", "*" + near))
                             .orElse(Messages.text("TreeBuilder.anchorHint")));
@@ -220,9 +220,9 @@ final class TreeBuilder {
         Written value = anchored.value();
         if (value == null) {
             throw new GiveUp(Problem.of(
-                            ProblemCode.YAML_LIMIT, place, Messages.text("TreeBuilder.anchorContainsItselfHere", shown))
+                            ProblemCode.YAML_LIMIT, place, Messages.text("TreeBuilder.recursiveAnchor", shown))
                     .withPath(findings.path())
-                    .withHint(Messages.text("TreeBuilder.writeValueItselfInstead", shown)));
+                    .withHint(Messages.text("TreeBuilder.inlineAliasHint", shown)));
         }
         if (depth + anchored.height() > MAX_DEPTH) {
             throw tooDeep(place);
@@ -230,8 +230,8 @@ final class TreeBuilder {
         weight += anchored.weight();
         aliased += anchored.weight();
         if (aliased > MAX_ALIASED) {
-            throw new GiveUp(Problem.of(ProblemCode.YAML_LIMIT, place, Messages.text("TreeBuilder.aliasesUpHereExpand"))
-                    .withHint(Messages.text("TreeBuilder.useFewerAliasesValues")));
+            throw new GiveUp(Problem.of(ProblemCode.YAML_LIMIT, place, Messages.text("TreeBuilder.aliasesTooLarge"))
+                    .withHint(Messages.text("TreeBuilder.aliasesTooLargeHint")));
         }
         height = anchored.height();
         return value;
@@ -249,7 +249,7 @@ final class TreeBuilder {
 
     private static GiveUp tooDeep(Origin place) {
         return new GiveUp(Problem.of(
-                        ProblemCode.YAML_LIMIT, place, Messages.text("TreeBuilder.nestingDeeperThanLevels", MAX_DEPTH))
+                        ProblemCode.YAML_LIMIT, place, Messages.text("TreeBuilder.tooDeep", MAX_DEPTH))
                 .withHint(Messages.text("TreeBuilder.flattenData")));
     }
 
@@ -324,7 +324,7 @@ final class TreeBuilder {
                         refuse(
                                 place,
                                 Messages.text("TreeBuilder.keyEmpty"),
-                                Messages.text("TreeBuilder.writeKeyBeforeEmpty"));
+                                Messages.text("TreeBuilder.emptyKeyHint"));
                         return null;
                     }
                     checkSpaces(scalar.getValue(), place, findings);
@@ -343,7 +343,7 @@ final class TreeBuilder {
                 tree.node(event, depth);
                 refuse(
                         place,
-                        Messages.text("TreeBuilder.keyTakesNo", tag),
+                        Messages.text("TreeBuilder.notAllowedOnKey", tag),
                         Messages.text("TreeBuilder.putTagBeforeValue"));
                 return null;
             }
@@ -360,7 +360,7 @@ final class TreeBuilder {
             }
             refuse(
                     place,
-                    Messages.text("TreeBuilder.keyMustSingleString", Kinds.one(key)),
+                    Messages.text("TreeBuilder.invalidKey", Kinds.one(key)),
                     Messages.text("TreeBuilder.quoteIfString"));
             return null;
         }
@@ -388,7 +388,7 @@ final class TreeBuilder {
                     ProblemCode.YAML_SYNTAX,
                     place,
                     String.format(Locale.ROOT, Messages.text("TreeBuilder.specialSpace"), (int) found),
-                    Messages.text("TreeBuilder.useOrdinarySpaceQuote"));
+                    Messages.text("TreeBuilder.specialSpaceHint"));
         }
     }
 

@@ -48,8 +48,8 @@ public final class YamlReader {
         problems.add(Problem.of(
                         ProblemCode.YAML_TOP_LEVEL,
                         root.origin(),
-                        Messages.text("YamlReader.topLevelMustMapping", what))
-                .withHint(Messages.text("YamlReader.writeKeysValuesKey")));
+                        Messages.text("YamlReader.expectedMapping", what))
+                .withHint(Messages.text("YamlReader.mappingHint")));
         return new ReadFile(null, problems);
     }
 
@@ -142,8 +142,8 @@ public final class YamlReader {
         Problem problem = Problem.of(
                         ProblemCode.YAML_LIMIT,
                         Origin.file(source.file()),
-                        Messages.text("YamlReader.tooManyStringsLook"))
-                .withHint(Messages.text("YamlReader.writeEncOneLine"));
+                        Messages.text("YamlReader.tooManyEncLookalikes"))
+                .withHint(Messages.text("YamlReader.oneLineHint"));
         return new ReadFile(null, List.of(problem));
     }
 

@@ -76,7 +76,7 @@ public record SourceCompiler(Path root, String shown, List<String> sources) {
                         ProblemCode.MODULE_CODE,
                         Origin.file(shown + "/" + sources.get(0)),
                         Messages.text("SourceCompiler.javaSourcesNeedJdk"))
-                .withHint(Messages.text("SourceCompiler.runSuilJdkInstead"));
+                .withHint(Messages.text("SourceCompiler.jdkHint"));
     }
 
     private void report(
@@ -89,7 +89,7 @@ public record SourceCompiler(Path root, String shown, List<String> sources) {
                 problems.add(Problem.of(ProblemCode.MODULE_CODE, place(diagnostic, files), message)
                         .withHint(
                                 message.contains("java.lang.Module ")
-                                        ? Messages.text("SourceCompiler.importDevSuilModule")
+                                        ? Messages.text("SourceCompiler.importHint")
                                         : null));
             }
         }
@@ -97,7 +97,7 @@ public record SourceCompiler(Path root, String shown, List<String> sources) {
             problems.add(Problem.of(
                     ProblemCode.MODULE_CODE,
                     Origin.file(shown),
-                    Messages.text("SourceCompiler.sourcesCannotCompiled")));
+                    Messages.text("SourceCompiler.failed")));
         }
     }
 

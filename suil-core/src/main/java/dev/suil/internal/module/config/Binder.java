@@ -187,7 +187,7 @@ public final class Binder {
             return null;
         }
         return words.stream().allMatch(String::isBlank)
-                ? wrong(value, path, Command.class, Messages.text("Binder.commandStringShellList"))
+                ? wrong(value, path, Command.class, Messages.text("Binder.command"))
                 : new Command(words, !(value instanceof Sequence));
     }
 
@@ -228,7 +228,7 @@ public final class Binder {
             problems.add(Problem.of(
                             ProblemCode.MODULE_CONFIG,
                             value.origin(),
-                            Messages.text("Binder.must", scalars.wanted(raw)))
+                            Messages.text("Binder.expected", scalars.wanted(raw)))
                     .withPath(path)
                     .withHint(Suggest.nearest(scalar.text(), scalars.words(raw))
                             .map(near -> Messages.text("Suggest.didYouMean", near))
@@ -242,7 +242,7 @@ public final class Binder {
         if (rendered) {
             problems.add(notRendered(value, path, type, confidential));
         } else {
-            problem(value.origin(), path, Messages.text("Binder.mustNot", wanted, Kinds.one(value)));
+            problem(value.origin(), path, Messages.text("Binder.wrongType", wanted, Kinds.one(value)));
         }
         return null;
     }
@@ -338,11 +338,11 @@ public final class Binder {
 
     private static String taken(Value value, Class<?> type) {
         if (type == Command.class) {
-            return Messages.text("Binder.commandStringShellList");
+            return Messages.text("Binder.command");
         } else if (type == Map.class) {
-            return Messages.text("Binder.namesValuesMappingLines");
+            return Messages.text("Binder.namedValues");
         } else if (value instanceof Sequence) {
-            return Messages.text("Binder.oneValueNotList");
+            return Messages.text("Binder.singleValue");
         }
         return type == Long.class || type == long.class
                 ? Messages.text("Binder.wholeNumber")

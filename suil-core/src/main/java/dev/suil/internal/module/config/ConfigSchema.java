@@ -67,7 +67,7 @@ public final class ConfigSchema {
             problems.add(Problem.of(
                     ProblemCode.MODULE_CONFIG,
                     root.origin(),
-                    Messages.text("ConfigSchema.schemaMustMappingNot", Kinds.one(root))));
+                    Messages.text("ConfigSchema.expectedMapping", Kinds.one(root))));
             return Optional.empty();
         }
         JsonNode tree = PublicTree.of(root);
@@ -186,7 +186,7 @@ public final class ConfigSchema {
                     ? List.of(problem(
                             Origin.file(schema.origin().file()),
                             KeyPath.ROOT,
-                            Messages.text("ConfigSchema.schemaCannotUsed", e.getMessage())))
+                            Messages.text("ConfigSchema.unusable", e.getMessage())))
                     : problems;
         }
 
@@ -227,10 +227,10 @@ public final class ConfigSchema {
         private void reference(Scalar written, KeyPath path, List<Problem> problems) {
             String text = written.text();
             if (!text.startsWith("#")) {
-                problems.add(problem(written.origin(), path, Messages.text("ConfigSchema.schemaCanOnlyRefer"))
-                        .withHint(Messages.text("ConfigSchema.suchDefsName")));
+                problems.add(problem(written.origin(), path, Messages.text("ConfigSchema.externalReference"))
+                        .withHint(Messages.text("ConfigSchema.referenceHint")));
             } else if (text.startsWith("#/") && tree.at(text.substring(1)).isMissingNode()) {
-                problems.add(problem(written.origin(), path, Messages.text("ConfigSchema.thereNoFile", text)));
+                problems.add(problem(written.origin(), path, Messages.text("ConfigSchema.unknownReference", text)));
             }
         }
 

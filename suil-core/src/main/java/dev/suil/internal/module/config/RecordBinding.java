@@ -77,7 +77,7 @@ public record RecordBinding(Binder binder, Class<?> type, Mapping mapping, KeyPa
             return null;
         } catch (ReflectiveOperationException | RuntimeException e) {
             binder.problem(
-                    mapping.origin(), path, Messages.text("RecordBinding.cannotConstructed", type.getSimpleName(), e));
+                    mapping.origin(), path, Messages.text("RecordBinding.cannotConstruct", type.getSimpleName(), e));
             return null;
         }
     }

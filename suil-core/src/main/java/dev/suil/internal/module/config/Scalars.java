@@ -46,17 +46,17 @@ final class Scalars {
     /** Describes the values that {@code type} accepts, for messages. Includes the article ("a" or "an"). */
     String wanted(Class<?> type) {
         if (isBoolean(type)) {
-            return Messages.text("Scalars.yesNo");
+            return Messages.text("Scalars.yesOrNo");
         } else if (WHOLE.containsKey(type)) {
             return type == BigInteger.class
                     ? Messages.text("Binder.wholeNumber")
-                    : Messages.text("Scalars.wholeNumberFits", type.getSimpleName());
+                    : Messages.text("Scalars.boundedNumber", type.getSimpleName());
         } else if (FRACTIONS.contains(type)) {
             return Messages.text("Kinds.number");
         } else if (type.isEnum()) {
-            return Messages.text("Scalars.one", String.join(", ", words(type)));
+            return Messages.text("Scalars.oneOf", String.join(", ", words(type)));
         } else if (type == Mode.class) {
-            return Messages.text("Scalars.fileModeSuchU");
+            return Messages.text("Scalars.fileMode");
         }
         return Messages.text("Kinds.string");
     }

@@ -211,14 +211,14 @@ public final class TypeRecord {
                 ? sequence.items().size()
                 : 1;
         if (names > 1 && components().get(0).isSingle()) {
-            throw new BadResource(Messages.text("TypeRecord.takesOneNameNot", names));
+            throw new BadResource(Messages.text("TypeRecord.expectedOneName", names));
         }
         for (RecordField field : absent || names > 1 ? fields() : List.<RecordField>of()) {
             if (given.containsKey(field.name())) {
                 if (absent && !field.name().equals("absent") && !field.canBeWithAbsent()) {
-                    throw new BadResource(Messages.text("TypeRecord.cannotUsedAbsent", field.name()));
+                    throw new BadResource(Messages.text("TypeRecord.conflictsWithAbsent", field.name()));
                 } else if (names > 1 && field.isSingle()) {
-                    throw new BadResource(Messages.text("TypeRecord.oneDeclareEachOwn", field.name(), name()));
+                    throw new BadResource(Messages.text("TypeRecord.singleItemField", field.name(), name()));
                 }
             }
         }
@@ -258,7 +258,7 @@ public final class TypeRecord {
                 }
                 throw new BadResource(String.valueOf(e.getCause()));
             } catch (ReflectiveOperationException e) {
-                throw new BadResource(Messages.text("TypeRecord.recordCannotMade", e));
+                throw new BadResource(Messages.text("TypeRecord.cannotConstruct", e));
             }
         }
     }

@@ -195,17 +195,17 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
                     Messages.text("ModulesFile.unknownKey", property);
                 case "required" -> Messages.text("Binder.missing", property);
                 case "dependentRequired" ->
-                    Messages.text("Violations.missingWhichNeeds", error.getArguments()[0], error.getArguments()[1]);
+                    Messages.text("Violations.missingDependency", error.getArguments()[0], error.getArguments()[1]);
                 case "propertyNames" -> Messages.text("Violations.key", property, error.getArguments()[1]);
-                case "enum" -> Messages.text("Violations.mustOne", String.join(", ", texts(error.getSchemaNode())));
-                case "const" -> Messages.text("Binder.must", description);
-                case "minimum" -> Messages.text("Violations.mustLeast", description);
-                case "maximum" -> Messages.text("Violations.mustMost", description);
-                case "exclusiveMinimum" -> Messages.text("Violations.mustMoreThan", description);
-                case "exclusiveMaximum" -> Messages.text("Violations.mustLessThan", description);
-                case "multipleOf" -> Messages.text("Violations.mustMultiple", description);
+                case "enum" -> Messages.text("Violations.unknownChoice", String.join(", ", texts(error.getSchemaNode())));
+                case "const" -> Messages.text("Binder.expected", description);
+                case "minimum" -> Messages.text("Violations.minimum", description);
+                case "maximum" -> Messages.text("Violations.maximum", description);
+                case "exclusiveMinimum" -> Messages.text("Violations.exclusiveMinimum", description);
+                case "exclusiveMaximum" -> Messages.text("Violations.exclusiveMaximum", description);
+                case "multipleOf" -> Messages.text("Violations.multipleOf", description);
                 case "pattern" -> Messages.text("Violations.mustMatch", description);
-                case "uniqueItems" -> Messages.text("Violations.mustNotHaveItem");
+                case "uniqueItems" -> Messages.text("Violations.duplicateItems");
                 case "not" -> Messages.text("Violations.mustNotMatch", error.getSchemaNode());
                 case "oneOf" -> Messages.text("Violations.mustMatchOneAlternative", error.getArguments()[0]);
                 default -> sentence(error.getMessage());
@@ -252,7 +252,7 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
         String notOfType(String wanted) {
             Value value = at(data, error.getInstanceLocation());
             return Messages.text(
-                    "Violations.must2", wanted, value == null ? "" : Messages.text("Violations.not", Kinds.one(value)));
+                    "Violations.expected", wanted, value == null ? "" : Messages.text("Violations.actualValue", Kinds.one(value)));
         }
 
         /** The types that the schema allows. */
@@ -271,7 +271,7 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
                 case "array" -> Messages.text("Kinds.list");
                 case "string" -> Messages.text("Kinds.string");
                 case "integer" -> Messages.text("Binder.wholeNumber");
-                case "boolean" -> Messages.text("Scalars.yesNo");
+                case "boolean" -> Messages.text("Scalars.yesOrNo");
                 case "null" -> "empty";
                 default -> "a " + type;
             };

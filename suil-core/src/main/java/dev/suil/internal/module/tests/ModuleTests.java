@@ -265,8 +265,8 @@ public final class ModuleTests {
         if (value instanceof Value plain) {
             return plain;
         } else if (value instanceof LookupMarker) {
-            found.add(TestCase.bad(value.origin(), KeyPath.ROOT, Messages.text("ModuleTests.testNoOtherNodes"))
-                    .withHint(Messages.text("ModuleTests.setValueUnderConfig")));
+            found.add(TestCase.bad(value.origin(), KeyPath.ROOT, Messages.text("ModuleTests.lookupInTest"))
+                    .withHint(Messages.text("ModuleTests.lookupHint")));
             return new Sequence(List.of(), value.origin());
         }
         Entries<? extends Written> entries = Contents.entries(value);
@@ -357,7 +357,7 @@ public final class ModuleTests {
             return failures;
         }
         if (want.nothing() && !outcome.plan().isEmpty()) {
-            failures.add(Messages.text("ModuleTests.expectedNoChangesBut", outcome.text()));
+            failures.add(Messages.text("ModuleTests.unexpectedChanges", outcome.text()));
         }
         want.changes()
                 .ifPresent(list -> compare(
@@ -396,10 +396,10 @@ public final class ModuleTests {
         came.forEach(missing::remove);
         List<String> more = new ArrayList<>(came);
         wanted.forEach(more::remove);
-        missing.forEach(one -> failures.add(Messages.text("ModuleTests.wantedWhichDidNot", what, one)));
-        more.forEach(one -> failures.add(Messages.text("ModuleTests.cameUnwanted", what, one)));
+        missing.forEach(one -> failures.add(Messages.text("ModuleTests.missingItem", what, one)));
+        more.forEach(one -> failures.add(Messages.text("ModuleTests.unexpectedItem", what, one)));
         if (missing.isEmpty() && more.isEmpty() && !wanted.equals(came)) {
-            failures.add(Messages.text("ModuleTests.cameAnotherOrder", what, String.join(", ", came)));
+            failures.add(Messages.text("ModuleTests.wrongOrder", what, String.join(", ", came)));
         }
     }
 
@@ -409,12 +409,12 @@ public final class ModuleTests {
                 .toList();
         for (String one : wanted) {
             if (texts.stream().noneMatch(text -> text.contains(one))) {
-                failures.add(Messages.text("ModuleTests.problemsWantedWhichDid", one));
+                failures.add(Messages.text("ModuleTests.missingProblem", one));
             }
         }
         for (String text : texts) {
             if (wanted.stream().noneMatch(text::contains)) {
-                failures.add(Messages.text("ModuleTests.problemsCameUnwanted", text));
+                failures.add(Messages.text("ModuleTests.unexpectedProblem", text));
             }
         }
     }

@@ -77,7 +77,7 @@ final class StubFacts {
         if (from instanceof Scalar word && word.text().equals("applied")) {
             facts = applied(facts, resources);
         } else if (from != null && !(from instanceof Scalar word && word.text().equals("empty"))) {
-            problems.add(TestCase.bad(from.origin(), path.child("from"), Messages.text("StubFacts.mustEmptyApplied")));
+            problems.add(TestCase.bad(from.origin(), path.child("from"), Messages.text("StubFacts.invalidFrom")));
         }
         unknownSources(asked);
         Map<Fact<?, ?>, Object> stated = new HashMap<>();
@@ -148,7 +148,7 @@ final class StubFacts {
         if (!(all instanceof Mapping mapping)) {
             if (all != null) {
                 problems.add(TestCase.bad(
-                        all.origin(), path.child(source.name()), Messages.text("StubFacts.mustMappingNamesTheir")));
+                        all.origin(), path.child(source.name()), Messages.text("StubFacts.expectedStates")));
             }
             return stated;
         }
@@ -159,7 +159,7 @@ final class StubFacts {
             String name = entries.key(i);
             KeyPath at = path.child(source.name()).child(name);
             if (!names.contains(name)) {
-                problems.add(TestCase.bad(entries.keyOrigin(i), at, Messages.text("StubFacts.moduleNotReadHere", name))
+                problems.add(TestCase.bad(entries.keyOrigin(i), at, Messages.text("StubFacts.unusedFact", name))
                         .withHint(Suggest.hint(name, names)));
                 continue;
             }

@@ -69,7 +69,7 @@ record TestCase(
                 return new Want(true, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
             }
             if (!(written instanceof Mapping mapping)) {
-                found.add(bad(written.origin(), path, Messages.text("TestCase.wantMustNothingMapping")));
+                found.add(bad(written.origin(), path, Messages.text("TestCase.invalidWant")));
                 return null;
             }
             unknown(mapping.entries(), KEYS, path, found);
@@ -96,7 +96,7 @@ record TestCase(
         KeyPath path = KeyPath.of(name);
         Entries<? extends Written> entries = Contents.entries(written);
         if (entries == null) {
-            found.add(bad(place, path, Messages.text("TestCase.caseMustMapping")));
+            found.add(bad(place, path, Messages.text("TestCase.expectedMapping")));
             entries = Entries.empty();
         }
         unknown(entries, KEYS, path, found);
@@ -127,7 +127,7 @@ record TestCase(
         if (state instanceof Scalar scalar && !scalar.isNull()) {
             entries.add("from", scalar.origin(), scalar);
         } else if (state != null && !(state instanceof Scalar)) {
-            found.add(bad(state.origin(), path.child("state"), Messages.text("TestCase.stateMustEmptyApplied")));
+            found.add(bad(state.origin(), path.child("state"), Messages.text("TestCase.invalidState")));
         }
         return new Mapping(entries.build(), Origin.file(""));
     }
@@ -139,7 +139,7 @@ record TestCase(
             found.add(bad(
                     os == null ? Origin.file("") : os.origin(),
                     path.child("os"),
-                    Messages.text("TestCase.osMustFamilyRelease")));
+                    Messages.text("TestCase.invalidOs")));
             return new OsFacts("debian", "12", "debian", "bookworm", "x86_64");
         }
         String family = text.substring(0, slash);

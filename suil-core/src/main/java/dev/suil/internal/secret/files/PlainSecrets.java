@@ -98,10 +98,10 @@ public final class PlainSecrets {
                             ProblemCode.SECRET_PLAIN,
                             scalar.origin(),
                             named
-                                    ? Messages.text("PlainSecrets.looksLikeSecretPlain")
-                                    : Messages.text("PlainSecrets.looksLikeKeyToken"))
+                                    ? Messages.text("PlainSecrets.suspiciousName")
+                                    : Messages.text("PlainSecrets.suspiciousValue"))
                     .withPath(path)
-                    .withHint(Messages.text("PlainSecrets.encryptWriteSecretFront")));
+                    .withHint(Messages.text("PlainSecrets.encryptHint")));
         }
     }
 

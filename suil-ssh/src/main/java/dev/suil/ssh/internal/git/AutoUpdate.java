@@ -88,8 +88,8 @@ public record AutoUpdate(List<Moved> moved, List<Problem> problems) {
             problems.add(Problem.of(
                             ProblemCode.MODULE_UNREACHABLE,
                             source.place(),
-                            Messages.text("AutoUpdate.cannotReadRepositoryModule", name, e.getMessage()))
-                    .withHint(Messages.text("AutoUpdate.nothingChangedGitMust")));
+                            Messages.text("AutoUpdate.unreadableRepository", name, e.getMessage()))
+                    .withHint(Messages.text("AutoUpdate.accessHint")));
             return null;
         }
     }

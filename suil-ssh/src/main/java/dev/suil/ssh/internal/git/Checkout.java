@@ -82,8 +82,8 @@ record Checkout(GitProgram git, Path cache, ModuleSource.Git source) {
             if (String.valueOf(e.getMessage()).matches("transport '.*' not allowed")) {
                 throw new Refused(
                         source,
-                        Messages.text("Checkout.repositorySubmoduleAddressNot", e.getMessage()),
-                        Messages.text("Checkout.useHttpsSshGit"));
+                        Messages.text("Checkout.forbiddenSubmodule", e.getMessage()),
+                        Messages.text("Checkout.submoduleHint"));
             }
             throw e;
         }
@@ -103,8 +103,8 @@ record Checkout(GitProgram git, Path cache, ModuleSource.Git source) {
         } catch (GitException e) {
             throw new Refused(
                     source,
-                    Messages.text("Checkout.repositoryNoCommit", commit),
-                    Messages.text("Checkout.commitMustBranchHave"));
+                    Messages.text("Checkout.unknownCommit", commit),
+                    Messages.text("Checkout.unknownCommitHint"));
         }
     }
 
@@ -117,23 +117,23 @@ record Checkout(GitProgram git, Path cache, ModuleSource.Git source) {
             throw new Refused(
                     source,
                     branch
-                            ? Messages.text("Checkout.branchCodeCanChange", version)
-                            : Messages.text("Checkout.repositoryNoTag", version),
-                    branch ? Messages.text("Checkout.useTagFullCommit") : hint(remote));
+                            ? Messages.text("Checkout.isBranch", version)
+                            : Messages.text("Checkout.unknownTag", version),
+                    branch ? Messages.text("Checkout.isBranchHint") : hint(remote));
         }
         if (source.commit() != null && !source.commit().equals(commit)) {
             throw new Refused(
                     ProblemCode.MODULE_MOVED,
                     source,
-                    Messages.text("Checkout.tagCommitNowNot", version, commit, source.commit()),
-                    Messages.text("Checkout.tagMovedCompareTwo"));
+                    Messages.text("Checkout.tagMoved", version, commit, source.commit()),
+                    Messages.text("Checkout.tagMovedHint"));
         }
         String ref = "refs/tags/" + version;
         git.run(made, "fetch", "-q", "--no-tags", "--depth=1", "origin", ref + ":" + ref);
         String fetched =
                 git.run(made, "rev-parse", "--verify", "-q", ref + "^{commit}").strip();
         if (!fetched.equals(commit)) {
-            throw new GitException(Messages.text("Checkout.tagMovedWhileFetched", version));
+            throw new GitException(Messages.text("Checkout.tagMovedDuringFetch", version));
         }
         return commit;
     }
@@ -144,7 +144,7 @@ record Checkout(GitProgram git, Path cache, ModuleSource.Git source) {
         }
         List<String> versions = SemanticVersion.sorted(remote.tags().keySet());
         return versions.isEmpty()
-                ? Messages.text("Checkout.noTagVersionUse")
+                ? Messages.text("Checkout.noVersionsHint")
                 : Messages.text("Checkout.highest", versions.get(versions.size() - 1));
     }
 

@@ -76,13 +76,13 @@ record GitProgram(Map<String, String> environment) {
         try {
             process = builder.start();
         } catch (IOException e) {
-            throw new GitException(Messages.text("GitProgram.gitProgramCannotStarted", e.getMessage()));
+            throw new GitException(Messages.text("GitProgram.cannotStart", e.getMessage()));
         }
         CompletableFuture<String> errors = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));
         CompletableFuture<String> output = CompletableFuture.supplyAsync(() -> text(process.getInputStream()));
         try {
             if (!process.waitFor(MINUTES, TimeUnit.MINUTES)) {
-                throw new GitException(Messages.text("GitProgram.gitDidNotEnd", MINUTES));
+                throw new GitException(Messages.text("GitProgram.timedOut", MINUTES));
             }
             if (process.exitValue() != 0) {
                 throw new GitException(lastWords(errors.join(), process.exitValue()));
@@ -90,7 +90,7 @@ record GitProgram(Map<String, String> environment) {
             return output.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new GitException(Messages.text("GitProgram.interruptedWhileGitRunning"));
+            throw new GitException(Messages.text("GitProgram.interrupted"));
         } finally {
             process.descendants().forEach(ProcessHandle::destroy);
             process.destroy();

@@ -136,7 +136,7 @@ public record Installation(List<Installed> installed, List<Problem> problems, Li
                                 commit.get(),
                                 there.isEmpty()));
             } catch (IOException e) {
-                problems.add(unreachable(source, Messages.text("Installation.cacheCannotUsed", e.getMessage()), null));
+                problems.add(unreachable(source, Messages.text("Installation.unusableCache", e.getMessage()), null));
                 return Optional.empty();
             }
         }
@@ -149,9 +149,9 @@ public record Installation(List<Installed> installed, List<Problem> problems, Li
             } catch (GitException e) {
                 problems.add(unreachable(
                         checkout.source(),
-                        Messages.text("Installation.moduleCannotCloned", name, e.getMessage()),
+                        Messages.text("Installation.cloneFailed", name, e.getMessage()),
                         Messages.text(
-                                "Installation.gitMustReachWithout",
+                                "Installation.accessHint",
                                 GitProgram.withoutPassword(checkout.source().url()))));
             }
             return Optional.empty();

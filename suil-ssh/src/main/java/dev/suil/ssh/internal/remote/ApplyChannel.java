@@ -97,17 +97,17 @@ public final class ApplyChannel implements AutoCloseable {
             if (answer.startsWith("held")) {
                 String other = answer.substring(4).strip();
                 throw new ApplyRefusedException(
-                        Messages.text("ApplyChannel.nodeLockedAnotherApply", other.isEmpty() ? "unknown" : other),
-                        Messages.text("ApplyChannel.waitUntilEndedThen"),
+                        Messages.text("ApplyChannel.locked", other.isEmpty() ? "unknown" : other),
+                        Messages.text("ApplyChannel.lockedHint"),
                         other);
             } else if (!answer.equals("ready")) {
                 String why = answer.startsWith("broken") ? answer.substring(6).strip() : answer;
                 throw new ApplyRefusedException(
                         Messages.text(
-                                "ApplyChannel.nodeCannotLocked",
+                                "ApplyChannel.cannotLock",
                                 why,
                                 deadline.passed() ? Messages.text("ApplyChannel.takesTooLong") : ""),
-                        Messages.text("ApplyChannel.applyNeedsRootPermissions"));
+                        Messages.text("ApplyChannel.requirementsHint"));
             }
             ok = true;
             return channel;
@@ -239,10 +239,10 @@ public final class ApplyChannel implements AutoCloseable {
             if (!answer.equals("kept")) {
                 throw new ApplyRefusedException(
                         Messages.text(
-                                "ApplyChannel.cannotWriteVarLib",
+                                "ApplyChannel.cannotWriteState",
                                 answer.replaceFirst("^broken ", ""),
                                 deadline.passed() ? Messages.text("ApplyChannel.takesTooLong") : ""),
-                        Messages.text("ApplyChannel.checkFileSystemVar"));
+                        Messages.text("ApplyChannel.cannotWriteStateHint"));
             }
         }
     }

@@ -14,6 +14,6 @@ final class BadAnswerException extends IOException {
 
     /** Creates the exception for a response that exceeds the size limit. */
     static BadAnswerException endless() {
-        return new BadAnswerException(Messages.text("BadAnswerException.moreThanMib", Frames.ANSWER >> 20));
+        return new BadAnswerException(Messages.text("BadAnswerException.tooLarge", Frames.ANSWER >> 20));
     }
 }

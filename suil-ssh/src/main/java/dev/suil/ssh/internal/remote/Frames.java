@@ -56,7 +56,7 @@ final class Frames {
             if (b >= 0 && b != '\n') {
                 line.write(b);
                 if (line.size() == FRAME && start && line.startsWith(mark)) {
-                    throw new BadAnswerException(Messages.text("Frames.statusLineMoreThan", FRAME >> 10));
+                    throw new BadAnswerException(Messages.text("Frames.statusLineTooLong", FRAME >> 10));
                 } else if (line.size() >= PIECE) {
                     hand(line, newline, sink);
                     newline = false;

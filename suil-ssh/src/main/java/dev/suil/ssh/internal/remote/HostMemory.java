@@ -66,7 +66,7 @@ public record HostMemory(
      */
     static HostMemory parse(byte[] json) throws IOException {
         if (json.length > LARGEST) {
-            throw new IOException(Messages.text("HostMemory.moreThanBytes", LARGEST));
+            throw new IOException(Messages.text("HostMemory.tooLarge", LARGEST));
         }
         Map<String, String> digests = new TreeMap<>();
         Map<String, Set<String>> resources = new TreeMap<>();
@@ -105,11 +105,11 @@ public record HostMemory(
         for (Map.Entry<String, Integer> lookup : lookups.entrySet()) {
             int position = lookup.getValue();
             if (position < 0 || position >= nodes.size()) {
-                throw new IOException(Messages.text("HostMemory.thereNoListNodes", position));
+                throw new IOException(Messages.text("HostMemory.unknownNodeList", position));
             }
             total += nodes.get(position).size();
             if (total > MOST) {
-                throw new IOException(Messages.text("HostMemory.moreThanNodes", MOST));
+                throw new IOException(Messages.text("HostMemory.tooManyNodes", MOST));
             }
             expanded.put(lookup.getKey(), nodes.get(position));
         }

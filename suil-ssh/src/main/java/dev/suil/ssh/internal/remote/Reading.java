@@ -50,8 +50,8 @@ public final class Reading {
                 if (deadline.passed()) {
                     throw new TransportException(
                             Kind.LOST,
-                            Messages.text("Reading.readingTookLongerThan", current.name(), limit.toSeconds()),
-                            Messages.text("Reading.checkWhatHangsNode"),
+                            Messages.text("Reading.timedOut", current.name(), limit.toSeconds()),
+                            Messages.text("Reading.timeoutHint"),
                             e);
                 }
                 throw new TransportException(

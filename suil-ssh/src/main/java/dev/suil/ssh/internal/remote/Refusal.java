@@ -27,51 +27,51 @@ final class Refusal {
             return new TransportException(
                     Kind.LOST,
                     Messages.text(
-                            "Refusal.loginShellEndedBefore", user, quoted(output.isEmpty() ? instead.strip() : output)),
-                    Messages.text("Refusal.checkCanRunBin", user),
+                            "Refusal.loginShellEnded", user, quoted(output.isEmpty() ? instead.strip() : output)),
+                    Messages.text("Refusal.shellHint", user),
                     null);
         } else if (!elevation.sudo()) {
             return new TransportException(
                     Kind.LOST,
                     Messages.text("Refusal.shellDidNotStart", quoted(output)),
-                    Messages.text("Refusal.checkWhatLoginShell"),
+                    Messages.text("Refusal.shellHangsHint"),
                     null);
         }
         if (errors.wrongPassword()) {
-            return sudo(Messages.text("Refusal.sudoNotAcceptPassword", user), GIVE_PASSWORD);
+            return sudo(Messages.text("Refusal.passwordRejected", user), GIVE_PASSWORD);
         }
         String lower = output.toLowerCase(Locale.ROOT);
         if (lower.contains("password is required")
                 || lower.contains("no password was provided")
                 || lower.contains("incorrect password")) {
             return elevation.password() == null
-                    ? sudo(Messages.text("Refusal.sudoAsksPasswordBut", user), GIVE_PASSWORD)
-                    : sudo(Messages.text("Refusal.sudoNotAcceptPassword2", user, quoted(output)), GIVE_PASSWORD);
+                    ? sudo(Messages.text("Refusal.sudoNeedsPassword", user), GIVE_PASSWORD)
+                    : sudo(Messages.text("Refusal.passwordRejectedWithOutput", user, quoted(output)), GIVE_PASSWORD);
         } else if (lower.contains("script: ") && lower.contains("not found")) {
             return sudo(
-                    Messages.text("Refusal.sudoDoasNeedsTerminal"),
-                    Messages.text("Refusal.installPackageUtilLinux", user));
+                    Messages.text("Refusal.needsTerminal"),
+                    Messages.text("Refusal.needsTerminalHint", user));
         } else if (lower.contains("doas: auth")) {
             return elevation.password() == null
-                    ? sudo(Messages.text("Refusal.doasAsksPasswordBut", user), GIVE_PASSWORD)
-                    : sudo(Messages.text("Refusal.doasNotAcceptPassword", user), GIVE_PASSWORD);
+                    ? sudo(Messages.text("Refusal.doasNeedsPassword", user), GIVE_PASSWORD)
+                    : sudo(Messages.text("Refusal.doasPasswordRejected", user), GIVE_PASSWORD);
         } else if (status == 127 || lower.contains("not found")) {
             return sudo(
-                    Messages.text("Refusal.nodeNeitherSudoNor", quoted(output)),
-                    Messages.text("Refusal.installSudoConnectRoot"));
+                    Messages.text("Refusal.noSudo", quoted(output)),
+                    Messages.text("Refusal.noSudoHint"));
         } else if (late) {
             return sudo(
                     Messages.text("Refusal.sudoDidNotFinish", quoted(output)),
-                    Messages.text("Refusal.checkOutputSudoN", user));
+                    Messages.text("Refusal.sudoTestHint", user));
         }
         if (lower.contains("doas: ")) {
             return sudo(
                     Messages.text("Refusal.doasRefuses", user, quoted(output)),
-                    Messages.text("Refusal.checkWhatDoasConf", user));
+                    Messages.text("Refusal.doasRulesHint", user));
         }
         return sudo(
                 Messages.text("Refusal.sudoRefuses", user, quoted(output)),
-                Messages.text("Refusal.checkOutputSudoL", user));
+                Messages.text("Refusal.sudoRulesHint", user));
     }
 
     private static TransportException sudo(String message, String hint) {

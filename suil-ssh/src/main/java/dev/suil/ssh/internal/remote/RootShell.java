@@ -178,8 +178,8 @@ public final class RootShell implements AutoCloseable {
         }
         return new TransportException(
                 Kind.LOST,
-                Messages.text("RootShell.shellHostEndedEarly", status, Refusal.quoted(output)),
-                Messages.text("RootShell.checkWhatEndsBin"),
+                Messages.text("RootShell.shellEndedEarly", status, Refusal.quoted(output)),
+                Messages.text("RootShell.shellEndedHint"),
                 null);
     }
 
@@ -193,13 +193,13 @@ public final class RootShell implements AutoCloseable {
             return new TransportException(
                     Kind.LOST,
                     Messages.text("RootShell.hostAnswered", cause.getMessage()),
-                    Messages.text("RootShell.checkBinShSudo"),
+                    Messages.text("RootShell.badAnswerHint"),
                     cause);
         }
         return new TransportException(
                 Kind.LOST,
                 Messages.text("RootShell.connectionLost"),
-                Messages.text("RootShell.checkHostUpReachable"),
+                Messages.text("RootShell.connectionLostHint"),
                 cause);
     }
 

@@ -368,7 +368,7 @@ final class Applier implements AutoCloseable {
         if (task.optional()) {
             givenUp.addAll(task.resources());
             context.listener()
-                    .on(new RunEvent.Notice(node, Messages.text("Applier.warningOptional", failed.getMessage())));
+                    .on(new RunEvent.Notice(node, Messages.text("Applier.optionalFailed", failed.getMessage())));
         } else if (failure == null) {
             failure = failed;
         }
@@ -381,15 +381,15 @@ final class Applier implements AutoCloseable {
         if (status == Outcome.TIMED_OUT) {
             return new NodeFailure(
                     Messages.text(
-                            "Applier.tookLongerThanS",
+                            "Applier.timedOut",
                             where,
                             task.summary(),
                             task.request().timeout().toSeconds(),
                             reason),
-                    Messages.text("Applier.checkWhatWaitsNode"));
+                    Messages.text("Applier.timeoutHint"));
         }
         return new NodeFailure(
-                Messages.text("Applier.failedStatus", where, task.summary(), status, reason), Reason.advice(output));
+                Messages.text("Applier.failed", where, task.summary(), status, reason), Reason.advice(output));
     }
 
     /** Creates the failure for a lost connection. The outcome of the sent operations is unknown. */
@@ -404,7 +404,7 @@ final class Applier implements AutoCloseable {
         report(first, -1, "", Duration.ZERO);
         sent.forEach(task -> keep(task, "unknown", null, "", Duration.ZERO));
         return new NodeFailure(
-                Messages.text("Applier.whileRunningOutcomeNot", cause.getMessage(), first.summary(), first.resource()),
+                Messages.text("Applier.unknownOutcome", cause.getMessage(), first.summary(), first.resource()),
                 cause.hint());
     }
 

@@ -172,7 +172,7 @@ final class AroundChange {
         return new NodeFailure(
                 message,
                 when.equals("before")
-                        ? Messages.text("AroundChange.nodeNotChangedFix")
-                        : Messages.text("AroundChange.runStopsBecauseNode"));
+                        ? Messages.text("AroundChange.unchangedHint")
+                        : Messages.text("AroundChange.outOfServiceHint"));
     }
 }

@@ -113,18 +113,18 @@ final class Confirmation {
         context.stop();
         throw new NodeFailure(
                 Messages.text(
-                        "Confirmation.hostUndidApplyItself",
+                        "Confirmation.undoneByHost",
                         limit.toSeconds(),
                         except(rest.replaceFirst(".*\n?", "")),
                         safe.of(rest.lines().findFirst().orElse(""))),
-                Messages.text("Confirmation.fixWhatBreaksConnection"));
+                Messages.text("Confirmation.fixConnectionHint"));
     }
 
     private NodeFailure alone(String why) {
         return new NodeFailure(
                 Messages.text(
-                        "Confirmation.hostUndoesApplyItself", why, limit.toSeconds(), TIME.format(noticed.plus(limit))),
-                Messages.text("Confirmation.runAgainSoonHost"));
+                        "Confirmation.undoPending", why, limit.toSeconds(), TIME.format(noticed.plus(limit))),
+                Messages.text("Confirmation.retryHint"));
     }
 
     private NodeFailure undone(Outcome undo, String refusal) {
@@ -138,11 +138,11 @@ final class Confirmation {
         @Nullable String still = login().refusal();
         return still == null
                 ? new NodeFailure(
-                        Messages.text("Confirmation.loggingWorksAgain", first.stripTrailing()),
-                        Messages.text("Confirmation.fixModuleRunAgain"))
+                        Messages.text("Confirmation.loginWorksAgain", first.stripTrailing()),
+                        Messages.text("Confirmation.fixModuleHint"))
                 : new NodeFailure(
-                        Messages.text("Confirmation.loggingStillFails", first.stripTrailing(), still),
-                        Messages.text("Confirmation.repairLoginConsoleHost"));
+                        Messages.text("Confirmation.loginStillFails", first.stripTrailing(), still),
+                        Messages.text("Confirmation.consoleHint"));
     }
 
     /** A message suffix that lists what could not be undone; empty if everything was undone. */

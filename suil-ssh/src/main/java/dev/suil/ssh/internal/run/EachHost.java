@@ -91,11 +91,11 @@ public final class EachHost {
             if (outcome.status() == Outcome.TIMED_OUT) {
                 throw new NodeFailure(
                         Messages.text(
-                                "EachHost.commandTookLongerThan",
+                                "EachHost.timedOut",
                                 settings.timeout().toSeconds()),
-                        Messages.text("EachHost.giveMoreTimeTimeout"));
+                        Messages.text("EachHost.timeoutHint"));
             } else if (outcome.status() != 0) {
-                throw new NodeFailure(Messages.text("EachHost.commandEndedStatus", outcome.status()), null);
+                throw new NodeFailure(Messages.text("EachHost.commandFailed", outcome.status()), null);
             }
         });
     }
@@ -111,7 +111,7 @@ public final class EachHost {
             Answer answer = Reading.read(link.connection(), link.elevation(), section, settings.timeout())
                     .get(0);
             if (answer.status() != 0) {
-                throw new NodeFailure(Messages.text("EachHost.scriptEndedStatus", answer.status()), null);
+                throw new NodeFailure(Messages.text("EachHost.scriptFailed", answer.status()), null);
             }
             listener.report(() -> outputs.accept(host, answer.output()));
         });

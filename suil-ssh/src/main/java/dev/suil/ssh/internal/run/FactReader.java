@@ -111,7 +111,7 @@ final class FactReader {
         } catch (FactException e) {
             throw new NodeFailure(
                     Messages.text("FactReader.cannotRead", answer.section().name(), e.getMessage()),
-                    Messages.text("FactReader.nothingChangedCheckWhat"));
+                    Messages.text("FactReader.cannotReadHint"));
         }
     }
 }

@@ -55,9 +55,9 @@ final class HostLock {
                 }
                 String locked = Messages.text("HostLock.staleLock", holder);
                 if (System.nanoTime() > end || interruption.asked()) {
-                    throw new NodeFailure(locked, Messages.text("HostLock.hostNotNoticedYet"));
+                    throw new NodeFailure(locked, Messages.text("HostLock.staleLockHint"));
                 } else if (!waiting) {
-                    notice.accept(Messages.text("HostLock.waitingUpMinutesHost", locked, PATIENCE.toMinutes()));
+                    notice.accept(Messages.text("HostLock.waiting", locked, PATIENCE.toMinutes()));
                     waiting = true;
                 }
             }
@@ -93,7 +93,7 @@ final class HostLock {
             Thread.sleep(PAUSE.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NodeFailure(Messages.text("HostLock.interruptedWhileWaitedLock"), null);
+            throw new NodeFailure(Messages.text("HostLock.interrupted"), null);
         }
     }
 }

@@ -214,12 +214,12 @@ final class NodeApply {
             state.remaining = List.copyOf(remaining);
             throw new NodeFailure(
                     Messages.text("NodeApply.stillDiffersAfterApply", String.join("; ", texts)),
-                    Messages.text("NodeApply.somethingNodeChangesBack"));
+                    Messages.text("NodeApply.stillDiffersHint"));
         }
         passed.stream()
                 .filter(resource -> !applier.givenUp().contains(resource))
-                .forEach(resource -> notice(Messages.text("NodeApply.warningStillDiffersAfter", resource)));
-        texts.forEach(text -> notice(Messages.text("NodeApply.nowNeededBecauseThese", text)));
+                .forEach(resource -> notice(Messages.text("NodeApply.optionalStillDiffers", resource)));
+        texts.forEach(text -> notice(Messages.text("NodeApply.newlyNeeded", text)));
         seen.addAll(plan.certain());
         return plan.without(passed);
     }

@@ -62,13 +62,13 @@ final class NodeFailure extends Exception {
                     Objects.requireNonNullElse(text, Messages.text("NodeFailure.invalidData")), null, data.problems());
         } else if (cause instanceof OutOfMemoryError) {
             return new NodeFailure(
-                    Messages.text("NodeFailure.suilRanOutMemory"), Messages.text("NodeFailure.checkHowMuchHost"));
+                    Messages.text("NodeFailure.outOfMemory"), Messages.text("NodeFailure.outOfMemoryHint"));
         } else if (isBug(cause)) {
             String place = cause.getStackTrace().length == 0 ? "" : " at " + cause.getStackTrace()[0];
             return new NodeFailure(
                     Messages.text(
-                            "NodeFailure.suilCouldNotHandle", cause.getClass().getSimpleName(), place),
-                    Messages.text("NodeFailure.bugSuilPleaseReport"));
+                            "NodeFailure.unexpected", cause.getClass().getSimpleName(), place),
+                    Messages.text("NodeFailure.bugHint"));
         }
         return new NodeFailure(message(cause), null);
     }

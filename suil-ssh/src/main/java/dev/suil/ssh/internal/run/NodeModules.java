@@ -138,8 +138,8 @@ final class NodeModules {
         if (!node.phase().equals(state.node.phase())) {
             throw new NodeFailure(
                     Messages.text(
-                            "NodeModules.nodeOsNowWhich", os.family(), os.release(), state.node.phase(), node.phase()),
-                    Messages.text("NodeModules.runAgainOsKnown"));
+                            "NodeModules.phaseChanged", os.family(), os.release(), state.node.phase(), node.phase()),
+                    Messages.text("NodeModules.phaseChangedHint"));
         } else if (system.isPresent() && !PublicTree.of(node.data()).equals(PublicTree.of(state.node.data()))) {
             throw otherSystem();
         }

@@ -76,9 +76,9 @@ final class NodeRun {
                 if (failure == null) {
                     failure = new NodeFailure(
                             Messages.text(
-                                    "NodeRun.runNodeCannotRecorded",
+                                    "NodeRun.cannotRecord",
                                     NodeFailure.of(e).getMessage()),
-                            Messages.text("NodeRun.checkFreeSpaceOwner"));
+                            Messages.text("NodeRun.cannotRecordHint"));
                     result = NodeResult.FAILED;
                 }
             }
@@ -107,8 +107,8 @@ final class NodeRun {
                         context.workspace(), name, context.operator().holder())
                 .orElseThrow(() -> new NodeFailure(
                         Messages.text(
-                                "ApplyChannel.nodeLockedAnotherApply", NodeLock.holder(context.workspace(), name)),
-                        Messages.text("ApplyChannel.waitUntilEndedThen")));
+                                "ApplyChannel.locked", NodeLock.holder(context.workspace(), name)),
+                        Messages.text("ApplyChannel.lockedHint")));
         try {
             return connected();
         } finally {
@@ -147,7 +147,7 @@ final class NodeRun {
         }
         if (probe.undone() != null) {
             String undone = probe.undone().replaceFirst("\n", ", except:\n").replace("\n", "\n  ");
-            context.listener().on(new RunEvent.Notice(name, Messages.text("NodeRun.warningHostUndidLast", undone)));
+            context.listener().on(new RunEvent.Notice(name, Messages.text("NodeRun.lastApplyUndone", undone)));
         }
         context.cache(name, probe);
         state.desired = timeline.step(Step.CONFIGS, () -> modules.configs(probe, factReader));
@@ -291,7 +291,7 @@ final class NodeRun {
             String done = result == NodeResult.INTERRUPTED
                     ? Messages.text("NodeRun.interrupted")
                     : Messages.text("NodeRun.allChangesMade");
-            throw new NodeFailure(Messages.text("NodeRun.butHostCouldNot", done, cause.getMessage()), cause.hint());
+            throw new NodeFailure(Messages.text("NodeRun.hostRecordFailed", done, cause.getMessage()), cause.hint());
         }
     }
 

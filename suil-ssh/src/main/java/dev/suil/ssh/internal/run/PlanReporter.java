@@ -48,8 +48,8 @@ final class PlanReporter {
                 plan.modules().stream().collect(Collectors.groupingBy(ModulePlan::module));
         changedCode.stream()
                 .sorted()
-                .forEach(module -> notice(node, Messages.text("PlanReporter.codeChangedSinceLast", module)));
-        plan.warnings().forEach(warning -> notice(node, Messages.text("Applier.warningOptional", warning)));
+                .forEach(module -> notice(node, Messages.text("PlanReporter.codeChanged", module)));
+        plan.warnings().forEach(warning -> notice(node, Messages.text("Applier.optionalFailed", warning)));
         List<NodeRecord.Planned> planned = new ArrayList<>();
         for (Node.NodeModule module : node.modules()) {
             if (context.declarer().isTouched(module.name())) {
@@ -62,7 +62,7 @@ final class PlanReporter {
             }
         }
         for (HandlerRef handler : plan.forgotten()) {
-            notice(node, Messages.text("PlanReporter.pendingHandlerNoLonger", handler, handler.module()));
+            notice(node, Messages.text("PlanReporter.undeclaredHandler", handler, handler.module()));
         }
         noLongerDeclared(node, desired);
         notChecked(node, desired, plan);
@@ -123,7 +123,7 @@ final class PlanReporter {
                 .on(
                         context.settings().handlersLater()
                                 ? new RunEvent.Notice(
-                                        node, Messages.text("PlanReporter.staysPendingUntilLater", handler))
+                                        node, Messages.text("PlanReporter.staysPending", handler))
                                 : new RunEvent.HandlerPlanned(node, handler.module(), handler.name(), undecided));
     }
 
@@ -141,13 +141,13 @@ final class PlanReporter {
                     notice(
                             node,
                             Messages.text(
-                                    "PlanReporter.resourcesNoLongerDeclared",
+                                    "PlanReporter.undeclaredResources",
                                     gone.size(),
                                     module,
                                     String.join("\n  ", gone)));
                 } else {
                     gone.forEach(resource ->
-                            notice(node, Messages.text("PlanReporter.noLongerDeclaredStays", resource, module)));
+                            notice(node, Messages.text("PlanReporter.undeclaredResource", resource, module)));
                 }
             }
         });

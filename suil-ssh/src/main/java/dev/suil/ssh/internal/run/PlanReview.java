@@ -60,7 +60,7 @@ final class PlanReview {
                             "PlanReview.nodeNoLongerMatches",
                             String.join("; ", differences.subList(0, Math.min(SHOWN, differences.size()))),
                             more > 0 ? Messages.text("PlanReview.more", more) : ""),
-                    Messages.text("PlanReview.nothingChangedSaveReview"));
+                    Messages.text("PlanReview.newPlanHint"));
         }
     }
 }

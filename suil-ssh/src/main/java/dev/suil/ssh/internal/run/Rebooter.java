@@ -70,8 +70,8 @@ final class Rebooter {
                 module, resource, handler.name(), back ? "done" : "timed out", back ? 0 : null, "", took.toMillis()));
         if (!back) {
             throw new NodeFailure(
-                    Messages.text("Rebooter.nodeRebootedButNot", took.toSeconds(), lastTry),
-                    Messages.text("Rebooter.checkConsoleRunAgain"));
+                    Messages.text("Rebooter.notBack", took.toSeconds(), lastTry),
+                    Messages.text("Rebooter.notBackHint"));
         }
         ApplyChannel fresh = ApplyChannel.open(
                 link.connection(), link.elevation(), context.operator().holder());

@@ -80,9 +80,9 @@ record RunContext(
             if (!settings.dryRun()) {
                 throw new NodeFailure(
                         Messages.text(
-                                "RunContext.cannotWriteWhatRead",
+                                "RunContext.cannotSaveFacts",
                                 NodeFailure.of(e).getMessage()),
-                        Messages.text("RunContext.checkFreeSpaceOwner"));
+                        Messages.text("RunContext.cannotSaveFactsHint"));
             }
         }
     }

@@ -147,7 +147,7 @@ public final class RunEngine {
         listener.on(new RunEvent.Notice(
                 null,
                 Messages.text(
-                        "RunEngine.readingOsWhichNot", unknown.size(), unknown.size() == 1 ? " node" : " nodes")));
+                        "RunEngine.readingOs", unknown.size(), unknown.size() == 1 ? " node" : " nodes")));
         prepared.probe(context, unknown);
     }
 
@@ -215,14 +215,14 @@ public final class RunEngine {
         try {
             log.end(interruption.asked(), commit);
         } catch (IOException e) {
-            listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.runEndCannotRecorded", e.getMessage())));
+            listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.cannotRecordEnd", e.getMessage())));
         }
         if (settings.keep() > 0 && !factsOnly && !settings.dryRun()) {
             try {
                 Pruning.prune(workspace, settings.keep());
             } catch (IOException e) {
                 listener.on(
-                        new RunEvent.Notice(null, Messages.text("RunEngine.oldRecordsCannotRemoved", e.getMessage())));
+                        new RunEvent.Notice(null, Messages.text("RunEngine.cannotPrune", e.getMessage())));
             }
         }
     }
@@ -247,8 +247,8 @@ public final class RunEngine {
         return new SuilException(List.of(Problem.of(
                         ProblemCode.WORKSPACE_UNREADABLE,
                         Origin.file(".runs"),
-                        Messages.text("RunEngine.runCannotRecorded", cause.getMessage()))
-                .withHint(Messages.text("RunEngine.nothingChangedCheckFree"))));
+                        Messages.text("RunEngine.cannotRecord", cause.getMessage()))
+                .withHint(Messages.text("RunEngine.cannotRecordHint"))));
     }
 
     private RunContext context(

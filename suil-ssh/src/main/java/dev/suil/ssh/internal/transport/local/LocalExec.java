@@ -49,7 +49,7 @@ final class LocalExec implements Exec {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new TransportException(
-                    TransportException.Kind.LOST, Messages.text("LocalExec.interruptedWhileCommandRunning"), "", e);
+                    TransportException.Kind.LOST, Messages.text("LocalExec.interrupted"), "", e);
         }
     }
 

@@ -71,7 +71,7 @@ final class Agent extends AbstractAgentProxy {
         }
         int length = read(4).getInt();
         if (length < 1 || length > MAX_ANSWER) {
-            throw new IOException(Messages.text("Agent.sshAgentAnswerImpossible", length));
+            throw new IOException(Messages.text("Agent.invalidLength", length));
         }
         return new ByteArrayBuffer(read(length).array());
     }

@@ -55,8 +55,8 @@ final class Dialer {
             throws TransportException {
         if (depth > MAX_JUMPS) {
             throw Failures.unreachable(
-                    Messages.text("Dialer.thereMoreThanJump", MAX_JUMPS),
-                    Messages.text("Dialer.checkProxyjumpSshConfiguration"),
+                    Messages.text("Dialer.tooManyJumps", MAX_JUMPS),
+                    Messages.text("Dialer.jumpLoopHint"),
                     null);
         }
         Proxy proxy = jumps.isEmpty() ? command(target) : jump(target, jumps, password, passphrase, depth);
@@ -87,8 +87,8 @@ final class Dialer {
             return command == null ? null : new ProxyCommand(command);
         } catch (IOException e) {
             throw Failures.unreachable(
-                    Messages.text("Dialer.proxycommandCannotStarted", target.label(), e.getMessage()),
-                    Messages.text("Dialer.checkProxycommandSshConfiguration"),
+                    Messages.text("Dialer.proxyCommandFailed", target.label(), e.getMessage()),
+                    Messages.text("Dialer.proxyCommandHint"),
                     e);
         }
     }
@@ -196,8 +196,8 @@ final class Dialer {
             return List.of(InetAddress.getAllByName(host));
         } catch (UnknownHostException e) {
             throw Failures.unreachable(
-                    Messages.text("Dialer.nameNoAddress", host, target.label()),
-                    Messages.text("Dialer.setSshHostAddress"),
+                    Messages.text("Dialer.unresolvedHost", host, target.label()),
+                    Messages.text("Dialer.unresolvedHostHint"),
                     e);
         }
     }
@@ -209,8 +209,8 @@ final class Dialer {
             return configs.read(name, user, port, file == null ? null : Target.path(file));
         } catch (IOException e) {
             throw Failures.unreachable(
-                    Messages.text("Dialer.sshConfigurationCannotRead", name, e.getMessage()),
-                    Messages.text("Dialer.fixSetAnotherFile"),
+                    Messages.text("Dialer.unreadableConfig", name, e.getMessage()),
+                    Messages.text("Dialer.configHint"),
                     e);
         }
     }

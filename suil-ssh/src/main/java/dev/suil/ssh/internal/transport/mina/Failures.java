@@ -27,22 +27,22 @@ final class Failures {
         if (root instanceof TimeoutException || isTimeout(root)) {
             return unreachable(
                     Messages.text(
-                            "Failures.notAnswerWithin",
+                            "Failures.timedOut",
                             where,
                             text(target.deployment().connectTimeout())),
-                    Messages.text("Failures.checkHostUpNo"),
+                    Messages.text("Failures.connectTimeoutHint"),
                     cause);
         }
         if (root instanceof ConnectException) {
             return unreachable(
                     Messages.text("Failures.refusesConnection", where),
-                    Messages.text("Failures.checkSshdRunsThere"),
+                    Messages.text("Failures.refusedHint"),
                     cause);
         }
         if (root instanceof NoRouteToHostException) {
             return unreachable(
-                    Messages.text("Failures.cannotReachedNoRoute", where),
-                    Messages.text("Failures.checkNetworkSshHost"),
+                    Messages.text("Failures.noRoute", where),
+                    Messages.text("Failures.networkHint"),
                     cause);
         }
         // the host may close the connection while MINA is still setting up the session; MINA then fails with
@@ -51,7 +51,7 @@ final class Failures {
             return hungUp(target, cause);
         }
         return unreachable(
-                Messages.text("Failures.cannotReached", where, text), Messages.text("Failures.checkSshHostSsh"), cause);
+                Messages.text("Failures.unreachable", where, text), Messages.text("Failures.addressHint"), cause);
     }
 
     /** Explains why the session ended, or timed out, before the host's key was accepted. */
@@ -65,17 +65,17 @@ final class Failures {
         if (late) {
             return unreachable(
                     Messages.text(
-                            "Failures.sendsNothingWithin",
+                            "Failures.silent",
                             who,
                             text(target.deployment().connectTimeout())),
-                    Messages.text("Failures.checkHostUpNot", target.config().port()),
+                    Messages.text("Failures.overloadedHint", target.config().port()),
                     attempt.trouble);
         }
         String farewell = attempt.farewell;
         if (farewell != null) {
             return unreachable(
                     Messages.text("Failures.disconnects", who, farewell),
-                    Messages.text("Failures.checkSshdLogHost"),
+                    Messages.text("Failures.sshdLogHint"),
                     attempt.trouble);
         }
         Throwable trouble = attempt.trouble;
@@ -84,8 +84,8 @@ final class Failures {
         }
         return unreachable(
                 Messages.text(
-                        "Failures.suilCannotAgreeConnection", who, root(trouble).getMessage()),
-                Messages.text("Failures.checkSshdLogHost2"),
+                        "Failures.negotiationFailed", who, root(trouble).getMessage()),
+                Messages.text("Failures.algorithmsHint"),
                 trouble);
     }
 
@@ -96,8 +96,8 @@ final class Failures {
         if (root(cause) instanceof TimeoutException || isTimeout(root(cause))) {
             return new TransportException(
                     Kind.LOST,
-                    Messages.text("Failures.notAnswerWithinWhile", who, text(limit)),
-                    Messages.text("Failures.checkSshdLogHost"),
+                    Messages.text("Failures.loginTimedOut", who, text(limit)),
+                    Messages.text("Failures.sshdLogHint"),
                     cause);
         }
         List<String> tried = new ArrayList<>(attempt.keys.tried());
@@ -108,19 +108,19 @@ final class Failures {
         if (farewell == null && session.isClosed()) {
             return new TransportException(
                     Kind.LOST,
-                    Messages.text("Failures.closesConnectionWhileAuthenticating", who),
-                    Messages.text("Failures.checkSshdLogHost"),
+                    Messages.text("Failures.closedAtLogin", who),
+                    Messages.text("Failures.sshdLogHint"),
                     cause);
         }
         if (farewell == null && !attempt.wanted.isEmpty()) {
             return new TransportException(
                     Kind.AUTHENTICATION,
                     Messages.text(
-                            "Failures.acceptsKeyButAlso",
+                            "Failures.secondFactor",
                             who,
                             String.join(" or ", attempt.wanted),
-                            passwordSet ? Messages.text("Failures.whichPasswordNotAccepted") : ""),
-                    Messages.text("Failures.setSshPasswordRun"),
+                            passwordSet ? Messages.text("Failures.passwordRejected") : ""),
+                    Messages.text("Failures.secondFactorHint"),
                     cause);
         }
         String message = farewell == null
@@ -154,8 +154,8 @@ final class Failures {
 
     private static TransportException hungUp(Target target, @Nullable Throwable cause) {
         return unreachable(
-                Messages.text("Failures.closesConnectionOnce", target.label()),
-                Messages.text("Failures.checkSshdLogHost3"),
+                Messages.text("Failures.closedImmediately", target.label()),
+                Messages.text("Failures.closedHint"),
                 new HungUp(cause));
     }
 

@@ -35,8 +35,8 @@ final class HostKeyCheck {
         } catch (IOException e) {
             throw new TransportException(
                     Kind.HOST_KEY_UNKNOWN,
-                    Messages.text("HostKeyCheck.knownHostKeysCannot", e),
-                    Messages.text("HostKeyCheck.checkPermissionsFileSet"),
+                    Messages.text("HostKeyCheck.unreadable", e),
+                    Messages.text("HostKeyCheck.unreadableHint"),
                     e);
         }
     }
@@ -72,11 +72,11 @@ final class HostKeyCheck {
             throw new TransportException(
                     Kind.HOST_KEY_CHANGED,
                     Messages.text(
-                            "HostKeyCheck.hostKeyRevoked",
+                            "HostKeyCheck.revoked",
                             target.label(),
                             describe(key),
                             revoked.by().place()),
-                    Messages.text("HostKeyCheck.giveHostNewKey"),
+                    Messages.text("HostKeyCheck.revokedHint"),
                     null);
         }
     }
@@ -87,10 +87,10 @@ final class HostKeyCheck {
         }
         throw new TransportException(
                 Kind.HOST_KEY_CHANGED,
-                Messages.text("HostKeyCheck.hostKeyWhichNot", target.label(), describe(key)),
+                Messages.text("HostKeyCheck.pinMismatch", target.label(), describe(key)),
                 wanted.startsWith("SHA256:")
-                        ? Messages.text("HostKeyCheck.hostOneKeyEach")
-                        : Messages.text("HostKeyCheck.ifHostNewKey"),
+                        ? Messages.text("HostKeyCheck.keyTypeHint")
+                        : Messages.text("HostKeyCheck.pinMismatchHint"),
                 null);
     }
 
@@ -106,13 +106,13 @@ final class HostKeyCheck {
             throw new TransportException(
                     Kind.HOST_KEY_UNKNOWN,
                     Messages.text(
-                            "HostKeyCheck.hostKeyNotKnown",
+                            "HostKeyCheck.unknown",
                             target.label(),
                             describe(key),
                             known.hasAuthority()
-                                    ? Messages.text("HostKeyCheck.showsNoValidCertificate", known.name())
+                                    ? Messages.text("HostKeyCheck.noValidCertificate", known.name())
                                     : ""),
-                    Messages.text("HostKeyCheck.compareFingerprintHostOwn", known.name(), key, file),
+                    Messages.text("HostKeyCheck.unknownHint", known.name(), key, file),
                     null);
         }
         try {
@@ -121,8 +121,8 @@ final class HostKeyCheck {
         } catch (IOException e) {
             throw new TransportException(
                     Kind.HOST_KEY_UNKNOWN,
-                    Messages.text("HostKeyCheck.hostKeyNewCannot", target.label(), files.get(0), e.getMessage()),
-                    Messages.text("HostKeyCheck.makeFileWritableSet"),
+                    Messages.text("HostKeyCheck.cannotSave", target.label(), files.get(0), e.getMessage()),
+                    Messages.text("HostKeyCheck.cannotSaveHint"),
                     e);
         }
     }
@@ -131,12 +131,12 @@ final class HostKeyCheck {
         return new TransportException(
                 Kind.HOST_KEY_CHANGED,
                 Messages.text(
-                        "HostKeyCheck.hostKeyChangedBut",
+                        "HostKeyCheck.changed",
                         target.label(),
                         describe(key),
                         other.place(),
                         describe(other.key())),
-                Messages.text("HostKeyCheck.canAttackIfHost", other.number(), other.file(), known.name()),
+                Messages.text("HostKeyCheck.changedHint", other.number(), other.file(), known.name()),
                 null);
     }
 

@@ -45,8 +45,8 @@ final class MinaConnection implements Connection {
                 if (System.nanoTime() > end || !pause(pause)) {
                     throw new TransportException(
                             Kind.UNREACHABLE,
-                            Messages.text("MinaConnection.refusesStartCommand", node, e.getMessage()),
-                            Messages.text("MinaConnection.checkMaxsessionsForcecommandSshd"),
+                            Messages.text("MinaConnection.commandRefused", node, e.getMessage()),
+                            Messages.text("MinaConnection.commandRefusedHint"),
                             e);
                 }
                 pause = Math.min(2 * pause, 500);
@@ -91,7 +91,7 @@ final class MinaConnection implements Connection {
         return new TransportException(
                 Kind.LOST,
                 Messages.text("MinaConnection.connectionLost", node),
-                Messages.text("MinaConnection.checkHostStillUp"),
+                Messages.text("MinaConnection.connectionLostHint"),
                 cause);
     }
 

@@ -66,8 +66,8 @@ final class MinaExec implements Exec {
                             Kind.LOST,
                             closedHere
                                     ? Messages.text("MinaExec.commandCancelled", node)
-                                    : Messages.text("MinaExec.connectionLostWhileCommand", node),
-                            closedHere ? "" : Messages.text("MinaExec.checkHostStillUp"),
+                                    : Messages.text("MinaExec.lostDuringCommand", node),
+                            closedHere ? "" : Messages.text("MinaExec.connectionLostHint"),
                             null);
                 }
                 long left = end - System.nanoTime();
@@ -80,7 +80,7 @@ final class MinaExec implements Exec {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new TransportException(
-                    Kind.LOST, Messages.text("MinaExec.interruptedWhileCommandRunning", node), "", e);
+                    Kind.LOST, Messages.text("MinaExec.interrupted", node), "", e);
         }
     }
 

@@ -49,14 +49,14 @@ final class PrivateKeys {
             text = Files.readString(file, StandardCharsets.ISO_8859_1);
         } catch (NoSuchFileException e) {
             throw bad(
-                    Messages.text("PrivateKeys.privateKeyNotExist", file),
+                    Messages.text("PrivateKeys.missing", file),
                     file.toString().contains("$")
                             ? Messages.text("PrivateKeys.noVariables")
-                            : Messages.text("PrivateKeys.setSshKeyFile"),
+                            : Messages.text("PrivateKeys.keyFileHint"),
                     e);
         } catch (IOException e) {
             throw bad(
-                    Messages.text("PrivateKeys.privateKeyCannotRead", file, e.getMessage()),
+                    Messages.text("PrivateKeys.unreadable", file, e.getMessage()),
                     Messages.text("SecretFiles.checkPermissions"),
                     e);
         }
@@ -79,18 +79,18 @@ final class PrivateKeys {
         }
         if (!encrypted.get()) {
             throw bad(
-                    Messages.text("PrivateKeys.privateKeyNotValid", file),
-                    Messages.text("PrivateKeys.mustOpensshPemFormat"),
+                    Messages.text("PrivateKeys.invalid", file),
+                    Messages.text("PrivateKeys.formatHint"),
                     failure);
         }
         throw given.get()
                 ? bad(
-                        Messages.text("PrivateKeys.passphrasePrivateKeyWrong", file),
-                        Messages.text("PrivateKeys.setSshKeyPassword"),
+                        Messages.text("PrivateKeys.wrongPassphrase", file),
+                        Messages.text("PrivateKeys.passphraseHint"),
                         failure)
                 : bad(
-                        Messages.text("PrivateKeys.privateKeyEncryptedBut", file),
-                        Messages.text("PrivateKeys.setSshKeyPassword2"),
+                        Messages.text("PrivateKeys.missingPassphrase", file),
+                        Messages.text("PrivateKeys.passphraseOrAgentHint"),
                         failure);
     }
 
@@ -121,7 +121,7 @@ final class PrivateKeys {
             info = new EncryptedPrivateKeyInfo(
                     Base64.getMimeDecoder().decode(pem.substring(0, Math.max(0, pem.indexOf(END)))));
         } catch (IllegalArgumentException e) {
-            throw new IOException(Messages.text("PrivateKeys.keyNotBase"), e);
+            throw new IOException(Messages.text("PrivateKeys.notBase64"), e);
         }
         // for PBES2, only the string form of the parameters names the algorithm: PBEWithHmacSHA256AndAES_256
         String algorithm = info.getAlgParameters() == null

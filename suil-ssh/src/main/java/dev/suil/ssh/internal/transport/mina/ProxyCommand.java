@@ -68,11 +68,11 @@ final class ProxyCommand implements Proxy {
         }
         return Failures.unreachable(
                 Messages.text(
-                        "ProxyCommand.proxycommandNotConnect",
+                        "ProxyCommand.cannotConnect",
                         target.label(),
                         command,
                         lastError.isEmpty() ? "" : " (" + lastError + ")"),
-                Messages.text("Dialer.checkProxycommandSshConfiguration"),
+                Messages.text("Dialer.proxyCommandHint"),
                 failure);
     }
 

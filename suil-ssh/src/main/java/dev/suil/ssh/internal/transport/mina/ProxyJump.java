@@ -42,8 +42,8 @@ record ProxyJump(String label, ClientSession session) implements Proxy {
             if (!form.matches() || form.group(2).startsWith("-")) {
                 throw new TransportException(
                         Kind.UNREACHABLE,
-                        Messages.text("ProxyJump.notValidJumpHost", part.strip()),
-                        Messages.text("ProxyJump.writeSshProxyJump"),
+                        Messages.text("ProxyJump.invalidJumpHost", part.strip()),
+                        Messages.text("ProxyJump.syntaxHint"),
                         null);
             }
             String port = form.group(3);
@@ -69,7 +69,7 @@ record ProxyJump(String label, ClientSession session) implements Proxy {
                 ? failure
                 : Failures.unreachable(
                         Messages.text("ProxyJump.cannotReachPort", label, target.label(), host, port, refusal),
-                        Messages.text("ProxyJump.checkHostUpSshd"),
+                        Messages.text("ProxyJump.unreachableHint"),
                         failure);
     }
 

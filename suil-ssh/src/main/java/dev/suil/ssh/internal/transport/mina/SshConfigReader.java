@@ -103,7 +103,7 @@ final class SshConfigReader {
             return parse(output);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException(Messages.text("SshConfigReader.interruptedWhileSshRead"), e);
+            throw new IOException(Messages.text("SshConfigReader.interrupted"), e);
         } finally {
             process.destroyForcibly();
         }
