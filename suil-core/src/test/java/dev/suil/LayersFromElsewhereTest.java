@@ -202,8 +202,8 @@ class LayersFromElsewhereTest {
         assertThat(problems(() -> Suil.open(folder, folder.resolve("cache"), List.of(failing))
                         .resolve(Run.all())))
                 .extracting(Problem::toString)
-                .containsExactly("data/nodes: cannot be read from its source: connection refused"
-                        + " [workspace.unreadable]");
+                .containsExactly(
+                        "data/nodes: cannot be read from its source: connection refused" + " [workspace.unreadable]");
         assertThat(problems(() -> Suil.open(folder, folder.resolve("cache"), List.of(failing))
                                 .resolve(Run.node(B)))
                         .get(0))

@@ -74,7 +74,8 @@ class ManyThreadsTest {
         ExecutorService pool = Executors.newFixedThreadPool(THREADS);
         try {
             for (int round = 0; round < ROUNDS; round++) {
-                OpenWorkspace opened = Suil.open(folder); // start each round with empty caches, because races happen while they fill
+                OpenWorkspace opened =
+                        Suil.open(folder); // start each round with empty caches, because races happen while they fill
                 CyclicBarrier start = new CyclicBarrier(THREADS);
                 List<Future<List<String>>> threads = new ArrayList<>();
                 for (int thread = 0; thread < THREADS; thread++) {

@@ -42,8 +42,7 @@ final class AgeSettings {
     static Identities identities(Invocation invocation) {
         Identities identities = identitiesIfAny(invocation);
         if (identities.isEmpty()) {
-            throw CommandException.usage(
-                    Messages.text("AgeSettings.noKey"), Messages.text("AgeSettings.noKeyHint"));
+            throw CommandException.usage(Messages.text("AgeSettings.noKey"), Messages.text("AgeSettings.noKeyHint"));
         }
         return identities;
     }

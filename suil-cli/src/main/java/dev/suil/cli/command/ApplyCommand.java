@@ -51,9 +51,7 @@ final class ApplyCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("ApplyCommand.summary"),
-                        Messages.text("ApplyCommand.details"))
+        return Definition.of(Messages.text("ApplyCommand.summary"), Messages.text("ApplyCommand.details"))
                 .with(RunOptions.ALL)
                 .with(
                         Option.flag(CONFIRM, Messages.text("ApplyCommand.confirmOption")),

@@ -16,9 +16,7 @@ final class AutoupdateCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("AutoupdateCommand.summary"),
-                        Messages.text("AutoupdateCommand.details"))
+        return Definition.of(Messages.text("AutoupdateCommand.summary"), Messages.text("AutoupdateCommand.details"))
                 .with(Options.AS_JSON)
                 .example("suil autoupdate", Messages.text("AutoupdateCommand.example"));
     }

@@ -24,9 +24,7 @@ final class CompletionCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("CompletionCommand.summary"),
-                        Messages.text("CompletionCommand.details"))
+        return Definition.of(Messages.text("CompletionCommand.summary"), Messages.text("CompletionCommand.details"))
                 .taking("bash|zsh|fish", Messages.text("CompletionCommand.shell"))
                 .maybeTakingAll("WORD", Messages.text("CompletionCommand.words"))
                 .example("suil completion bash", Messages.text("CompletionCommand.example"));

@@ -31,15 +31,14 @@ final class ConfigCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("ConfigCommand.summary"),
-                        Messages.text("ConfigCommand.details"))
+        return Definition.of(Messages.text("ConfigCommand.summary"), Messages.text("ConfigCommand.details"))
                 .with(RunOptions.ALL)
                 .with(Option.flag(ORIGINS, Messages.text("ConfigCommand.originsOption")), Options.AS_JSON)
                 .maybeTaking("PATH", Messages.text("ConfigCommand.pathArgument"))
                 .example("suil config --node web-01.example.com", Messages.text("ConfigCommand.nodeExample"))
                 .example("suil config --role web --origins", Messages.text("ConfigCommand.originsExample"))
-                .example("suil config --node web-01.example.com nginx.port", Messages.text("ConfigCommand.valueExample"))
+                .example(
+                        "suil config --node web-01.example.com nginx.port", Messages.text("ConfigCommand.valueExample"))
                 .example("suil config --all nginx.port", Messages.text("ConfigCommand.allNodesExample"));
     }
 
@@ -81,7 +80,9 @@ final class ConfigCommand implements Subcommand {
             throw CommandException.usage(
                     one
                             ? Messages.text(
-                                    "ConfigCommand.noValueOnNode", directory.run().name(), path)
+                                    "ConfigCommand.noValueOnNode",
+                                    directory.run().name(),
+                                    path)
                             : Messages.text("ConfigCommand.noValue", path),
                     Paths.hint(directory.nodes(), path));
         } else if (one) {

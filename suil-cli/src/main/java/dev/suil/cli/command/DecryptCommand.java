@@ -23,13 +23,11 @@ final class DecryptCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("DecryptCommand.summary"), Messages.text("DecryptCommand.details"))
+        return Definition.of(Messages.text("DecryptCommand.summary"), Messages.text("DecryptCommand.details"))
                 .with(Options.AS_JSON)
                 .maybeTaking("FILE:PATH", Messages.text("DecryptCommand.locationArgument"))
                 .example(
-                        "suil decrypt data/roles/web.yaml:nginx.password",
-                        Messages.text("DecryptCommand.fileExample"));
+                        "suil decrypt data/roles/web.yaml:nginx.password", Messages.text("DecryptCommand.fileExample"));
     }
 
     @Override

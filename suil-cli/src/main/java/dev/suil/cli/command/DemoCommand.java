@@ -25,9 +25,7 @@ final class DemoCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("DemoCommand.summary"),
-                        Messages.text("DemoCommand.details"))
+        return Definition.of(Messages.text("DemoCommand.summary"), Messages.text("DemoCommand.details"))
                 .with(Option.flag(KEEP, Messages.text("DemoCommand.keepTemporaryFolder")))
                 .example("suil demo", Messages.text("DemoCommand.example"));
     }

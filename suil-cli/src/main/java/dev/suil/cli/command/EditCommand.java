@@ -27,9 +27,7 @@ final class EditCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("EditCommand.summary"),
-                        Messages.text("EditCommand.details"))
+        return Definition.of(Messages.text("EditCommand.summary"), Messages.text("EditCommand.details"))
                 .taking("FILE", Messages.text("EditCommand.file"))
                 .example("suil edit data/roles/web.yaml", Messages.text("EditCommand.example"));
     }
@@ -62,8 +60,7 @@ final class EditCommand implements Subcommand {
                 copy.keep();
                 throw new CommandException(
                         ExitCode.FAILED,
-                        Messages.text(
-                                "EditCommand.writeFailed", file.name(), FileArguments.reason(e), copy.path()),
+                        Messages.text("EditCommand.writeFailed", file.name(), FileArguments.reason(e), copy.path()),
                         Messages.text("EditCommand.recoveryHint", copy.path().getParent()));
             }
             invocation

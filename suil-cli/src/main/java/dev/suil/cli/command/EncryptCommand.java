@@ -25,9 +25,7 @@ final class EncryptCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("EncryptCommand.summary"),
-                        Messages.text("EncryptCommand.details"))
+        return Definition.of(Messages.text("EncryptCommand.summary"), Messages.text("EncryptCommand.details"))
                 .with(
                         Option.flag(KEEP_NEWLINE, Messages.text("EncryptCommand.keepNewlineOption")),
                         Option.value(FILE, "FILE", Messages.text("EncryptCommand.fileOption")),
@@ -88,8 +86,7 @@ final class EncryptCommand implements Subcommand {
     private static byte[] bytes(String value) {
         if (value.indexOf('\uFFFD') >= 0) {
             throw CommandException.usage(
-                    Messages.text("EncryptCommand.invalidEncoding"),
-                    Messages.text("EncryptCommand.stdinHint"));
+                    Messages.text("EncryptCommand.invalidEncoding"), Messages.text("EncryptCommand.stdinHint"));
         }
         return value.getBytes(StandardCharsets.UTF_8);
     }

@@ -18,9 +18,7 @@ final class ExecCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("ExecCommand.summary"),
-                        Messages.text("ExecCommand.details"))
+        return Definition.of(Messages.text("ExecCommand.summary"), Messages.text("ExecCommand.details"))
                 .takingAll("COMMAND", Messages.text("ExecCommand.command"))
                 .with(RunOptions.ALL)
                 .with(Option.value(AS, "USER", Messages.text("ExecCommand.asOption")))

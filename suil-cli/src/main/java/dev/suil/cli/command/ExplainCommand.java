@@ -21,15 +21,11 @@ final class ExplainCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("ExplainCommand.summary"),
-                        Messages.text("ExplainCommand.details"))
+        return Definition.of(Messages.text("ExplainCommand.summary"), Messages.text("ExplainCommand.details"))
                 .with(RunOptions.ALL)
                 .with(Option.flag(ALL_LAYERS, Messages.text("ExplainCommand.allLayersOption")), Options.AS_JSON)
                 .taking("PATH", Messages.text("ExplainCommand.pathArgument"))
-                .example(
-                        "suil explain --node web-01.example.com nginx.port",
-                        Messages.text("ExplainCommand.example"));
+                .example("suil explain --node web-01.example.com nginx.port", Messages.text("ExplainCommand.example"));
     }
 
     @Override

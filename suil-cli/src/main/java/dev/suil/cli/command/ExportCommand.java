@@ -23,9 +23,7 @@ final class ExportCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("ExportCommand.summary"),
-                        Messages.text("ExportCommand.details"))
+        return Definition.of(Messages.text("ExportCommand.summary"), Messages.text("ExportCommand.details"))
                 .with(Options.AS_JSON)
                 .maybeTaking("EXPORT", Messages.text("ExportCommand.exportArgument"))
                 .example("suil export addresses", Messages.text("ExportCommand.example"));

@@ -19,9 +19,7 @@ final class FactsCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("FactsCommand.summary"),
-                        Messages.text("FactsCommand.details"))
+        return Definition.of(Messages.text("FactsCommand.summary"), Messages.text("FactsCommand.details"))
                 .with(RunOptions.ALL)
                 .with(HostCommands.OPTIONS)
                 .example("suil facts --role web", Messages.text("FactsCommand.example"));

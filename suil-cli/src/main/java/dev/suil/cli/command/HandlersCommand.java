@@ -21,9 +21,7 @@ final class HandlersCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("HandlersCommand.summary"),
-                        Messages.text("HandlersCommand.details", DROP))
+        return Definition.of(Messages.text("HandlersCommand.summary"), Messages.text("HandlersCommand.details", DROP))
                 .maybeTaking("HANDLER", Messages.text("HandlersCommand.handlerArgument"))
                 .with(RunOptions.HOSTS)
                 .with(Option.flag(DROP, Messages.text("HandlersCommand.discardOption")))

@@ -24,9 +24,7 @@ final class HistoryCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("HistoryCommand.summary"),
-                        Messages.text("HistoryCommand.details"))
+        return Definition.of(Messages.text("HistoryCommand.summary"), Messages.text("HistoryCommand.details"))
                 .with(RunOptions.HOSTS)
                 .with(Option.value(SINCE, "TIME", Messages.text("HistoryCommand.sinceOption")))
                 .with(HostCommands.READING)

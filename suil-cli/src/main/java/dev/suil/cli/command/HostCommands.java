@@ -175,7 +175,8 @@ final class HostCommands {
                         .withHint(ended.hint()));
             }
         };
-        RunResult result = runWithListener(invocation, run, settings(invocation), invocation.json() ? collected : failures, read);
+        RunResult result =
+                runWithListener(invocation, run, settings(invocation), invocation.json() ? collected : failures, read);
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, document -> {
                 document.writeStartObject();

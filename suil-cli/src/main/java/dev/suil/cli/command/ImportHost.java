@@ -30,8 +30,7 @@ final class ImportHost {
 
     static final String DETAILS = Messages.text("ImportHost.details");
 
-    static final List<Option> OPTIONS =
-            List.of(Option.value(MODULE, "NAME", Messages.text("ImportHost.nameOption")));
+    static final List<Option> OPTIONS = List.of(Option.value(MODULE, "NAME", Messages.text("ImportHost.nameOption")));
 
     private final Invocation invocation;
     private final String node;
@@ -54,8 +53,7 @@ final class ImportHost {
     private int run() {
         if (!Names.isModule(module)) {
             throw CommandException.usage(
-                    Messages.text("ModuleNames.invalidName", module),
-                    Messages.text("ImportHost.chooseOne", MODULE));
+                    Messages.text("ModuleNames.invalidName", module), Messages.text("ImportHost.chooseOne", MODULE));
         } else if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
             throw new CommandException(
                     ExitCode.DATA,

@@ -29,9 +29,7 @@ final class InitCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("InitCommand.summary"),
-                        Messages.text("InitCommand.details"))
+        return Definition.of(Messages.text("InitCommand.summary"), Messages.text("InitCommand.details"))
                 .with(Options.AS_JSON)
                 .example("suil init", Messages.text("InitCommand.example"));
     }

@@ -19,9 +19,7 @@ final class InstallCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("InstallCommand.summary"),
-                        Messages.text("InstallCommand.details"))
+        return Definition.of(Messages.text("InstallCommand.summary"), Messages.text("InstallCommand.details"))
                 .with(Option.flag(PIN, Messages.text("InstallCommand.pinOption")), Options.AS_JSON)
                 .example("suil install", Messages.text("InstallCommand.example"))
                 .example("suil install --pin", Messages.text("InstallCommand.pinExample"));

@@ -39,8 +39,7 @@ public final class InteractiveCommand implements Subcommand {
         ProcessContext context = invocation.context();
         if (!context.inTerminal() || !context.terminal()) {
             throw CommandException.usage(
-                    Messages.text("InteractiveCommand.noTerminal"),
-                    Messages.text("InteractiveCommand.noTerminalHint"));
+                    Messages.text("InteractiveCommand.noTerminal"), Messages.text("InteractiveCommand.noTerminalHint"));
         }
         LineReader lines = new LineReader(context.in(), invocation.text());
         // After Ctrl-C, the cursor is still on the prompt line.
@@ -112,8 +111,7 @@ public final class InteractiveCommand implements Subcommand {
             roles.merge(node.role(), 1, Integer::sum);
         }
         if (roles.isEmpty()) {
-            throw new CommandException(
-                    ExitCode.DATA, Messages.text("InteractiveCommand.noNodes"), RunText.NO_NODES);
+            throw new CommandException(ExitCode.DATA, Messages.text("InteractiveCommand.noNodes"), RunText.NO_NODES);
         }
         List<Choice> choices = new ArrayList<>();
         roles.forEach((role, nodes) -> choices.add(new Choice(role, RunText.count(nodes, "node"))));

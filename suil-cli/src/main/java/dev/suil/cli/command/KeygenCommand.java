@@ -11,9 +11,7 @@ final class KeygenCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("KeygenCommand.summary"),
-                        Messages.text("KeygenCommand.details"))
+        return Definition.of(Messages.text("KeygenCommand.summary"), Messages.text("KeygenCommand.details"))
                 .with(Options.AS_JSON)
                 .example("suil keygen", Messages.text("KeygenCommand.example"));
     }

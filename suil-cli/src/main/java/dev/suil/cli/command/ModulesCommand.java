@@ -23,13 +23,8 @@ final class ModulesCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("ModulesCommand.summary"),
-                        Messages.text("ModulesCommand.details"))
-                .with(
-                        Option.value(
-                                GRAPH, "mermaid|dot", Messages.text("ModulesCommand.graphOption")),
-                        Options.AS_JSON)
+        return Definition.of(Messages.text("ModulesCommand.summary"), Messages.text("ModulesCommand.details"))
+                .with(Option.value(GRAPH, "mermaid|dot", Messages.text("ModulesCommand.graphOption")), Options.AS_JSON)
                 .example("suil modules", Messages.text("ModulesCommand.listExample"))
                 .example("suil modules --graph mermaid", Messages.text("ModulesCommand.graphExample"));
     }

@@ -33,12 +33,8 @@ final class NewModuleCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("NewModuleCommand.summary"),
-                        Messages.text("NewModuleCommand.details"))
-                .with(
-                        Option.value(COPY, "READY-MODULE", Messages.text("NewModuleCommand.copyOption")),
-                        Options.AS_JSON)
+        return Definition.of(Messages.text("NewModuleCommand.summary"), Messages.text("NewModuleCommand.details"))
+                .with(Option.value(COPY, "READY-MODULE", Messages.text("NewModuleCommand.copyOption")), Options.AS_JSON)
                 .taking("NAME", Messages.text("NewModuleCommand.nameArgument"))
                 .example("suil new-module backup", Messages.text("NewModuleCommand.example"))
                 .example("suil new-module redis --copy redis", Messages.text("NewModuleCommand.copyExample"));
@@ -49,8 +45,7 @@ final class NewModuleCommand implements Subcommand {
         String name = invocation.argument(0).orElseThrow();
         if (!Names.isModule(name)) {
             throw CommandException.usage(
-                    Messages.text("ModuleNames.invalidName", name),
-                    Messages.text("Labels.nameHint"));
+                    Messages.text("ModuleNames.invalidName", name), Messages.text("Labels.nameHint"));
         }
         Path folder = invocation.workspace().resolve("modules").resolve(name);
         if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {

@@ -19,9 +19,7 @@ final class NodesCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("NodesCommand.summary"),
-                        Messages.text("NodesCommand.details"))
+        return Definition.of(Messages.text("NodesCommand.summary"), Messages.text("NodesCommand.details"))
                 .with(Options.AS_JSON, Option.flag(ANSIBLE, Messages.text("NodesCommand.inventoryOption")))
                 .example("suil nodes", Messages.text("NodesCommand.listExample"))
                 .example("suil nodes --ansible", Messages.text("NodesCommand.inventoryExample"));

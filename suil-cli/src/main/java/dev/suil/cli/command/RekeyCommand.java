@@ -22,9 +22,7 @@ final class RekeyCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("RekeyCommand.summary"),
-                        Messages.text("RekeyCommand.details"))
+        return Definition.of(Messages.text("RekeyCommand.summary"), Messages.text("RekeyCommand.details"))
                 .with(Option.flag(DRY_RUN, Messages.text("RekeyCommand.dryRunOption")), Options.AS_JSON)
                 .example("suil rekey --dry-run", Messages.text("RekeyCommand.dryRunExample"))
                 .example("suil rekey", Messages.text("RekeyCommand.example"));
@@ -52,8 +50,7 @@ final class RekeyCommand implements Subcommand {
         if (own > 0) {
             invocation
                     .err()
-                    .println(Messages.text(
-                            "RekeyCommand.extraRecipients", RunText.count(own, "key"), Recipients.FILE));
+                    .println(Messages.text("RekeyCommand.extraRecipients", RunText.count(own, "key"), Recipients.FILE));
         }
         Identities identities = AgeSettings.identities(invocation);
         Rekey rekey = Rekey.of(found, identities, recipients);

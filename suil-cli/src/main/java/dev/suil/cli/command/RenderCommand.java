@@ -31,9 +31,7 @@ final class RenderCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("RenderCommand.summary"),
-                        Messages.text("RenderCommand.details"))
+        return Definition.of(Messages.text("RenderCommand.summary"), Messages.text("RenderCommand.details"))
                 .taking("MODULE", Messages.text("RenderCommand.module"))
                 .taking("TEMPLATE", Messages.text("RenderCommand.templateArgument"))
                 .with(Option.value(NODE, "NODE", Messages.text("RenderCommand.node")))
@@ -63,8 +61,7 @@ final class RenderCommand implements Subcommand {
         @Nullable OsFacts os = resolved.os();
         if (os == null) {
             throw CommandException.usage(
-                    Messages.text("RenderCommand.osNotKnown", node),
-                    Messages.text("RenderCommand.factsHint", node));
+                    Messages.text("RenderCommand.osNotKnown", node), Messages.text("RenderCommand.factsHint", node));
         }
         LoadedModule loaded = new ModuleLoader(workspace)
                 .load(code)

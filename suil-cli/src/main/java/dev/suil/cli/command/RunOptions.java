@@ -76,14 +76,14 @@ final class RunOptions {
         Optional<String> shard = invocation.option(SHARD);
         if (shard.isPresent()) {
             run = run.shard(Shard.parse(shard.get())
-                    .orElseThrow(() ->
-                            CommandException.usage(Messages.text("RunOptions.invalidShard", SHARD, shard.get()), null)));
+                    .orElseThrow(() -> CommandException.usage(
+                            Messages.text("RunOptions.invalidShard", SHARD, shard.get()), null)));
         }
         Optional<String> scope = invocation.option("--scope");
         if (scope.isPresent()) {
             run = run.scope(Run.Scope.parse(scope.get())
-                    .orElseThrow(() -> CommandException.usage(
-                            Messages.text("RunOptions.invalidScope", scope.get()), null)));
+                    .orElseThrow(
+                            () -> CommandException.usage(Messages.text("RunOptions.invalidScope", scope.get()), null)));
         }
         for (String assignment : invocation.options("--set")) {
             run = run.set(assignment);

@@ -22,9 +22,7 @@ final class RunsCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("RunsCommand.summary"),
-                        Messages.text("RunsCommand.details"))
+        return Definition.of(Messages.text("RunsCommand.summary"), Messages.text("RunsCommand.details"))
                 .maybeTaking("list|show|diff", Messages.text("RunsCommand.actionArgument"))
                 .maybeTaking("RUN", Messages.text("RunsCommand.runArgument"))
                 .maybeTaking("RUN", Messages.text("RunsCommand.newerRunArgument"))

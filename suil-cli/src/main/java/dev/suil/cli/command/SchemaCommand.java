@@ -22,11 +22,10 @@ final class SchemaCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("SchemaCommand.summary"),
-                        Messages.text("SchemaCommand.details"))
+        return Definition.of(Messages.text("SchemaCommand.summary"), Messages.text("SchemaCommand.details"))
                 .with(Options.AS_JSON)
-                .maybeTaking("SCHEMA", Messages.text("SchemaCommand.schemaArgument", String.join(", ", EditorSchemas.NAMES)))
+                .maybeTaking(
+                        "SCHEMA", Messages.text("SchemaCommand.schemaArgument", String.join(", ", EditorSchemas.NAMES)))
                 .example("suil schema", Messages.text("SchemaCommand.listExample"))
                 .example("suil schema role", Messages.text("SchemaCommand.roleExample"));
     }

@@ -36,9 +36,7 @@ final class SecretsCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("SecretsCommand.summary"),
-                        Messages.text("SecretsCommand.details"))
+        return Definition.of(Messages.text("SecretsCommand.summary"), Messages.text("SecretsCommand.details"))
                 .with(Options.AS_JSON)
                 .taking("list|check", Messages.text("SecretsCommand.actionArgument"))
                 .example("suil secrets list", Messages.text("SecretsCommand.listExample"))
@@ -62,8 +60,7 @@ final class SecretsCommand implements Subcommand {
     /** Warns about temporary files left behind when suil was killed during a write. */
     static void reportLeftovers(Invocation invocation, SecretFiles found) {
         found.leftovers()
-                .forEach(name ->
-                        invocation.err().println(Messages.text("SecretsCommand.leftoverWarning", name)));
+                .forEach(name -> invocation.err().println(Messages.text("SecretsCommand.leftoverWarning", name)));
         invocation.err().flush();
     }
 

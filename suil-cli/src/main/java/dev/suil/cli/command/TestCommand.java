@@ -28,9 +28,7 @@ final class TestCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("TestCommand.summary"),
-                        Messages.text("TestCommand.details"))
+        return Definition.of(Messages.text("TestCommand.summary"), Messages.text("TestCommand.details"))
                 .with(
                         Option.values(MODULE, "MODULE", Messages.text("TestCommand.moduleOption")),
                         Option.flag(UPDATE, Messages.text("TestCommand.updateOption")),

@@ -24,9 +24,7 @@ final class ValidateCommand implements Subcommand {
 
     @Override
     public Definition definition() {
-        return Definition.of(
-                        Messages.text("ValidateCommand.summary"),
-                        Messages.text("ValidateCommand.details"))
+        return Definition.of(Messages.text("ValidateCommand.summary"), Messages.text("ValidateCommand.details"))
                 .with(
                         Option.value(CODE_QUALITY, "FILE", Messages.text("ValidateCommand.codeQualityOption")),
                         Options.AS_JSON)

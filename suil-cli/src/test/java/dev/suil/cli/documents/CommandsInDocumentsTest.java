@@ -105,11 +105,11 @@ final class CommandsInDocumentsTest {
         try (ExampleWorld world = ExampleWorld.in(scratch)) {
             Files.createDirectories(scratch.resolve("home/.config/fish/completions"));
             SuilCommand suil = world.suil().with("PASSWORD", "tr0ub4dor");
-if (line.startsWith("suil import ansible")) {
-suil = new SuilCommand(Files.createDirectory(scratch.resolve("new")), suil.env());
-Files.writeString(suil.folder().resolve("hosts"), "[fra]\na\n[ams]\nb\n[web]\na\n[db]\nb\n");
-}
-SuilCommand.Result result = suil.shell(script);
+            if (line.startsWith("suil import ansible")) {
+                suil = new SuilCommand(Files.createDirectory(scratch.resolve("new")), suil.env());
+                Files.writeString(suil.folder().resolve("hosts"), "[fra]\na\n[ams]\nb\n[web]\na\n[db]\nb\n");
+            }
+            SuilCommand.Result result = suil.shell(script);
             assertThat(result.exit()).as("%s%n%s", script, result.all()).isZero();
         }
     }

@@ -127,7 +127,11 @@ final class RealNodesFaultTableTest {
         text.append("\nMessages:\n\n");
         results.forEach((place, result) -> {
             if (result instanceof Cell cell && !cell.message().isEmpty()) {
-                text.append("- ").append(place).append(": ").append(cell.message()).append('\n');
+                text.append("- ")
+                        .append(place)
+                        .append(": ")
+                        .append(cell.message())
+                        .append('\n');
             }
         });
         Path report = Path.of(REPORT);

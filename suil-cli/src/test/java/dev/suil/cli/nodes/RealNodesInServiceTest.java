@@ -45,7 +45,9 @@ final class RealNodesInServiceTest {
                 .file("modules/proxy/requires.yaml", "[shop]\n")
                 .file("modules/proxy/module.yaml", "resources: [{directory: /srv/shop}]\n")
                 .file("modules/health/requires.yaml", "[proxy]\n")
-                .file("modules/health/module.yaml", "resources: [{command: exit 1, unless: grep good /srv/shop/page}]\n")
+                .file(
+                        "modules/health/module.yaml",
+                        "resources: [{command: exit 1, unless: grep good /srv/shop/page}]\n")
                 .apply("--all");
 
         assertThat(failing("apply --all --confirm --set shop.page=bad")).contains("1 failed, 1 not reached");
@@ -81,7 +83,9 @@ final class RealNodesInServiceTest {
 
     @Test
     void commandRunsAgainOnlyWhenItsTriggerChanges() {
-        site.file(MODULE, "resources: [{command: cat >>/srv/shop/runs, stdin: '{{ page }},', triggers: ['{{ page }}']}]\n");
+        site.file(
+                MODULE,
+                "resources: [{command: cat >>/srv/shop/runs, stdin: '{{ page }},', triggers: ['{{ page }}']}]\n");
 
         for (String page : new String[] {"one", "one", "two", "one"}) {
             site.apply("--node", ONE, "--set", "shop.page=" + page);
@@ -152,13 +156,9 @@ final class RealNodesInServiceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "resources: [{command: sh /srv/shop/print, creates: /srv/shop/finished}]",
-                """
+    @ValueSource(strings = {"resources: [{command: sh /srv/shop/print, creates: /srv/shop/finished}]", """
                 resources: [{file: /srv/shop/page, content: x, notify: print}]
-                handlers: {print: {command: 'sh /srv/shop/print >&2'}}"""
-            })
+                handlers: {print: {command: 'sh /srv/shop/print >&2'}}"""})
     void operationThatPrintsFinishesAfterTheConnectionIsLost(String module) {
         nodes.shell(ONE, """
                 echo 'cd /srv/shop; touch started; until [ -e go ]; do sleep 0.1; done

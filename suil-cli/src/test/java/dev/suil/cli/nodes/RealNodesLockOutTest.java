@@ -218,9 +218,7 @@ final class RealNodesLockOutTest {
 
         awaitUndone();
 
-        assertThat(exists("/run/second"))
-                .as("the running operation finished")
-                .isTrue();
+        assertThat(exists("/run/second")).as("the running operation finished").isTrue();
         assertThat(nodes.shell(ONE, STATE)).isEqualTo(before);
         SuilCommand.Result next = site.suil().run("apply", "--dry-run", "--node", ONE);
         assertThat(next.all()).contains("the host undid its last apply, which was not confirmed", "command second");

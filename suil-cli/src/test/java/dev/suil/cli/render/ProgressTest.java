@@ -246,7 +246,10 @@ final class ProgressTest {
 
     @Test
     void aFailedNodeSaysWhatToDo() {
-        report(-1, false, new RunEvent.NodeEnded("a", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK));
+        report(
+                -1,
+                false,
+                new RunEvent.NodeEnded("a", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK));
 
         assertThat(err()).isEqualTo("a: failed: no route to host\n  check the name\n");
     }

@@ -66,10 +66,7 @@ final class IniSource {
             case "children" -> {
                 String name = content.split("\\s|#", 2)[0];
                 if (!Inventory.nest(group, inventory.group(name, place))) {
-                    bad(
-                            place,
-                            Messages.text("IniSource.groupCycle", name),
-                            Messages.text("IniSource.groupCycleHint"));
+                    bad(place, Messages.text("IniSource.groupCycle", name), Messages.text("IniSource.groupCycleHint"));
                 }
             }
             default -> hosts(line, number);

@@ -70,8 +70,8 @@ public final class WholeWorkspace {
                 .filter(DeploymentReader::hasHost)
                 .count();
         if (unknown > 0) {
-            unchecked.add(Messages.text(
-                    "WholeWorkspace.uncheckedWithoutOs", unknown, unknown == 1 ? " node" : " nodes"));
+            unchecked.add(
+                    Messages.text("WholeWorkspace.uncheckedWithoutOs", unknown, unknown == 1 ? " node" : " nodes"));
         }
         Set<String> probing = new TreeSet<>();
         directory.nodes().forEach(node -> probing.addAll(modules.probing(node)));

@@ -70,16 +70,15 @@ final class JqExpression {
             });
         } catch (Watch.Stopped e) {
             throw new JqException(
-                    Messages.text("JqExpression.expression", e.getMessage()), Messages.text("JqExpression.endlessHint"));
+                    Messages.text("JqExpression.expression", e.getMessage()),
+                    Messages.text("JqExpression.endlessHint"));
         } catch (JsonQueryException | RuntimeException e) {
             throw new JqException(Messages.text("JqExpression.jq", words(e)), hint(e, scope));
         } catch (StackOverflowError e) {
             throw new JqException(
-                    Messages.text("JqExpression.endlessRecursion"),
-                    Messages.text("JqExpression.recursionHint"));
+                    Messages.text("JqExpression.endlessRecursion"), Messages.text("JqExpression.recursionHint"));
         } catch (OutOfMemoryError e) {
-            throw new JqException(
-                    Messages.text("JqExpression.outOfMemory"), Messages.text("JqExpression.endlessHint"));
+            throw new JqException(Messages.text("JqExpression.outOfMemory"), Messages.text("JqExpression.endlessHint"));
         }
         if (values.size() != 1) {
             throw new JqException(

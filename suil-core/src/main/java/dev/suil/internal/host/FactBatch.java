@@ -55,8 +55,8 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
      */
     public Map<Fact<?, ?>, Object> parse(Answer answer) {
         if (answer.status() != 0) {
-            throw new FactException(Messages.text(
-                    "FactBatch.scriptFailed", answer.section().name(), answer.status()));
+            throw new FactException(
+                    Messages.text("FactBatch.scriptFailed", answer.section().name(), answer.status()));
         }
         Map<K, V> values;
         try {

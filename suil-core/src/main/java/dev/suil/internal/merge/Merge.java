@@ -173,10 +173,10 @@ public final class Merge {
         for (Written item : items) {
             String name = itemName(item);
             if (name == null) {
-                problems.add(Problem.of(
-                                ProblemCode.MERGE_UNNAMED_ITEM, item.origin(), Messages.text("Merge.unnamedItem"))
-                        .withPath(here())
-                        .withHint(Messages.text("Merge.unnamedItemHint")));
+                problems.add(
+                        Problem.of(ProblemCode.MERGE_UNNAMED_ITEM, item.origin(), Messages.text("Merge.unnamedItem"))
+                                .withPath(here())
+                                .withHint(Messages.text("Merge.unnamedItemHint")));
                 continue;
             }
             Written first = named.putIfAbsent(name, item);

@@ -181,10 +181,7 @@ record ItemReader(
         problems.add(Problem.of(
                         ProblemCode.MODULE_RESOURCE,
                         entries.keyOrigin(entries.indexOf(second)),
-                        Messages.text(
-                                "ItemReader.twoTypes",
-                                candidates.get(0).name(),
-                                second))
+                        Messages.text("ItemReader.twoTypes", candidates.get(0).name(), second))
                 .withPath(RESOURCES)
                 .withOther(entries.keyOrigin(entries.indexOf(candidates.get(0).name())))
                 .withHint(Messages.text("ItemReader.writeTwoItems")));

@@ -237,9 +237,7 @@ record JavaModules(
                         .withHint(Messages.text("JavaModules.noClassHint"));
             }
             return Problem.of(
-                            ProblemCode.MODULE_CODE,
-                            place,
-                            Messages.text("JavaModules.unusableClass", unusable.get(0)))
+                            ProblemCode.MODULE_CODE, place, Messages.text("JavaModules.unusableClass", unusable.get(0)))
                     .withHint(Messages.text("JavaModules.constructorHint"));
         }
 

@@ -229,9 +229,7 @@ final class JavaResources implements Resources {
                 refuse(list, Messages.text("ItemReader.unknownResourceType", type), Suggest.hint(type, types.keySet()));
             } else if (!withoutValue.isEmpty()) {
                 withoutValue.forEach(field -> refuse(
-                        list,
-                        Messages.text("JavaResources.null", field),
-                        Messages.text("JavaResources.nullHint")));
+                        list, Messages.text("JavaResources.null", field), Messages.text("JavaResources.nullHint")));
             } else if (names.texts().isEmpty() || names.texts().equals(List.of(""))) {
                 refuse(list, Messages.text("JavaResources.empty", type), null);
             } else if (user != null && !ResourceList.isUser(user)) {

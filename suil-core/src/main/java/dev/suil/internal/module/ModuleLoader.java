@@ -241,9 +241,7 @@ public final class ModuleLoader {
                 String first = yaml ? ModuleYaml.FILE : sources.get(0);
                 String second = yaml && !sources.isEmpty() ? sources.get(0) : jars.get(0);
                 problems.add(Problem.of(
-                                ProblemCode.MODULE_CODE,
-                                folder.place(second),
-                                Messages.text("ModuleLoader.mixedKinds"))
+                                ProblemCode.MODULE_CODE, folder.place(second), Messages.text("ModuleLoader.mixedKinds"))
                         .withOther(folder.place(first))
                         .withHint(Messages.text("ModuleLoader.mixedKindsHint")));
                 return Optional.empty();

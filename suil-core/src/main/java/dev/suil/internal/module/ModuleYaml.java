@@ -223,11 +223,7 @@ record ModuleYaml(
                     }
                 }
             } else if (value != null && !isNull(value)) {
-                bad(
-                        value,
-                        KeyPath.of(key),
-                        Messages.text("ModuleYaml.expectedNames", key, Kinds.one(value)),
-                        null);
+                bad(value, KeyPath.of(key), Messages.text("ModuleYaml.expectedNames", key, Kinds.one(value)), null);
             }
             return all;
         }

@@ -183,12 +183,10 @@ record YamlModule(
         if (command.isEmpty()) {
             return Optional.empty();
         } else if (holdsSecret(texts, scope)) {
-            problems.add(Problem.of(
-                            ProblemCode.MODULE_RESOURCE,
-                            texts.place(),
-                            Messages.text("YamlModule.secretInCommand"))
-                    .withPath(texts.path())
-                    .withHint(Messages.text("YamlModule.secretHint")));
+            problems.add(
+                    Problem.of(ProblemCode.MODULE_RESOURCE, texts.place(), Messages.text("YamlModule.secretInCommand"))
+                            .withPath(texts.path())
+                            .withHint(Messages.text("YamlModule.secretHint")));
             return Optional.empty();
         } else if (command.get().texts().stream().allMatch(String::isBlank)) {
             problems.add(

@@ -101,11 +101,9 @@ public record Desired(
             Origin place = shown.resources().isEmpty()
                     ? null
                     : shown.resources().get(0).place();
-            problems.add(Problem.of(
-                            ProblemCode.MODULE_RESOURCE,
-                            place,
-                            Messages.text("Desired.dependsOnSecret", module))
-                    .withHint(Messages.text("Desired.plainDataHint")));
+            problems.add(
+                    Problem.of(ProblemCode.MODULE_RESOURCE, place, Messages.text("Desired.dependsOnSecret", module))
+                            .withHint(Messages.text("Desired.plainDataHint")));
         }
         SuilException.throwIfAny(problems);
         Map<String, Handler> handlers = new LinkedHashMap<>();

@@ -77,9 +77,7 @@ final class Handlers {
         @Nullable Desired asked = modules.get(meant.module());
         if (asked == null) {
             return Problem.of(
-                            ProblemCode.MODULE_RESOURCE,
-                            place,
-                            Messages.text("Handlers.unknownModule", meant.module()))
+                            ProblemCode.MODULE_RESOURCE, place, Messages.text("Handlers.unknownModule", meant.module()))
                     .withHint(Suggest.hint(meant.module(), modules.keySet()));
         }
         List<String> known = new ArrayList<>(asked.handlers().keySet());

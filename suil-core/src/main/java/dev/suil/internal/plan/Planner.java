@@ -224,9 +224,7 @@ public final class Planner {
                         ProblemCode.MODULE_RESOURCE,
                         shown.place(),
                         Messages.text(
-                                "Planner.cannotPlan",
-                                id,
-                                Objects.requireNonNullElse(e.getMessage(), e.toString()))));
+                                "Planner.cannotPlan", id, Objects.requireNonNullElse(e.getMessage(), e.toString()))));
             }
         }
         return Batcher.join(resources);
@@ -353,9 +351,7 @@ public final class Planner {
         return Problem.of(
                         ProblemCode.MODULE_RESOURCE,
                         shown.place(),
-                        Messages.text(
-                                "Planner.exposedSecret",
-                                shown.resource().id()))
+                        Messages.text("Planner.exposedSecret", shown.resource().id()))
                 .withHint(Messages.text("Planner.exposedSecretHint"));
     }
 

@@ -240,10 +240,9 @@ final class Resolution {
     private void reportWithoutPhase(ResolvedNode node) {
         Origin place =
                 rules.isEmpty() ? Origin.file(CommonFile.FILE) : rules.get(0).origin();
-        reported.addAll(
-                List.of(Problem.of(ProblemCode.PHASE_NONE, place, Messages.text("Resolution.noPhase"))
-                        .withNode(node.name())
-                        .withPath(KeyPath.of("phases"))
-                        .withHint(Messages.text("Resolution.noPhaseHint"))));
+        reported.addAll(List.of(Problem.of(ProblemCode.PHASE_NONE, place, Messages.text("Resolution.noPhase"))
+                .withNode(node.name())
+                .withPath(KeyPath.of("phases"))
+                .withHint(Messages.text("Resolution.noPhaseHint"))));
     }
 }

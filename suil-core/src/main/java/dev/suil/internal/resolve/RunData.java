@@ -127,10 +127,7 @@ record RunData(
                 throw bad(command, node, e.problem().message(), e.problem().hint());
             }
             throw bad(
-                    command,
-                    node,
-                    Messages.text("RunData.exposedSecret"),
-                    Messages.text("RunData.exposedSecretHint"));
+                    command, node, Messages.text("RunData.exposedSecret"), Messages.text("RunData.exposedSecretHint"));
         }
 
         private static SuilException bad(
@@ -154,11 +151,7 @@ record RunData(
             }
             SuilException.throwIfAny(reported.list());
             if (nodes.isEmpty()) {
-                throw bad(
-                        command,
-                        null,
-                        Messages.text("RunData.noNodes"),
-                        Messages.text("RunData.noNodesHint"));
+                throw bad(command, null, Messages.text("RunData.noNodes"), Messages.text("RunData.noNodesHint"));
             }
             return nodes;
         }

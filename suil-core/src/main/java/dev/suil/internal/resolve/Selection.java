@@ -135,8 +135,7 @@ final class Selection {
                 .filter(node -> limits.stream().noneMatch(limit -> limit.excludes() && matches(limit, node)))
                 .toList();
         if (left.isEmpty() && !nodes.isEmpty() && !useless) {
-            reportNothing(
-                    Messages.text("Selection.limitsExcludeEveryNode"), Messages.text("Selection.exclusionHint"));
+            reportNothing(Messages.text("Selection.limitsExcludeEveryNode"), Messages.text("Selection.exclusionHint"));
         }
         return left;
     }

@@ -187,9 +187,7 @@ public final class WorkspaceData {
                     .orElse(null);
             if (data) {
                 return Problem.of(
-                                ProblemCode.MODULE_MISSING,
-                                place,
-                                Messages.text("WorkspaceData.unlistedModule", name))
+                                ProblemCode.MODULE_MISSING, place, Messages.text("WorkspaceData.unlistedModule", name))
                         .withOther(Origin.file(ModulesFile.FILE))
                         .withHint(near != null ? near : Messages.text("WorkspaceData.addModuleHint", name));
             }

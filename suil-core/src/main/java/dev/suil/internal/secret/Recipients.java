@@ -64,9 +64,7 @@ public final class Recipients {
             return Optional.empty();
         } catch (IOException e) {
             throw new SuilException(List.of(Problem.of(
-                            ProblemCode.WORKSPACE_UNREADABLE,
-                            Origin.file(FILE),
-                            Messages.text("Recipients.unreadable"))
+                            ProblemCode.WORKSPACE_UNREADABLE, Origin.file(FILE), Messages.text("Recipients.unreadable"))
                     .withHint(Messages.text("Recipients.unreadableHint"))));
         }
         List<String> words = new ArrayList<>();

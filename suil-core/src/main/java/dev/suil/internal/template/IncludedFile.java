@@ -37,8 +37,7 @@ record IncludedFile(Expression<?> file, @Nullable MapExpression variables, int l
         ScopeChain scopes = context.getScopeChain();
         int depth = scopes.get(DEPTH) instanceof Integer outer ? outer + 1 : 1;
         if (depth > DEEPEST) {
-            throw new MistakeException(
-                    Messages.text("IncludedFile.tooDeep", DEEPEST), line, self.getName());
+            throw new MistakeException(Messages.text("IncludedFile.tooDeep", DEEPEST), line, self.getName());
         }
         Map<Object, Object> given = new HashMap<>(variables == null ? Map.of() : variables.evaluate(self, context));
         given.put(DEPTH, depth);
@@ -67,9 +66,7 @@ record IncludedFile(Expression<?> file, @Nullable MapExpression variables, int l
                 Expression<?> given = parser.getExpressionParser().parseExpression();
                 if (!(given instanceof MapExpression map)) {
                     throw new MistakeException(
-                            Messages.text("IncludedFile.expectedMapping"),
-                            token.getLineNumber(),
-                            stream.getFilename());
+                            Messages.text("IncludedFile.expectedMapping"), token.getLineNumber(), stream.getFilename());
                 }
                 variables = map;
             }

@@ -78,20 +78,14 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
             return noValue(place, String.valueOf(word));
         } else if (variables.confidential()) {
             return problem(
-                    place,
-                    Messages.text("TemplateErrors.cannotRender"),
-                    Messages.text("TemplateErrors.hiddenReason"));
+                    place, Messages.text("TemplateErrors.cannotRender"), Messages.text("TemplateErrors.hiddenReason"));
         }
-        return problem(
-                place,
-                deepest == null ? Messages.text("TemplateErrors.cannotRender") : message(deepest),
-                null);
+        return problem(place, deepest == null ? Messages.text("TemplateErrors.cannotRender") : message(deepest), null);
     }
 
     /** The error for a known name that has no value. */
     TemplateException noValue(Origin place, String name) {
-        return problem(
-                place, Messages.text("ItemReader.noValue", name), Messages.text("TemplateErrors.defaultHint"));
+        return problem(place, Messages.text("ItemReader.noValue", name), Messages.text("TemplateErrors.defaultHint"));
     }
 
     /** The error for a path that has no value. {@code known} lists the valid names at that point. */

@@ -131,8 +131,7 @@ final class Tests {
             if (start > end) {
                 return List.of();
             } else if (end - start < 0 || end - start >= LONGEST_RANGE) { // negative on overflow
-                throw new MistakeException(
-                        Messages.text("Tests.rangeTooLarge", LONGEST_RANGE), line, self.getName());
+                throw new MistakeException(Messages.text("Tests.rangeTooLarge", LONGEST_RANGE), line, self.getName());
             }
             return LongStream.rangeClosed(start, end).boxed().toList();
         }

@@ -48,10 +48,7 @@ public record AlternativeType(
     public List<Need> needs() {
         String wanted = path.orElse("");
         return List.of(
-                Need.of(
-                        Alternatives.of(name),
-                        Group::exists,
-                        Messages.text("AlternativeType.noAlternatives", name)),
+                Need.of(Alternatives.of(name), Group::exists, Messages.text("AlternativeType.noAlternatives", name)),
                 Need.of(
                         Alternatives.of(name),
                         group -> !group.exists()

@@ -74,8 +74,7 @@ enum Apt implements PackageManager {
                         release,
                         is -> is,
                         Messages.text(
-                                "Apt.unknownRelease",
-                                options.defaultRelease().orElse("")))
+                                "Apt.unknownRelease", options.defaultRelease().orElse("")))
                 .orBroughtBy(Needs.filesBelow("/etc/apt/"))));
         if (wanted instanceof PackageState.Version exact && options.url().isEmpty()) {
             needs.add(Need.of(

@@ -96,8 +96,7 @@ public record ArchiveResource(
     public Plan plan(Facts facts, boolean force) {
         FileState folder = facts.get(FilesSource.attributes(path));
         switch (folder.type()) {
-            case FILE, LINK, SPECIAL ->
-                throw new PlanException(Messages.text("ArchiveResource.notDirectory", path));
+            case FILE, LINK, SPECIAL -> throw new PlanException(Messages.text("ArchiveResource.notDirectory", path));
             default -> {}
         }
         FileState there = folder.exists() ? facts.get(stamp()) : FileState.ABSENT;
@@ -130,8 +129,7 @@ public record ArchiveResource(
         }
         FileState archive = facts.get(FilesSource.digest(compared));
         switch (archive.type()) {
-            case LINK ->
-                throw new PlanException(Messages.text("ArchiveResource.isLink", compared, archive.target()));
+            case LINK -> throw new PlanException(Messages.text("ArchiveResource.isLink", compared, archive.target()));
             case DIRECTORY, SPECIAL -> throw new PlanException(Messages.text("ArchiveResource.notFile", compared));
             default -> {}
         }

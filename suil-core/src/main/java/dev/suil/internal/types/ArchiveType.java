@@ -107,7 +107,7 @@ record ArchiveType(
         return FORMATS.stream()
                 .filter(known -> plain.endsWith("." + known))
                 .findFirst()
-                .orElseThrow(() ->
-                        new BadResource(Messages.text("ArchiveType.unknownFormat", String.join(", ", FORMATS))));
+                .orElseThrow(
+                        () -> new BadResource(Messages.text("ArchiveType.unknownFormat", String.join(", ", FORMATS))));
     }
 }

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-@Description("A certificate on the host that does not expire soon. suil can create and renew a self-signed one; any other"
-        + " is only checked, and a missing or old one is an error.")
+@Description(
+        "A certificate on the host that does not expire soon. suil can create and renew a self-signed one; any other"
+                + " is only checked, and a missing or old one is an error.")
 record CertificateType(
         String path,
 

@@ -116,8 +116,8 @@ final class Check {
     /** Fails if the node's OS family is not {@code supported}. */
     static void family(String what, NodeContext node, String... supported) {
         if (!List.of(supported).contains(node.os().family())) {
-            throw new BadResource(Messages.text(
-                    "Check.unsupportedFamily", what, node.os().family(), String.join(", ", supported)));
+            throw new BadResource(
+                    Messages.text("Check.unsupportedFamily", what, node.os().family(), String.join(", ", supported)));
         }
     }
 

@@ -53,8 +53,7 @@ final class CronSchedule {
                 int to = value(ends[ends.length - 1]);
                 boolean good = range[0].equals("*") || from >= first && from <= to && to <= last;
                 if (!good || range.length == 2 && !range[1].matches("[1-9][0-9]{0,2}")) {
-                    throw new BadResource(
-                            Messages.text("CronSchedule.invalidField", text, name, first, last));
+                    throw new BadResource(Messages.text("CronSchedule.invalidField", text, name, first, last));
                 }
             }
         }

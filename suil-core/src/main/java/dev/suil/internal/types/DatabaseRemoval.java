@@ -10,7 +10,8 @@ public record DatabaseRemoval(
         @Description("Remove the database. Default: no.") boolean absent,
 
         @Description(
-                value = "With `absent`: remove it even if it has tables. Default: no, so a database with tables is an error.",
+                value =
+                        "With `absent`: remove it even if it has tables. Default: no, so a database with tables is an error.",
                 withAbsent = true)
         boolean removeData) {
 

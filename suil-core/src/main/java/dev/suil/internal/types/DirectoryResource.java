@@ -116,8 +116,7 @@ public record DirectoryResource(
     public Plan plan(Facts facts, boolean force) {
         FileState state = facts.get(FilesSource.attributes(path));
         switch (state.type()) {
-            case FILE, LINK, SPECIAL ->
-                throw new PlanException(Messages.text("ArchiveResource.notDirectory", path));
+            case FILE, LINK, SPECIAL -> throw new PlanException(Messages.text("ArchiveResource.notDirectory", path));
             default -> {}
         }
         return absent ? planAbsent(state, facts, force) : planPresent(state, facts, force);
@@ -144,8 +143,7 @@ public record DirectoryResource(
     private void refuse(Facts facts) {
         Set<String> mounted = MountedBelow.points(path, facts);
         if (!mounted.isEmpty()) {
-            throw new PlanException(
-                    Messages.text("DirectoryResource.mounted", String.join(", ", mounted)));
+            throw new PlanException(Messages.text("DirectoryResource.mounted", String.join(", ", mounted)));
         }
         if (recurse) {
             return;

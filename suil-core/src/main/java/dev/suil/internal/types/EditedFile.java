@@ -68,8 +68,8 @@ public record EditedFile(
             return force ? new Plan(List.of(), List.of(operation), Map.of()) : Plan.nothing();
         } else if (!is.exists() && !create) {
             boolean adds = !edit.apply(old).equals(old);
-            throw new PlanException(Messages.text(
-                    "EditedFile.missing", path, adds ? Messages.text("EditedFile.createNotSet") : ""));
+            throw new PlanException(
+                    Messages.text("EditedFile.missing", path, adds ? Messages.text("EditedFile.createNotSet") : ""));
         }
         Bytes then = edit.apply(old);
         if (is.exists() && then.equals(old)) {
@@ -93,8 +93,7 @@ public record EditedFile(
                     is.type(),
                     is.type() == Type.LINK ? Messages.text("EditedFile.useTarget", is.target()) : ""));
         } else if (is.content() == null) {
-            throw new PlanException(
-                    Messages.text("EditedFile.tooLarge", path, FilesSource.CONTENT_LIMIT / 1024));
+            throw new PlanException(Messages.text("EditedFile.tooLarge", path, FilesSource.CONTENT_LIMIT / 1024));
         }
         for (byte b : is.content().toArray()) {
             if (b == 0) {

@@ -50,9 +50,7 @@ record Fetched(String url, String checksum) implements FileContent {
     /** Reads the fields {@code url} and {@code checksum}, which are both required; empty without a {@code url}. */
     static Optional<Fetched> of(Optional<String> url, Optional<String> checksum) {
         return url.map(from -> new Fetched(
-                from,
-                checksum(checksum)
-                        .orElseThrow(() -> new BadResource(Messages.text("Fetched.missingChecksum")))));
+                from, checksum(checksum).orElseThrow(() -> new BadResource(Messages.text("Fetched.missingChecksum")))));
     }
 
     static Optional<String> checksum(Optional<String> field) {

@@ -91,7 +91,8 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
             """.formatted(TABLE, "/bin/sh -c '" + LOAD + "'");
 
     /** Dependencies between the units are not enough: none reloads an active unit when another one starts. */
-    private static final String DROP_IN = """
+    private static final String DROP_IN =
+            """
             # Managed by suil. This service removes all tables, so load the rules again if suil-firewall is active.
             [Service]
             ExecStartPost=%1$s

@@ -97,8 +97,7 @@ public record GitResource(
             needs.add(Needs.exists(fetch.keyFile()));
         }
         if (!force) {
-            needs.add(Need.of(
-                    fact(), is -> byHand(is).isEmpty(), Messages.text("GitResource.localChanges", path)));
+            needs.add(Need.of(fact(), is -> byHand(is).isEmpty(), Messages.text("GitResource.localChanges", path)));
         }
         return needs;
     }

@@ -12,14 +12,17 @@ import dev.suil.resource.Sh;
 import java.util.List;
 import java.util.Optional;
 
-@Description("Waits until a web address answers as declared. The request is sent from the node. The next resources come after that.")
+@Description(
+        "Waits until a web address answers as declared. The request is sent from the node. The next resources come after that.")
 record HttpType(
         String url,
 
         @Description("The status of the response, or a list of valid ones. Default: 200.")
         Optional<List<String>> status,
 
-        @Description("A string that the response must contain.") Optional<String> contains,
+        @Description("A string that the response must contain.")
+        Optional<String> contains,
+
         @Description(WaitForType.TIMEOUT) Optional<Long> timeout)
         implements ResourceType {
 

@@ -29,10 +29,7 @@ import java.util.Set;
 public record LocaleResource(
         String locale,
 
-        @Description(
-                value = "Use it as the system default (`LANG`). Default: no.",
-                withAbsent = true,
-                single = true)
+        @Description(value = "Use it as the system default (`LANG`). Default: no.", withAbsent = true, single = true)
         boolean default_,
 
         @Description("Remove the locale. Default: no.") boolean absent)

@@ -102,9 +102,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         PackageManager manager = BY_FAMILY.get(family);
         if (manager == null) {
             throw new BadResource(Messages.text(
-                    "PackageResource.unsupportedFamily",
-                    family,
-                    String.join(", ", new TreeMap<>(BY_FAMILY).keySet())));
+                    "PackageResource.unsupportedFamily", family, String.join(", ", new TreeMap<>(BY_FAMILY).keySet())));
         }
         return manager;
     }
@@ -178,8 +176,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         }
         boolean unforeseen = work.containsKey(kind());
         if (unforeseen && options.autoremove() && !changes.isEmpty()) {
-            removedToo(
-                    manager.removedWith(names, facts), Messages.text("PackageResource.unneeded"), changes, then);
+            removedToo(manager.removedWith(names, facts), Messages.text("PackageResource.unneeded"), changes, then);
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(PackageManager.known(then, facts));
         predicted.putAll(PackageUpgrades.without(then.keySet(), facts));

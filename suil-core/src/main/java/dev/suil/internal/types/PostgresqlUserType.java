@@ -29,8 +29,9 @@ public record PostgresqlUserType(
         @Description("The password, or its hash as PostgreSQL stores it. Never shown.")
         Optional<Bytes> password,
 
-        @Description("The complete list of the role's attributes, out of `login`, `superuser`, `createdb`, `createrole`, `replication`,"
-                + " `bypassrls`. Default for a new role: `login`.")
+        @Description(
+                "The complete list of the role's attributes, out of `login`, `superuser`, `createdb`, `createrole`, `replication`,"
+                        + " `bypassrls`. Default for a new role: `login`.")
         Optional<List<String>> attributes,
 
         @Description("All roles of which it is a member. It has their privileges too.")
@@ -96,8 +97,8 @@ public record PostgresqlUserType(
         privileges = privileges.map(PostgresqlPrivileges::levels);
         for (String attribute : attributes.orElse(List.of())) {
             if (!ATTRIBUTES.contains(attribute)) {
-                throw new BadResource(Messages.text(
-                        "PostgresqlUserType.invalidAttribute", String.join(", ", ATTRIBUTES), attribute));
+                throw new BadResource(
+                        Messages.text("PostgresqlUserType.invalidAttribute", String.join(", ", ATTRIBUTES), attribute));
             }
         }
         if (name.equals(ADMINISTRATOR) && (absent || attributes.isPresent())) {

@@ -76,8 +76,7 @@ public record CommonFile(
                                 entries.keyOrigin(i),
                                 Messages.text("CommonFile.unknownKey", entries.key(i)))
                         .withPath(KeyPath.of(entries.key(i)))
-                        .withHint(Messages.text(
-                                "CommonFile.moduleDataHint", Suggest.hint(entries.key(i), KEYS))));
+                        .withHint(Messages.text("CommonFile.moduleDataHint", Suggest.hint(entries.key(i), KEYS))));
             } else if (entries.key(i).equals("deployment")) {
                 own.add("deployment", entries.keyOrigin(i), entries.value(i));
             }

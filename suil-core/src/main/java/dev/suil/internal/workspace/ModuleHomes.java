@@ -68,8 +68,7 @@ public record ModuleHomes(
         ModuleSource source = modules.all().get(code);
         String name = source == null ? code : ModulesFile.module(code);
         if (!Names.isModule(name)) {
-            problems.add(
-                    Problem.of(ProblemCode.WORKSPACE_NAME, null, Messages.text("ModuleNames.invalidName", name)));
+            problems.add(Problem.of(ProblemCode.WORKSPACE_NAME, null, Messages.text("ModuleNames.invalidName", name)));
             return Optional.empty();
         }
         if (source instanceof ModuleSource.Git git) {
@@ -118,9 +117,7 @@ public record ModuleHomes(
         modules.all().forEach((name, source) -> {
             if (source instanceof ModuleSource.Git git && !git.pinned()) {
                 warnings.add(Problem.of(
-                                ProblemCode.MODULE_UNPINNED,
-                                git.place(),
-                                Messages.text("ModuleHomes.unpinned", name))
+                                ProblemCode.MODULE_UNPINNED, git.place(), Messages.text("ModuleHomes.unpinned", name))
                         .withPath(KeyPath.of("modules", name))
                         .withHint(Messages.text("ModuleHomes.pinHint")));
             } else if (isReplaced(name, source)) {
@@ -152,9 +149,8 @@ public record ModuleHomes(
             problems.add(missing(name, source.place(), Messages.text("ModuleHomes.unknownBuiltin", name))
                     .withHint(Suggest.hint(name, ReadyModules.names(cache))));
         } catch (IOException e) {
-            problems.add(
-                    missing(name, source.place(), Messages.text("ModuleHomes.cannotUnpack", e.getMessage()))
-                            .withHint(Messages.text("ModuleHomes.checkPermissions", cache)));
+            problems.add(missing(name, source.place(), Messages.text("ModuleHomes.cannotUnpack", e.getMessage()))
+                    .withHint(Messages.text("ModuleHomes.checkPermissions", cache)));
         }
         return Optional.empty();
     }
@@ -163,10 +159,7 @@ public record ModuleHomes(
         Path checkout = git.checkout(cache);
         Path folder = git.folder(cache);
         if (!Files.isDirectory(checkout)) {
-            problems.add(missing(
-                            name,
-                            git.place(),
-                            Messages.text("ModuleHomes.notInstalled", git.version(), name))
+            problems.add(missing(name, git.place(), Messages.text("ModuleHomes.notInstalled", git.version(), name))
                     .withHint(Messages.text("ModuleHomes.installHint")));
             return Optional.empty();
         }
@@ -186,8 +179,7 @@ public record ModuleHomes(
                             Messages.text("ModuleHomes.folderNotInRepository", git.version(), git.path()))
                     .withHint(Suggest.hint(String.valueOf(git.path()), modulesIn(checkout))));
         } catch (IOException e) {
-            problems.add(
-                    missing(name, git.place(), Messages.text("ModuleHomes.unreadableFolder", e.getMessage())));
+            problems.add(missing(name, git.place(), Messages.text("ModuleHomes.unreadableFolder", e.getMessage())));
         }
         return Optional.empty();
     }

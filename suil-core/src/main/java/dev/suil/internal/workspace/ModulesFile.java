@@ -120,8 +120,7 @@ public record ModulesFile(
         if (read.root() instanceof Mapping root) {
             readTop(root, sources, versions, problems);
         } else if (read.root() instanceof Value root) {
-            problems.add(
-                    bad(root.origin(), null, Messages.text("ModulesFile.expectedMapping", Kinds.one(root))));
+            problems.add(bad(root.origin(), null, Messages.text("ModulesFile.expectedMapping", Kinds.one(root))));
         }
         addRequired(sources);
         return new ModulesFile(true, sources, versions, problems.list());
@@ -174,10 +173,9 @@ public record ModulesFile(
         Origin place = modules.keyOrigin(position);
         KeyPath path = KeyPath.of("modules", name);
         if (!Names.isModule(name)) {
-            problems.add(
-                    Problem.of(ProblemCode.WORKSPACE_NAME, place, Messages.text("ModuleNames.invalidName", name))
-                            .withPath(path)
-                            .withHint(Messages.text("Labels.nameHint")));
+            problems.add(Problem.of(ProblemCode.WORKSPACE_NAME, place, Messages.text("ModuleNames.invalidName", name))
+                    .withPath(path)
+                    .withHint(Messages.text("Labels.nameHint")));
             return;
         }
         Value value = modules.value(position);
@@ -194,8 +192,7 @@ public record ModulesFile(
                 }
             }
         } else {
-            problems.add(
-                    bad(value.origin(), path, Messages.text("ModulesFile.invalidModule", Kinds.one(value))));
+            problems.add(bad(value.origin(), path, Messages.text("ModulesFile.invalidModule", Kinds.one(value))));
         }
     }
 
@@ -239,8 +236,8 @@ public record ModulesFile(
                 return null;
             }
             if (!versions.entries().has(DEFAULT)) {
-                problems.add(bad(
-                        versions.origin(), path.child("version"), Messages.text("ModulesFile.missingDefault")));
+                problems.add(
+                        bad(versions.origin(), path.child("version"), Messages.text("ModulesFile.missingDefault")));
             }
             ModuleSource source = null;
             for (String limit : versions.entries().keys()) {
@@ -299,8 +296,7 @@ public record ModulesFile(
                     && commit != null
                     && ModuleSource.Git.isCommit(version.text())
                     && !version.text().equals(commit.text())) {
-                problems.add(
-                        bad(commit.origin(), path.child("commit"), Messages.text("ModulesFile.commitMismatch")));
+                problems.add(bad(commit.origin(), path.child("commit"), Messages.text("ModulesFile.commitMismatch")));
             }
             if (problems.list().size() > before) {
                 return null;

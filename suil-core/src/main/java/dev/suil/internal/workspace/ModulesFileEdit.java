@@ -67,8 +67,7 @@ public final class ModulesFileEdit {
             byte[] after = edit(before, moves);
             write(file, after);
         } catch (IOException e) {
-            throw failed(
-                    Origin.file(ModulesFile.FILE), Messages.text("ModulesFileEdit.cannotEdit", e.getMessage()));
+            throw failed(Origin.file(ModulesFile.FILE), Messages.text("ModulesFileEdit.cannotEdit", e.getMessage()));
         }
     }
 
@@ -180,10 +179,10 @@ public final class ModulesFileEdit {
     }
 
     private static SuilException cannot(Origin place, KeyPath path, String now) {
-        return new SuilException(List.of(Problem.of(
-                        ProblemCode.MODULE_SOURCE, place, Messages.text("ModulesFileEdit.cannotChangeValue", now))
-                .withPath(path)
-                .withHint(Messages.text("ModulesFileEdit.plainTextHint"))));
+        return new SuilException(List.of(
+                Problem.of(ProblemCode.MODULE_SOURCE, place, Messages.text("ModulesFileEdit.cannotChangeValue", now))
+                        .withPath(path)
+                        .withHint(Messages.text("ModulesFileEdit.plainTextHint"))));
     }
 
     private int offset(Origin origin) {
@@ -226,8 +225,8 @@ public final class ModulesFileEdit {
         Map<String, String> summary = new LinkedHashMap<>();
         file.sources().forEach((module, source) -> summary.put(module, summary(source, moves.get(module))));
         file.versions()
-                .forEach((module, versions) -> versions.forEach((limit, source) ->
-                        summary.put(module + " " + limit, summary(source, moves.get(module + "@" + source.version())))));
+                .forEach((module, versions) -> versions.forEach((limit, source) -> summary.put(
+                        module + " " + limit, summary(source, moves.get(module + "@" + source.version())))));
         return summary;
     }
 

@@ -116,9 +116,7 @@ public final class OsRelease {
     private static String checked(String what, String value) {
         if (!Names.isOsValue(value)) {
             throw new SuilException(List.of(Problem.of(
-                            ProblemCode.OS_BAD_VALUE,
-                            null,
-                            Messages.text("OsRelease.invalidValue", what, shown(value)))
+                            ProblemCode.OS_BAD_VALUE, null, Messages.text("OsRelease.invalidValue", what, shown(value)))
                     .withHint(Messages.text("OsRelease.invalidValueHint"))));
         }
         return value;

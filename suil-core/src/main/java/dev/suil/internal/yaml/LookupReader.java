@@ -185,7 +185,8 @@ final class LookupReader {
                     at += 2;
                 } else if (c == '}') {
                     throw new BadFormat(
-                            Messages.text("LookupReader.unopenedBrace"), Messages.text("LookupReader.closingBraceHint"));
+                            Messages.text("LookupReader.unopenedBrace"),
+                            Messages.text("LookupReader.closingBraceHint"));
                 } else {
                     int close = format.indexOf('}', at);
                     if (close < 0) {
@@ -210,8 +211,7 @@ final class LookupReader {
         private static Placeholder placeholder(String name) throws BadFormat {
             if (!NAMES.contains(name)) {
                 throw new BadFormat(
-                        Messages.text("LookupReader.unknownPlaceholder", Excerpt.of(name)),
-                        Suggest.hint(name, NAMES));
+                        Messages.text("LookupReader.unknownPlaceholder", Excerpt.of(name)), Suggest.hint(name, NAMES));
             }
             return Placeholder.valueOf(name.toUpperCase(Locale.ROOT));
         }

@@ -203,9 +203,10 @@ final class TreeBuilder {
         String shown = Excerpt.of(name);
         Anchors.Anchored anchored = anchors.get(name);
         if (anchored == null && name.endsWith(":") && anchors.get(name.substring(0, name.length() - 1)) != null) {
-            throw new GiveUp(Problem.of(ProblemCode.YAML_SYNTAX, place, Messages.text("TreeBuilder.colonInAlias", shown))
-                    .withPath(findings.path())
-                    .withHint(Messages.text("TreeBuilder.colonInAliasHint")));
+            throw new GiveUp(
+                    Problem.of(ProblemCode.YAML_SYNTAX, place, Messages.text("TreeBuilder.colonInAlias", shown))
+                            .withPath(findings.path())
+                            .withHint(Messages.text("TreeBuilder.colonInAliasHint")));
         }
         if (anchored == null) {
             findings.add(
@@ -219,10 +220,10 @@ final class TreeBuilder {
         }
         Written value = anchored.value();
         if (value == null) {
-            throw new GiveUp(Problem.of(
-                            ProblemCode.YAML_LIMIT, place, Messages.text("TreeBuilder.recursiveAnchor", shown))
-                    .withPath(findings.path())
-                    .withHint(Messages.text("TreeBuilder.inlineAliasHint", shown)));
+            throw new GiveUp(
+                    Problem.of(ProblemCode.YAML_LIMIT, place, Messages.text("TreeBuilder.recursiveAnchor", shown))
+                            .withPath(findings.path())
+                            .withHint(Messages.text("TreeBuilder.inlineAliasHint", shown)));
         }
         if (depth + anchored.height() > MAX_DEPTH) {
             throw tooDeep(place);
@@ -248,8 +249,7 @@ final class TreeBuilder {
     }
 
     private static GiveUp tooDeep(Origin place) {
-        return new GiveUp(Problem.of(
-                        ProblemCode.YAML_LIMIT, place, Messages.text("TreeBuilder.tooDeep", MAX_DEPTH))
+        return new GiveUp(Problem.of(ProblemCode.YAML_LIMIT, place, Messages.text("TreeBuilder.tooDeep", MAX_DEPTH))
                 .withHint(Messages.text("TreeBuilder.flattenData")));
     }
 
@@ -321,10 +321,7 @@ final class TreeBuilder {
                 Origin place = events.start(scalar);
                 if (scalar.isPlain()) {
                     if (scalar.getValue().isEmpty()) {
-                        refuse(
-                                place,
-                                Messages.text("TreeBuilder.keyEmpty"),
-                                Messages.text("TreeBuilder.emptyKeyHint"));
+                        refuse(place, Messages.text("TreeBuilder.keyEmpty"), Messages.text("TreeBuilder.emptyKeyHint"));
                         return null;
                     }
                     checkSpaces(scalar.getValue(), place, findings);

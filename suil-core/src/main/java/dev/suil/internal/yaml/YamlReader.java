@@ -45,11 +45,9 @@ public final class YamlReader {
         }
         String what = root instanceof Tagged tagged ? "a " + tagged.tag() + " " + Kinds.of(root) : Kinds.one(root);
         List<Problem> problems = new ArrayList<>(read.problems());
-        problems.add(Problem.of(
-                        ProblemCode.YAML_TOP_LEVEL,
-                        root.origin(),
-                        Messages.text("YamlReader.expectedMapping", what))
-                .withHint(Messages.text("YamlReader.mappingHint")));
+        problems.add(
+                Problem.of(ProblemCode.YAML_TOP_LEVEL, root.origin(), Messages.text("YamlReader.expectedMapping", what))
+                        .withHint(Messages.text("YamlReader.mappingHint")));
         return new ReadFile(null, problems);
     }
 

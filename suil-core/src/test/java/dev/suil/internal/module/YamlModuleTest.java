@@ -85,7 +85,8 @@ class YamlModuleTest {
     @ParameterizedTest
     @CsvSource({"yes, true", "No, false", "ON, true", "off, false", "true, true", "False, false", "'\"yes\"', true"})
     void commonBooleanSpellingsAreAccepted(String written, String flag) {
-        assertThat(thing("{thing: a, wanted: " + written + "}", "{}").fieldValues()).containsEntry("wanted", flag);
+        assertThat(thing("{thing: a, wanted: " + written + "}", "{}").fieldValues())
+                .containsEntry("wanted", flag);
         assertThat(thing("{thing: a, wanted: '{{ on }}'}", "on: " + written).fieldValues())
                 .containsEntry("wanted", flag);
     }
@@ -94,7 +95,8 @@ class YamlModuleTest {
     @ValueSource(strings = {"0644", "'0644'", "644", "0o644", "00644"})
     void modesAreOctalDigitsHoweverTheyAreWritten(String mode) {
         assertThat(thing("{thing: a, mode: " + mode + "}", "{}").fieldValues()).containsEntry("mode", "0644");
-        assertThat(thing("{thing: a, mode: '{{ m }}'}", "m: " + mode).fieldValues()).containsEntry("mode", "0644");
+        assertThat(thing("{thing: a, mode: '{{ m }}'}", "m: " + mode).fieldValues())
+                .containsEntry("mode", "0644");
     }
 
     @ParameterizedTest
@@ -123,7 +125,8 @@ class YamlModuleTest {
     @Test
     void commandIsAShellLineOrAnArgumentList() {
         assertThat(thing("{thing: a, run: 'echo $HOME'}", "{}").fieldValues()).containsEntry("run", "true echo $HOME");
-        assertThat(thing("{thing: a, run: [echo, 'a b']}", "{}").fieldValues()).containsEntry("run", "false echo 'a b'");
+        assertThat(thing("{thing: a, run: [echo, 'a b']}", "{}").fieldValues())
+                .containsEntry("run", "false echo 'a b'");
         assertThat(thing("{thing: a, run: '{{ words }}'}", "words: [echo, 1]").fieldValues())
                 .containsEntry("run", "false echo 1");
     }
@@ -458,7 +461,8 @@ class YamlModuleTest {
     void aSecretMayAppearInTheModuleItself() {
         module("resources: [{thing: a, content: " + SampleSecrets.payload() + "}]");
 
-        assertThat(workspace.things("m", "{}").get(0).fieldValues().get("content")).startsWith("sha256:");
+        assertThat(workspace.things("m", "{}").get(0).fieldValues().get("content"))
+                .startsWith("sha256:");
         assertThat(((Thing) workspace
                                 .declareAll("m", "{}", secret -> "x")
                                 .resources()

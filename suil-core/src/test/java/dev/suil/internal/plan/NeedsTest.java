@@ -238,7 +238,9 @@ class NeedsTest {
                         "https://x/SUMS cannot be read, or has no sha256 of f",
                         null),
                 new Mistake(
-                        new LocaleResource("xx_XX.UTF-8", false, false), "the node does not support the locale xx_XX.UTF-8", null),
+                        new LocaleResource("xx_XX.UTF-8", false, false),
+                        "the node does not support the locale xx_XX.UTF-8",
+                        null),
                 new Mistake(role("report", "readers"), "the role 'readers' does not exist", role("readers", null)),
                 new Mistake(database("shop", "ann"), "the role 'ann' does not exist", role("ann", null)),
                 new Mistake(

@@ -24,8 +24,8 @@ class WordsTest {
             Pattern.CASE_INSENSITIVE);
 
     /** Phrases that can be correct in a sentence, but make a test name hard to understand. */
-    private static final Pattern UNCLEAR_NAME = Pattern.compile(
-            "(?<=^void |^ Arch Rule )(?:what(?:ever)?|who|those|they|it)\\b"
+    private static final Pattern UNCLEAR_NAME =
+            Pattern.compile("(?<=^void |^ Arch Rule )(?:what(?:ever)?|who|those|they|it)\\b"
                     + "|\\b(?:But For|That (?:Is|Are) None|Gives? Way|Something To Do|Reckon\\w*|Also If|Taken For"
                     + "|As It Should Be|Lets In)\\b");
 
@@ -54,8 +54,7 @@ class WordsTest {
                         void whatIsOldGivesWay() {} // what is old gives way
                         ArchRule itHasNoCycles;
                         void itemShowsWhatToDo() {}
-                        """))
-                .containsExactly("A.java:1: what", "A.java:1: Gives Way", "A.java:2: it");
+                        """)).containsExactly("A.java:1: what", "A.java:1: Gives Way", "A.java:2: it");
     }
 
     @Test

@@ -649,7 +649,11 @@ class DeclareTest {
                 new Bad("user", "ann", Map.of("expires", "31.1.2027"), "2027-01-31"),
                 new Bad("user", "ann", Map.of("expires", "2027-02-30"), "must be a date"),
                 new Bad("user", "ann", Map.of("password_expire_max", "90d"), "password_expire_max must be a number"),
-                new Bad("user", "ann", Map.of("password", "$6$a", "initial_password", "$6$b"), "cannot be used together"),
+                new Bad(
+                        "user",
+                        "ann",
+                        Map.of("password", "$6$a", "initial_password", "$6$b"),
+                        "cannot be used together"),
                 new Bad("user", "ann", Map.of("uid", "-1"), "from 0 to"),
                 new Bad("user", "ann", Map.of("remove_home", "true"), "absent: true"),
                 new Bad("group", "-r", Map.of(), "is not a valid name for a group"),

@@ -157,7 +157,9 @@ class PlanCasesTest {
                 new Case(
                         "file behind a link",
                         existing(new GivenContent(Bytes.of("new")), false, true),
-                        Map.of(new Fact<>(FollowedFiles.INSTANCE, FileKey.content("/etc/x", null)), linkTarget("/srv/y")),
+                        Map.of(
+                                new Fact<>(FollowedFiles.INSTANCE, FileKey.content("/etc/x", null)),
+                                linkTarget("/srv/y")),
                         List.of("mode: 0644 -> 0600", "content: old -> new"),
                         List.of("write /srv/y")),
                 new Case(

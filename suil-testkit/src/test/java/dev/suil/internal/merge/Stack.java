@@ -31,8 +31,7 @@ record Stack(List<String> texts, List<Layer> layers) {
         return new Stack(List.copyOf(texts), List.copyOf(layers));
     }
 
-    @SuppressWarnings(
-            "unchecked") // entries are immutable, so this cast is safe
+    @SuppressWarnings("unchecked") // entries are immutable, so this cast is safe
     private static Entries<Written> data(String text, int file) {
         ReadFile read = YamlReader.readLayer(text.getBytes(StandardCharsets.UTF_8), Integer.toString(file));
         assertThat(read.problems()).as(text).isEmpty();

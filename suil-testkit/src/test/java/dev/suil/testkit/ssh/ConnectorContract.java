@@ -84,9 +84,11 @@ abstract class ConnectorContract {
         byte[] bytes = new byte[LARGE];
         new Random(1).nextBytes(bytes);
         try (Connection connection = connect(way())) {
-            assertThat(Arrays.equals(SshResult.run(connection, "cat", bytes).ok().out(), bytes))
+            assertThat(Arrays.equals(
+                            SshResult.run(connection, "cat", bytes).ok().out(), bytes))
                     .isTrue();
-            assertThat(Arrays.equals(SshResult.run(connection, "cat >&2", bytes).ok().err(), bytes))
+            assertThat(Arrays.equals(
+                            SshResult.run(connection, "cat >&2", bytes).ok().err(), bytes))
                     .isTrue();
         }
     }
@@ -225,7 +227,9 @@ abstract class ConnectorContract {
         Files.writeString(file, "# first line\n");
         connect(way().knownHosts(file).acceptUnknown()).close();
         changeHostKeys();
-        for (TestSettings way : new TestSettings[] {way().knownHosts(file), way().knownHosts(file).acceptUnknown()}) {
+        for (TestSettings way : new TestSettings[] {
+            way().knownHosts(file), way().knownHosts(file).acceptUnknown()
+        }) {
             TransportException refused = refused(way);
             assertThat(refused.kind()).isEqualTo(Kind.HOST_KEY_CHANGED);
             assertThat(refused).hasMessageContaining(file + ":2");
@@ -305,7 +309,8 @@ abstract class ConnectorContract {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             free = socket.getLocalPort();
         }
-        TransportException refused = refused(TestSettings.to("127.0.0.1", free, "u").retries(2));
+        TransportException refused =
+                refused(TestSettings.to("127.0.0.1", free, "u").retries(2));
         assertThat(refused.kind()).isEqualTo(Kind.UNREACHABLE);
         assertThat(refused).hasMessageContaining("refused").hasMessageContaining(String.valueOf(free));
         assertThat(refused.hint()).contains("sshd");

@@ -79,7 +79,9 @@ class EmbeddedNodeTest extends ConnectorContract {
                     .contains("COLOUR", "HOME")
                     // the last ones are set by shells themselves
                     .isSubsetOf("COLOUR", "HOME", "LANG", "PATH", "SUIL_NODE_STATE", "PWD", "OLDPWD", "SHLVL", "_");
-            assertThat(SshResult.run(connection, "echo $HOME $SUIL_NODE_STATE").ok().text())
+            assertThat(SshResult.run(connection, "echo $HOME $SUIL_NODE_STATE")
+                            .ok()
+                            .text())
                     .isEqualTo(node.root().resolve("home") + " " + node.root().resolve("var/lib/suil") + "\n");
         }
     }

@@ -150,7 +150,8 @@ class OpenSshServerTest extends ConnectorContract {
             List<CompletableFuture<Void>> all = new ArrayList<>();
             ExecutorService threads = Executors.newFixedThreadPool(12);
             for (int i = 0; i < 12; i++) {
-                all.add(CompletableFuture.runAsync(() -> connectAndClose(TestSettings.of(strict.deployment())), threads));
+                all.add(CompletableFuture.runAsync(
+                        () -> connectAndClose(TestSettings.of(strict.deployment())), threads));
             }
             threads.shutdown();
             CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).join();

@@ -141,9 +141,12 @@ class SshConfigurationTest {
             // runs sshd on standard input and output; the host name does not resolve
             Path config = config("Host *\n  HostKeyAlias [127.0.0.1]:%d\n  ProxyCommand %s -i -f %s/sshd_config\n"
                     .formatted(server.port(), OpenSshServer.program().orElseThrow(), server.folder()));
-            TestSettings way = TestSettings.of(server.deployment()).named("nowhere.invalid").config(config);
+            TestSettings way = TestSettings.of(server.deployment())
+                    .named("nowhere.invalid")
+                    .config(config);
             try (Connection connection = connect(way)) {
-                assertThat(SshResult.run(connection, "echo through").ok().text()).isEqualTo("through\n");
+                assertThat(SshResult.run(connection, "echo through").ok().text())
+                        .isEqualTo("through\n");
             }
         }
     }

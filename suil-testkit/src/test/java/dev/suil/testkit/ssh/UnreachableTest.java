@@ -52,8 +52,8 @@ class UnreachableTest {
         });
         try (server) {
             hangsUp.start();
-            TransportException refused =
-                    refused(TestSettings.to("127.0.0.1", server.getLocalPort(), "u").retries(3));
+            TransportException refused = refused(
+                    TestSettings.to("127.0.0.1", server.getLocalPort(), "u").retries(3));
             assertThat(refused.kind()).isEqualTo(Kind.UNREACHABLE);
             assertThat(refused.hint()).as(refused.toString()).contains("sshd");
         }
@@ -64,8 +64,8 @@ class UnreachableTest {
     @Test
     void silentHostIsUnreachableAfterTheTimeout() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            TransportException refused =
-                    refused(TestSettings.to("127.0.0.1", server.getLocalPort(), "u").timeout(Duration.ofMillis(300)));
+            TransportException refused = refused(
+                    TestSettings.to("127.0.0.1", server.getLocalPort(), "u").timeout(Duration.ofMillis(300)));
             assertThat(refused.kind()).isEqualTo(Kind.UNREACHABLE);
             assertThat(refused).hasMessageContaining("within 300 ms");
         }
@@ -75,7 +75,8 @@ class UnreachableTest {
     void runningCommandFailsIfTheHostStopsResponding() throws Exception {
         assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
         try (OpenSshServer server = OpenSshServer.start();
-                Connection connection = connect(TestSettings.of(server.deployment()).keepalive(Duration.ofMillis(100)));
+                Connection connection =
+                        connect(TestSettings.of(server.deployment()).keepalive(Duration.ofMillis(100)));
                 Exec exec = connection.exec("echo up; cat")) {
             assertThat(exec.stdout().readNBytes(3)).hasSize(3);
             server.freeze();

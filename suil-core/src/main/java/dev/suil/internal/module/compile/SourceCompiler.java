@@ -94,10 +94,8 @@ public record SourceCompiler(Path root, String shown, List<String> sources) {
             }
         }
         if (problems.list().size() == before) {
-            problems.add(Problem.of(
-                    ProblemCode.MODULE_CODE,
-                    Origin.file(shown),
-                    Messages.text("SourceCompiler.failed")));
+            problems.add(
+                    Problem.of(ProblemCode.MODULE_CODE, Origin.file(shown), Messages.text("SourceCompiler.failed")));
         }
     }
 

@@ -197,7 +197,8 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
                 case "dependentRequired" ->
                     Messages.text("Violations.missingDependency", error.getArguments()[0], error.getArguments()[1]);
                 case "propertyNames" -> Messages.text("Violations.key", property, error.getArguments()[1]);
-                case "enum" -> Messages.text("Violations.unknownChoice", String.join(", ", texts(error.getSchemaNode())));
+                case "enum" ->
+                    Messages.text("Violations.unknownChoice", String.join(", ", texts(error.getSchemaNode())));
                 case "const" -> Messages.text("Binder.expected", description);
                 case "minimum" -> Messages.text("Violations.minimum", description);
                 case "maximum" -> Messages.text("Violations.maximum", description);
@@ -252,7 +253,9 @@ record Violations(Value data, KeyPath above, JsonNode schema) {
         String notOfType(String wanted) {
             Value value = at(data, error.getInstanceLocation());
             return Messages.text(
-                    "Violations.expected", wanted, value == null ? "" : Messages.text("Violations.actualValue", Kinds.one(value)));
+                    "Violations.expected",
+                    wanted,
+                    value == null ? "" : Messages.text("Violations.actualValue", Kinds.one(value)));
         }
 
         /** The types that the schema allows. */

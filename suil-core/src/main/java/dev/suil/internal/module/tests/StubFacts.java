@@ -217,7 +217,8 @@ final class StubFacts {
                         type = FileState.Type.LINK;
                         target = text;
                     }
-                    default -> others.add(stated.entries().key(i), stated.entries().keyOrigin(i), value);
+                    default ->
+                        others.add(stated.entries().key(i), stated.entries().keyOrigin(i), value);
                 }
             }
             FileState shaped = new FileState(

@@ -137,9 +137,7 @@ record TestCase(
         int slash = text.indexOf('/');
         if (slash <= 0 || slash == text.length() - 1) {
             found.add(bad(
-                    os == null ? Origin.file("") : os.origin(),
-                    path.child("os"),
-                    Messages.text("TestCase.invalidOs")));
+                    os == null ? Origin.file("") : os.origin(), path.child("os"), Messages.text("TestCase.invalidOs")));
             return new OsFacts("debian", "12", "debian", "bookworm", "x86_64");
         }
         String family = text.substring(0, slash);

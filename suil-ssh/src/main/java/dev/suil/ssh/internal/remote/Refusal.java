@@ -26,8 +26,7 @@ final class Refusal {
         if (!late && (!elevation.sudo() || output.isEmpty())) {
             return new TransportException(
                     Kind.LOST,
-                    Messages.text(
-                            "Refusal.loginShellEnded", user, quoted(output.isEmpty() ? instead.strip() : output)),
+                    Messages.text("Refusal.loginShellEnded", user, quoted(output.isEmpty() ? instead.strip() : output)),
                     Messages.text("Refusal.shellHint", user),
                     null);
         } else if (!elevation.sudo()) {
@@ -48,17 +47,13 @@ final class Refusal {
                     ? sudo(Messages.text("Refusal.sudoNeedsPassword", user), GIVE_PASSWORD)
                     : sudo(Messages.text("Refusal.passwordRejectedWithOutput", user, quoted(output)), GIVE_PASSWORD);
         } else if (lower.contains("script: ") && lower.contains("not found")) {
-            return sudo(
-                    Messages.text("Refusal.needsTerminal"),
-                    Messages.text("Refusal.needsTerminalHint", user));
+            return sudo(Messages.text("Refusal.needsTerminal"), Messages.text("Refusal.needsTerminalHint", user));
         } else if (lower.contains("doas: auth")) {
             return elevation.password() == null
                     ? sudo(Messages.text("Refusal.doasNeedsPassword", user), GIVE_PASSWORD)
                     : sudo(Messages.text("Refusal.doasPasswordRejected", user), GIVE_PASSWORD);
         } else if (status == 127 || lower.contains("not found")) {
-            return sudo(
-                    Messages.text("Refusal.noSudo", quoted(output)),
-                    Messages.text("Refusal.noSudoHint"));
+            return sudo(Messages.text("Refusal.noSudo", quoted(output)), Messages.text("Refusal.noSudoHint"));
         } else if (late) {
             return sudo(
                     Messages.text("Refusal.sudoDidNotFinish", quoted(output)),

@@ -122,8 +122,7 @@ final class Confirmation {
 
     private NodeFailure alone(String why) {
         return new NodeFailure(
-                Messages.text(
-                        "Confirmation.undoPending", why, limit.toSeconds(), TIME.format(noticed.plus(limit))),
+                Messages.text("Confirmation.undoPending", why, limit.toSeconds(), TIME.format(noticed.plus(limit))),
                 Messages.text("Confirmation.retryHint"));
     }
 

@@ -90,9 +90,7 @@ public final class EachHost {
                     new RunEvent.CommandEnded(host, outcome.status(), safe.ofOutput(outcome.output()), outcome.took()));
             if (outcome.status() == Outcome.TIMED_OUT) {
                 throw new NodeFailure(
-                        Messages.text(
-                                "EachHost.timedOut",
-                                settings.timeout().toSeconds()),
+                        Messages.text("EachHost.timedOut", settings.timeout().toSeconds()),
                         Messages.text("EachHost.timeoutHint"));
             } else if (outcome.status() != 0) {
                 throw new NodeFailure(Messages.text("EachHost.commandFailed", outcome.status()), null);

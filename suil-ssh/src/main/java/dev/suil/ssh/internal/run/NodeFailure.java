@@ -66,8 +66,7 @@ final class NodeFailure extends Exception {
         } else if (isBug(cause)) {
             String place = cause.getStackTrace().length == 0 ? "" : " at " + cause.getStackTrace()[0];
             return new NodeFailure(
-                    Messages.text(
-                            "NodeFailure.unexpected", cause.getClass().getSimpleName(), place),
+                    Messages.text("NodeFailure.unexpected", cause.getClass().getSimpleName(), place),
                     Messages.text("NodeFailure.bugHint"));
         }
         return new NodeFailure(message(cause), null);

@@ -76,8 +76,7 @@ final class NodeRun {
                 if (failure == null) {
                     failure = new NodeFailure(
                             Messages.text(
-                                    "NodeRun.cannotRecord",
-                                    NodeFailure.of(e).getMessage()),
+                                    "NodeRun.cannotRecord", NodeFailure.of(e).getMessage()),
                             Messages.text("NodeRun.cannotRecordHint"));
                     result = NodeResult.FAILED;
                 }
@@ -106,8 +105,7 @@ final class NodeRun {
         NodeLock lock = NodeLock.take(
                         context.workspace(), name, context.operator().holder())
                 .orElseThrow(() -> new NodeFailure(
-                        Messages.text(
-                                "ApplyChannel.locked", NodeLock.holder(context.workspace(), name)),
+                        Messages.text("ApplyChannel.locked", NodeLock.holder(context.workspace(), name)),
                         Messages.text("ApplyChannel.lockedHint")));
         try {
             return connected();

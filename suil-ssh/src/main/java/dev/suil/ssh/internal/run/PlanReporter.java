@@ -122,8 +122,7 @@ final class PlanReporter {
         context.listener()
                 .on(
                         context.settings().handlersLater()
-                                ? new RunEvent.Notice(
-                                        node, Messages.text("PlanReporter.staysPending", handler))
+                                ? new RunEvent.Notice(node, Messages.text("PlanReporter.staysPending", handler))
                                 : new RunEvent.HandlerPlanned(node, handler.module(), handler.name(), undecided));
     }
 

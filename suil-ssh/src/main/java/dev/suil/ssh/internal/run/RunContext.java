@@ -80,8 +80,7 @@ record RunContext(
             if (!settings.dryRun()) {
                 throw new NodeFailure(
                         Messages.text(
-                                "RunContext.cannotSaveFacts",
-                                NodeFailure.of(e).getMessage()),
+                                "RunContext.cannotSaveFacts", NodeFailure.of(e).getMessage()),
                         Messages.text("RunContext.cannotSaveFactsHint"));
             }
         }

@@ -145,9 +145,7 @@ public final class RunEngine {
 
     private void probe(RunContext context, List<Node> unknown, Preparation prepared) {
         listener.on(new RunEvent.Notice(
-                null,
-                Messages.text(
-                        "RunEngine.readingOs", unknown.size(), unknown.size() == 1 ? " node" : " nodes")));
+                null, Messages.text("RunEngine.readingOs", unknown.size(), unknown.size() == 1 ? " node" : " nodes")));
         prepared.probe(context, unknown);
     }
 
@@ -221,8 +219,7 @@ public final class RunEngine {
             try {
                 Pruning.prune(workspace, settings.keep());
             } catch (IOException e) {
-                listener.on(
-                        new RunEvent.Notice(null, Messages.text("RunEngine.cannotPrune", e.getMessage())));
+                listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.cannotPrune", e.getMessage())));
             }
         }
     }

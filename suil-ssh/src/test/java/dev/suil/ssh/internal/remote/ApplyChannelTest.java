@@ -288,7 +288,8 @@ final class ApplyChannelTest {
 
         List<Outcome> outcomes = run(
                 shell,
-                new Request(number++, Kind.RESOURCE, Operation.of("x", "cat '" + pending + "'"), LIMIT, notes, List.of()),
+                new Request(
+                        number++, Kind.RESOURCE, Operation.of("x", "cat '" + pending + "'"), LIMIT, notes, List.of()),
                 new Request(number++, Kind.RESOURCE, Operation.of("x", ":"), LIMIT, notes, List.of()),
                 new Request(
                         number++,

@@ -85,7 +85,9 @@ final class RollingChangeTest extends WorkspaceFixture {
                 .contains(": 'before on lb-02: echo drain web-01")
                 .endsWith("' failed with status 4: no");
         assertThat(root.resolve("web-01")).doesNotExist();
-        assertThat(log).as("the node is enabled on lb-01 again").hasContent("drain web-01\ndrain web-01\nenable web-01\n");
+        assertThat(log)
+                .as("the node is enabled on lb-01 again")
+                .hasContent("drain web-01\ndrain web-01\nenable web-01\n");
     }
 
     @Test

@@ -48,8 +48,7 @@ final class LocalExec implements Exec {
                     : OptionalInt.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new TransportException(
-                    TransportException.Kind.LOST, Messages.text("LocalExec.interrupted"), "", e);
+            throw new TransportException(TransportException.Kind.LOST, Messages.text("LocalExec.interrupted"), "", e);
         }
     }
 

@@ -55,9 +55,7 @@ final class Dialer {
             throws TransportException {
         if (depth > MAX_JUMPS) {
             throw Failures.unreachable(
-                    Messages.text("Dialer.tooManyJumps", MAX_JUMPS),
-                    Messages.text("Dialer.jumpLoopHint"),
-                    null);
+                    Messages.text("Dialer.tooManyJumps", MAX_JUMPS), Messages.text("Dialer.jumpLoopHint"), null);
         }
         Proxy proxy = jumps.isEmpty() ? command(target) : jump(target, jumps, password, passphrase, depth);
         try {

@@ -27,23 +27,16 @@ final class Failures {
         if (root instanceof TimeoutException || isTimeout(root)) {
             return unreachable(
                     Messages.text(
-                            "Failures.timedOut",
-                            where,
-                            text(target.deployment().connectTimeout())),
+                            "Failures.timedOut", where, text(target.deployment().connectTimeout())),
                     Messages.text("Failures.connectTimeoutHint"),
                     cause);
         }
         if (root instanceof ConnectException) {
             return unreachable(
-                    Messages.text("Failures.refusesConnection", where),
-                    Messages.text("Failures.refusedHint"),
-                    cause);
+                    Messages.text("Failures.refusesConnection", where), Messages.text("Failures.refusedHint"), cause);
         }
         if (root instanceof NoRouteToHostException) {
-            return unreachable(
-                    Messages.text("Failures.noRoute", where),
-                    Messages.text("Failures.networkHint"),
-                    cause);
+            return unreachable(Messages.text("Failures.noRoute", where), Messages.text("Failures.networkHint"), cause);
         }
         // the host may close the connection while MINA is still setting up the session; MINA then fails with
         // IllegalStateException
@@ -65,9 +58,7 @@ final class Failures {
         if (late) {
             return unreachable(
                     Messages.text(
-                            "Failures.silent",
-                            who,
-                            text(target.deployment().connectTimeout())),
+                            "Failures.silent", who, text(target.deployment().connectTimeout())),
                     Messages.text("Failures.overloadedHint", target.config().port()),
                     attempt.trouble);
         }
@@ -83,8 +74,7 @@ final class Failures {
             return hungUp(target, trouble);
         }
         return unreachable(
-                Messages.text(
-                        "Failures.negotiationFailed", who, root(trouble).getMessage()),
+                Messages.text("Failures.negotiationFailed", who, root(trouble).getMessage()),
                 Messages.text("Failures.algorithmsHint"),
                 trouble);
     }

@@ -109,9 +109,7 @@ final class HostKeyCheck {
                             "HostKeyCheck.unknown",
                             target.label(),
                             describe(key),
-                            known.hasAuthority()
-                                    ? Messages.text("HostKeyCheck.noValidCertificate", known.name())
-                                    : ""),
+                            known.hasAuthority() ? Messages.text("HostKeyCheck.noValidCertificate", known.name()) : ""),
                     Messages.text("HostKeyCheck.unknownHint", known.name(), key, file),
                     null);
         }
@@ -131,11 +129,7 @@ final class HostKeyCheck {
         return new TransportException(
                 Kind.HOST_KEY_CHANGED,
                 Messages.text(
-                        "HostKeyCheck.changed",
-                        target.label(),
-                        describe(key),
-                        other.place(),
-                        describe(other.key())),
+                        "HostKeyCheck.changed", target.label(), describe(key), other.place(), describe(other.key())),
                 Messages.text("HostKeyCheck.changedHint", other.number(), other.file(), known.name()),
                 null);
     }

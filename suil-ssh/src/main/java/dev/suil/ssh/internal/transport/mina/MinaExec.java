@@ -79,8 +79,7 @@ final class MinaExec implements Exec {
             return OptionalInt.of(status());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new TransportException(
-                    Kind.LOST, Messages.text("MinaExec.interrupted", node), "", e);
+            throw new TransportException(Kind.LOST, Messages.text("MinaExec.interrupted", node), "", e);
         }
     }
 

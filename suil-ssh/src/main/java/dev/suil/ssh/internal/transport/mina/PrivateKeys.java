@@ -78,10 +78,7 @@ final class PrivateKeys {
             failure = e;
         }
         if (!encrypted.get()) {
-            throw bad(
-                    Messages.text("PrivateKeys.invalid", file),
-                    Messages.text("PrivateKeys.formatHint"),
-                    failure);
+            throw bad(Messages.text("PrivateKeys.invalid", file), Messages.text("PrivateKeys.formatHint"), failure);
         }
         throw given.get()
                 ? bad(
