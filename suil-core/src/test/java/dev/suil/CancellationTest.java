@@ -66,7 +66,7 @@ class CancellationTest {
     }
 
     @Test
-    void anInterruptedThreadEndsWhileNodesAreMerged() {
+    void interruptedThreadStopsWhileMergingNodes() {
         Thread caller = Thread.currentThread();
         Tripwire tripwire = new Tripwire("data/more/", 20, caller::interrupt);
         OpenWorkspace opened = Suil.open(folder, folder.resolve("cache"), List.of(tripwire));

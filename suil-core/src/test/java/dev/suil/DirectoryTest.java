@@ -86,7 +86,7 @@ class DirectoryTest {
     }
 
     @Test
-    void aNodeWhoseLayersAreWrongOnItsOsIsRefusedWithTheLocation() {
+    void layerErrorsForTheProbedOsAreReportedWithTheirLocation() {
         workspace.file("data/os/debian/12.yaml", "app: [1]\n");
         Directory directory = resolve(Run.all());
         assertThat(problems(() -> directory.probed(A, BOOKWORM))).first().satisfies(problem -> {
@@ -135,7 +135,7 @@ class DirectoryTest {
     }
 
     @Test
-    void nodeThatMatchesNoPhaseOfTheProgramIsAProblem() {
+    void nodeMatchingNoCustomPhaseIsReported() {
         Run run = Run.all()
                 .phases(List.of(PhaseRule.of("webs", node -> node.role().equals("web"))));
         assertThat(problems(() -> resolve(run))).singleElement().satisfies(problem -> {
@@ -158,7 +158,7 @@ class DirectoryTest {
     }
 
     @Test
-    void aPredicateMayLookAtThePhase() {
+    void predicateCanUseThePhase() {
         assertThat(names(resolve(Run.all().where(node -> node.phase().equals("first")))))
                 .containsExactly("first: " + C);
     }

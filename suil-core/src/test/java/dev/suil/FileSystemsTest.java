@@ -80,7 +80,7 @@ class FileSystemsTest {
 
     @ParameterizedTest
     @EnumSource
-    void layersInFoldersOfTheirOwnAreFound(Kind kind) throws IOException {
+    void layersInTheirOwnFoldersAreFound(Kind kind) throws IOException {
         try (FileSystem system = kind.open(folder)) {
             Path workspace = copyOfTheExample(system);
             Files.writeString(

@@ -103,7 +103,7 @@ class GitModulesResolveTest {
     }
 
     @Test
-    void aLinkOutOfTheCheckoutIsNotRead() throws IOException {
+    void linkPointingOutsideTheCheckoutIsNotRead() throws IOException {
         Path module = installed();
         write(folder.resolve("secret.yaml"), "nginx: {port: 1}\n");
         Files.createSymbolicLink(module.resolve("data/more.yaml"), folder.resolve("secret.yaml"));

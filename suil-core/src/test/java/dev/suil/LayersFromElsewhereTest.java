@@ -74,7 +74,7 @@ class LayersFromElsewhereTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"data/nodes/" + B, "data/roles/web", "data/modules/app", "modules/app/data/main"})
-    void layerInBothYamlAndJsonIsAProblemThatNamesBothFiles(String layer) {
+    void layerInBothYamlAndJsonIsReportedWithBothFiles(String layer) {
         workspace
                 .file("data/modules/app.yaml", "app: {}\n")
                 .file("modules/app/data/main.yaml", "app: {}\n")
@@ -89,7 +89,7 @@ class LayersFromElsewhereTest {
     }
 
     @Test
-    void factsThatSuilWroteItselfWinOverThoseInJson() {
+    void factsWrittenBySuilOverrideJsonFacts() {
         workspace
                 .file("facts/" + B + "/suil.json", "{\"family\": \"debian\", \"release\": \"12\"}")
                 .file("facts/" + B + "/suil.yaml", "{family: debian, release: '13'}\n");

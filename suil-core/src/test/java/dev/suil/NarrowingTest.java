@@ -33,7 +33,7 @@ final class NarrowingTest {
     }
 
     @Test
-    void aRunThatSearchesFewerNodesWouldLoseTheOthers() {
+    void narrowerLookupScopeThatDropsValuesIsReported() {
         Problem problem = narrowed(Run.role("web")).get(0);
 
         assertThat(problem.code()).isEqualTo(ProblemCode.LOOKUP_NARROWED);
@@ -46,7 +46,7 @@ final class NarrowingTest {
     }
 
     @Test
-    void aLimitLosesNothing() {
+    void limitDoesNotNarrowLookups() {
         assertThat(narrowed(Run.all().limit("web-1"))).isEmpty();
     }
 
@@ -66,7 +66,7 @@ final class NarrowingTest {
     }
 
     @Test
-    void nodesWithoutAValueTodayDoNotCount() {
+    void nodesThatNoLongerSupplyAValueAreIgnored() {
         file("data/nodes/db-1.yaml", "role: db\n");
         assertThat(narrowed(Run.role("web"))).isEmpty();
 
@@ -76,7 +76,7 @@ final class NarrowingTest {
     }
 
     @Test
-    void nodesThatLeftTheWorkspaceDoNotCount() {
+    void nodesRemovedFromTheWorkspaceAreIgnored() {
         assertThat(narrowed(Run.all(), Map.of("hosts.all", Set.of("gone", "web-1"))))
                 .isEmpty();
     }
@@ -88,7 +88,7 @@ final class NarrowingTest {
     }
 
     @Test
-    void aValueInAnOsLayerIsLostWhileTheOsIsUnknown() {
+    void osLayerValueIsReportedAsLostWhileTheOsIsUnknown() {
         file("data/nodes/db-1.yaml", "role: db\n");
         file("data/os/debian/12.yaml", "hosts: {ip: 10.0.0.9}\n");
 
@@ -100,7 +100,7 @@ final class NarrowingTest {
     }
 
     @Test
-    void severalLookupsInOneListAreOneValue() {
+    void lookupsInOneListAreCheckedTogether() {
         file("data/modules/hosts.yaml", """
                 hosts:
                   all:

@@ -91,7 +91,7 @@ final class PhaseCommandsTest {
     }
 
     @Test
-    void aBrokenNodeThatMayBeSelectedIsAProblem() throws IOException {
+    void brokenNodeThatMayMatchTheSelectorIsReported() throws IOException {
         phase("{on: {role: lb}, command: x}");
         write("data/nodes/lb-03.yaml", "role: [\n");
 

@@ -40,7 +40,7 @@ class RefreshTest {
     }
 
     @Test
-    void anUnchangedWorkspaceStaysTheSameObject() {
+    void refreshReturnsTheSameInstanceIfNothingChanged() {
         OpenWorkspace opened = Suil.open(folder);
         assertThat(opened.refresh()).isSameAs(opened);
         opened.resolve(Run.all());
@@ -84,7 +84,7 @@ class RefreshTest {
     }
 
     @Test
-    void aMistakeLeavesTheOpenWorkspaceAsItIs() {
+    void failedRefreshLeavesTheOpenWorkspaceUnchanged() {
         OpenWorkspace opened = Suil.open(folder);
         Directory before = opened.resolve(Run.all());
         workspace.file("data/common.yaml", "phases: [\n");

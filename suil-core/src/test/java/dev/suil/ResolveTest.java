@@ -115,7 +115,7 @@ class ResolveTest {
     }
 
     @Test
-    void manyNodesAreResolvedInParallelInTheOrderOfTheirNames() {
+    void parallelResolutionReturnsNodesInNameOrder() {
         for (int i = 0; i < 300; i++) {
             workspace.file("data/nodes/n%03d.example.com.yaml".formatted(i), "role: web\napp: {i: " + i + "}\n");
         }

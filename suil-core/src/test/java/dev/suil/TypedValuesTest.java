@@ -75,7 +75,7 @@ class TypedValuesTest {
     }
 
     @Test
-    void aModuleWithoutConfigurationHasAnEmptyOne() {
+    void moduleConfigurationDefaultsToEmpty() {
         assertThat(node().config("bare", Bare.class)).isEqualTo(new Bare(List.of()));
     }
 

@@ -139,7 +139,7 @@ final class EditCommandTest {
 
     @Test
     @Tag("slow")
-    void plainTextThatAKilledEditLeftIsReportedByTheNextOneAndBySecretsCheck() throws Exception {
+    void nextEditAndSecretsCheckReportPlainTextLeftByAKilledEdit() throws Exception {
         Path opened = scratch.resolve("home/path");
         Files.createDirectories(scratch.resolve("home"));
         Process hold = new ProcessBuilder("mkfifo", scratch.resolve("home/hold").toString()).start();

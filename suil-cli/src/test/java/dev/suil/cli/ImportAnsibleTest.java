@@ -45,7 +45,7 @@ final class ImportAnsibleTest {
 
     @ParameterizedTest
     @CsvSource({"ini, inventory/hosts", "yaml, hosts", "nested, hosts"})
-    void configShowsWhatAnsibleShowsOrTheImportSaysWhyNot(String name, String inventory) throws IOException {
+    void importMatchesAnsibleOrExplainsTheDifference(String name, String inventory) throws IOException {
         JsonNode expected =
                 JSON.readTree(INVENTORIES.resolve(name + "/expected.json").toFile());
 

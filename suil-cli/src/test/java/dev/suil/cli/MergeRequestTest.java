@@ -113,7 +113,7 @@ final class MergeRequestTest {
     }
 
     @Test
-    void driftScriptPullsFactsThatItHasAlreadySaved() throws IOException {
+    void driftScriptCanPullWhenFactsAreAlreadySavedLocally() throws IOException {
         assumeTrue(suil().shell("git --version").exit() == 0, "git is not installed");
         FollowedPage recipe = FollowedPage.of(Path.of("../docs/cookbook.md")).section("Report drift at night");
         write("drift.sh", recipe.code("sh"));

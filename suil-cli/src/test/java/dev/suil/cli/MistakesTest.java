@@ -121,7 +121,7 @@ final class MistakesTest {
                 "{package: '{{ item }}', each: {{ names }}}",
                 "{package: '{{ item }}', each: [jq, tree]}"
             })
-    void oneMistakeIsOneProblem(String item) throws IOException {
+    void oneMistakeIsReportedOnce(String item) throws IOException {
         assertThat(attempt("item", "resources:\n- " + item).err()).containsOnlyOnce("module.yaml:");
         assertThat(suil().line("suil validate").all()).containsOnlyOnce("module.yaml:");
     }
@@ -160,7 +160,7 @@ final class MistakesTest {
     }
 
     @Test
-    void adviceLeadsFromAnEmptyFolderToADryRun(@TempDir Path empty) throws IOException {
+    void hintsGuideTheUserFromAnEmptyFolderToADryRun(@TempDir Path empty) throws IOException {
         SuilCommand suil = SuilCommand.in(empty, folder);
         assertThat(suil.line(DRY_RUN).err()).contains("not a workspace", "'suil init'");
 
@@ -188,7 +188,7 @@ final class MistakesTest {
     }
 
     @Test
-    void agentWhoseKeysHaveExpiredNeedsSshAdd() throws Exception {
+    void expiredAgentKeysGetAnSshAddHint() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/ssh-agent")), "ssh-agent is not installed");
         String socket = folder.resolve("agent").toString();
         Process agent = new ProcessBuilder("ssh-agent", "-D", "-a", socket).start();

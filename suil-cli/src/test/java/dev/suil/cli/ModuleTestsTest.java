@@ -208,7 +208,7 @@ class ModuleTestsTest {
     }
 
     @Test
-    void aRunWhoseTestsFailConnectsToNothing() {
+    void failingTestsStopTheRunBeforeConnecting() {
         module("resources:", "  - file: /a", "    content: x");
         test("one:", "  want: nothing");
 

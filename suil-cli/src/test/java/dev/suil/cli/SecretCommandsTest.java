@@ -134,7 +134,7 @@ final class SecretCommandsTest {
     }
 
     @Test
-    void rekeyWarnsOfKeysThatOnlyTheSettingsAdd() throws IOException {
+    void rekeyWarnsAboutKeysListedOnlyInTheSettings() throws IOException {
         Map<String, String> mine = Map.of("SUIL_AGE_KEY", key.identity());
         Map<String, String> old = Map.of(
                 "SUIL_AGE_KEY",
@@ -152,7 +152,7 @@ final class SecretCommandsTest {
     }
 
     @Test
-    void aNewKeyIsPrintedInTheFormOfAKeyFile() {
+    void newKeyIsPrintedInKeyFileFormat() {
         Outcome outcome = run("keygen", "");
 
         assertThat(outcome.out()).matches("# public key: age1\\w+\nAGE-SECRET-KEY-1\\w+\n");

@@ -79,7 +79,7 @@ final class StartScriptTest {
     }
 
     @Test
-    void eachJavaHasAnArchiveOfItsOwn() throws Exception {
+    void eachJavaInstallationHasItsOwnArchive() throws Exception {
         start(script);
         java("25.0.1", "");
         assertThat(start(script).text()).contains("/25.0.1/");

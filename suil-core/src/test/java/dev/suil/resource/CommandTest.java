@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CommandTest {
 
     @Test
-    void aCommandThatFitsIntoAnArgumentIsAccepted() {
+    void commandWithinTheArgumentSizeLimitIsAccepted() {
         assertThat(new Command(List.of("x".repeat(99_000)), true).isolated()).hasSizeGreaterThan(99_000);
     }
 

@@ -25,7 +25,7 @@ class ModeTest {
             a-x,u+X    | 0644 | 0644 | 0744
             u+x,g+X    | 0600 | 0710 | 0710
             """)
-    void aModeGivesTheBitsOfAFileAndOfADirectory(String text, String before, String file, String directory) {
+    void computesPermissionBitsForFilesAndDirectories(String text, String before, String file, String directory) {
         Mode mode = Mode.parse(text).orElseThrow();
 
         assertThat(mode.of(octal(before), false)).isEqualTo(octal(file));

@@ -28,7 +28,7 @@ final class PastRunsTest {
     }
 
     @Test
-    void failedRunKeepsItsShardsIfAllAreRepeated() throws IOException {
+    void rerunningAllShardsOfAFailedRunStartsANewRun() throws IOException {
         shard("08:00:00", 1, "changed", "changed");
         shard("08:00:01", 2, "changed", "failed");
         shard("08:01:00", 2, "unchanged", "changed");

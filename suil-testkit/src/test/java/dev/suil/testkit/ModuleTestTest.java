@@ -95,7 +95,7 @@ class ModuleTestTest {
     }
 
     @Test
-    void onANodeASecondApplyMustFindNothingToDo() throws IOException {
+    void moduleMustBeIdempotentOnANode() throws IOException {
         try (EmbeddedNode node = EmbeddedNode.start()) {
             String root = "  root: " + node.root();
             assertThat(ModuleTest.of(WORKSPACE, "m").apply(node, "m:", root)).hasSize(3);

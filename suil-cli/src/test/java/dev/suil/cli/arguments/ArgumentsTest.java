@@ -96,7 +96,7 @@ final class ArgumentsTest {
 
     @ParameterizedTest
     @CsvSource({"ls -la /tmp, -- ls -la", "--role web journalctl -u nginx, -- journalctl -u"})
-    void optionsOfAnotherCommandGoAfterTwoDashes(String line, String hint) {
+    void nestedCommandWithOptionsNeedsADoubleDash(String line, String hint) {
         Definition exec =
                 Definition.of("", "").with(Option.value("--role", "ROLE", "")).takingAll("COMMAND", "");
 
@@ -112,7 +112,7 @@ final class ArgumentsTest {
     }
 
     @Test
-    void leadingOptionsEndAtTheFirstOtherWord() {
+    void leadingOptionsEndAtTheFirstNonOption() {
         Definition suil = Definition.of("", "")
                 .with(Option.flag("--json", "").orLetter("-j"))
                 .maybeTakingAll("COMMAND", "");

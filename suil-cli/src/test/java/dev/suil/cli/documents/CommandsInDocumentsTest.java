@@ -84,7 +84,7 @@ final class CommandsInDocumentsTest {
 
     @ParameterizedTest
     @MethodSource("example")
-    void commandOfTheExampleWorks(String line) throws IOException {
+    void exampleCommandWorks(String line) throws IOException {
         SuilCommand.Result result =
                 SuilCommand.in(Pages.DOCS.resolve("example"), scratch).line(line);
         assertThat(result.exit()).as(result.all()).isZero();
@@ -92,7 +92,7 @@ final class CommandsInDocumentsTest {
 
     @ParameterizedTest
     @MethodSource("inSentences")
-    void commandInASentenceWorks(String line) throws Exception {
+    void inlineCommandWorks(String line) throws Exception {
         ExampleWorld.assumeCanRun(line);
         String script = line;
         for (String[] value : VALUES) {

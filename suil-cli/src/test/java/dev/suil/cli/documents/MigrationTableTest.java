@@ -32,7 +32,7 @@ final class MigrationTableTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void itemsOfARowAreValid(String row) {
+    void itemsInEachRowAreValid(String row) {
         String suil = row.split("(?<!\\\\)\\|")[2];
         List<String> module = new ArrayList<>();
         List<String> items = new ArrayList<>(List.of("resources:"));

@@ -33,7 +33,7 @@ final class ScreenshotTest {
     Path scratch;
 
     @Test
-    void thePictureShowsWhatSuilPrints() throws Exception {
+    void screenshotMatchesTheOutput() throws Exception {
         Path root = Files.createDirectory(scratch.resolve("host")).toRealPath();
         Files.writeString(root.resolve("shop.conf"), "port = 8080\nworkers = 2\n");
         String screen;

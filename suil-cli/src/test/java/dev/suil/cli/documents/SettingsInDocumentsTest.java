@@ -43,7 +43,7 @@ final class SettingsInDocumentsTest {
     }
 
     @Test
-    void programsDependOnThisVersion() {
+    void documentedDependencyUsesTheCurrentVersion() {
         String pom = Pages.text(Path.of("../pom.xml"));
         String version = pom.substring(pom.indexOf("<version>"), pom.indexOf("</version>"));
 

@@ -34,7 +34,7 @@ final class SnippetsTest {
     }
 
     @Test
-    void groupGivesItsModeToItemsWithoutOne() throws IOException {
+    void itemsInheritTheGroupModeByDefault() throws IOException {
         String module = Pages.block("reference/modules.md", "when: tls.enabled");
 
         assertThat(planned(

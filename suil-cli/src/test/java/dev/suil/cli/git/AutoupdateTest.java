@@ -59,7 +59,7 @@ class AutoupdateTest {
     }
 
     @Test
-    void aCommitIsLeftAlone() throws IOException {
+    void commitVersionIsNotUpdated() throws IOException {
         String commit = repository.release("v1.0.0");
 
         assertThat(versionAfter(commit)).isEqualTo(commit);

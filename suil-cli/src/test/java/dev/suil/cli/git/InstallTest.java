@@ -142,7 +142,7 @@ class InstallTest {
     }
 
     @Test
-    void aModuleWithoutAPinIsAWarningAndPinAddsIt() throws IOException {
+    void unpinnedModuleGetsAWarningUntilItIsPinned() throws IOException {
         String commit = repository.release("v1.0.0");
         modules("git: '" + repository.url() + "', version: v1.0.0");
 
@@ -193,7 +193,7 @@ class InstallTest {
     }
 
     @Test
-    void pinKeepsTheCodeThatWasInstalledEvenThoughItsTagWasMoved() throws IOException {
+    void pinningUsesTheInstalledCommitEvenIfTheTagMoved() throws IOException {
         String installed = repository.release("v1.0.0");
         modules("git: '" + repository.url() + "', version: v1.0.0");
         suil.run("install");

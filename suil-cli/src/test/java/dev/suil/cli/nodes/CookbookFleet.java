@@ -32,7 +32,7 @@ record CookbookFleet(RealNodes nodes, FollowedPage page, SuilCommand suil) {
                 .with(Map.of(common, common + "deployment: {ssh_config_file: " + config + "}\n"));
         CookbookFleet fleet =
                 new CookbookFleet(nodes, page, SuilCommand.in(Files.createDirectory(home.resolve("workspace")), home));
-        fleet.follow("The fleet of these recipes");
+        fleet.follow("The example fleet");
         fleet.awaitServers(ONE + " UP", TWO + " UP");
         return fleet;
     }

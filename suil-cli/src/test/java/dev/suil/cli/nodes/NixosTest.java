@@ -54,7 +54,7 @@ class NixosTest {
     }
 
     @Test
-    void evaluationErrorHasTheLocationOfTheResourceAndNamesEveryNode() throws IOException {
+    void evaluationErrorShowsTheResourceLocationAndEveryNode() throws IOException {
         node(ONE, "fault: eval");
         node(TWO, "fault: eval");
         assertThat(site.run(3, "apply --all --confirm"))
@@ -63,7 +63,7 @@ class NixosTest {
     }
 
     @Test
-    void syntaxErrorHasTheLineOfTheNixFile() throws IOException {
+    void syntaxErrorShowsTheLineInTheNixFile() throws IOException {
         site.write("modules/system/system.nix", "{ name }:\n{ a = ; }");
         assertThat(site.run(3, "apply --all --dry-run")).contains("error: syntax error", "system.nix:2:7");
     }
@@ -87,7 +87,7 @@ class NixosTest {
     }
 
     @Test
-    void onlySelectedNodesAreEvaluatedAndOneProcessBuildsThemWithoutTheKeys(@TempDir Path bin) throws Exception {
+    void buildsOnlySelectedNodesInOneProcessWithoutSecretKeys(@TempDir Path bin) throws Exception {
         node("web-03", "fault: eval");
         node(TWO, "fault: build");
         for (String program : List.of("nix", "nix-store")) {
@@ -124,7 +124,7 @@ class NixosTest {
     }
 
     @Test
-    void testsOfTheModuleItselfNeedNoBuild() throws IOException {
+    void moduleTestsNeedNoBuild() throws IOException {
         site.write("modules/system/tests/main.yaml", "applied: {state: applied, want: nothing}");
         assertThat(site.run(0, "test")).contains("3 tests passed");
     }
@@ -138,7 +138,7 @@ class NixosTest {
     }
 
     @Test
-    void systemTestsRunAloneAndBeforeAnApply() throws IOException {
+    void systemTestsRunStandaloneOrBeforeAnApply() throws IOException {
         assertThat(site.run(0, "test")).contains("2 tests passed");
         node(TWO, "fault: test");
         assertThat(site.run(1, "test"))
@@ -209,7 +209,7 @@ class NixosTest {
     }
 
     @Test
-    void nodeWithoutAHostIsInNoRunAndNoInventory() throws IOException {
+    void nodeWithoutAHostIsExcludedFromRunsAndInventory() throws IOException {
         site.node("micro", "connector: none", "fault: eval");
         for (String command : List.of("apply --confirm --node micro", "facts --node micro", "exec --node micro true")) {
             assertThat(site.run(2, command)).contains("micro has no host");

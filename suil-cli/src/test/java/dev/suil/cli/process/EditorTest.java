@@ -18,7 +18,7 @@ final class EditorTest {
     /** {@code vi} is such a script on Fedora. */
     @ParameterizedTest
     @ValueSource(strings = {"vi", "/usr/bin/env vi", "nice vi", "env A=b vi -y"})
-    void aScriptThatStartsVimKeepsNoCopies(String command) throws IOException {
+    void vimWrapperScriptRunsWithoutSwapOrHistoryFiles(String command) throws IOException {
         Path arguments = folder.resolve("arguments");
         Path vi = Files.writeString(
                 folder.resolve("vi"),

@@ -38,7 +38,7 @@ final class SettingsTest {
     }
 
     @Test
-    void dotEnvSetsNoProgramAndNoFolder() throws IOException {
+    void dotEnvCannotSetProgramsOrFolders() throws IOException {
         dotEnv("NO_COLOR=1\nXDG_CACHE_HOME=/elsewhere\nHOME=/elsewhere\n");
 
         Settings settings = Settings.read(Map.of("HOME", "/home/me"), workspace, workspace);
@@ -60,7 +60,7 @@ final class SettingsTest {
     }
 
     @Test
-    void linesForOtherProgramsDoNoHarm() throws IOException {
+    void linesForOtherProgramsAreTolerated() throws IOException {
         dotEnv("GREETING='it'\\''s'\nexport FOO\nKEY=\"-----BEGIN\nabc\n\"\nSUIL_AGE_RECIPIENT=age1\n");
 
         assertThat(Settings.read(Map.of(), workspace, workspace).get("SUIL_AGE_RECIPIENT"))

@@ -59,7 +59,7 @@ final class ProblemTextTest {
     }
 
     @Test
-    void theCaretIsBelowItsCharacterInALongLineToo() throws IOException {
+    void caretStaysAlignedInALongLine() throws IOException {
         file("x".repeat(5_000) + "!" + "y".repeat(5_000));
 
         String[] lines = text(problem(1, 5_001)).split("\n");
@@ -87,7 +87,7 @@ final class ProblemTextTest {
                 "🦀: !, 4, 4",
                 "e\u0301: !, 5, 3" // an accent has no width
             })
-    void theCaretIsBelowItsCharacterWhateverIsBeforeIt(String line, int column, int width) throws IOException {
+    void caretStaysAlignedRegardlessOfPrecedingCharacters(String line, int column, int width) throws IOException {
         file(line.replace("\\t", "\t"));
 
         String caret = text(problem(1, column)).lines().toList().get(2);
@@ -96,7 +96,7 @@ final class ProblemTextTest {
     }
 
     @Test
-    void theLineOfTheOtherLocationIsShownToo() throws IOException {
+    void relatedLocationShowsItsSourceLine() throws IOException {
         file("a: [1]\na: 2\n");
 
         assertThat(text(problem(2, 1).withOther(new Origin("f.yaml", 1, 1)))).contains("""

@@ -56,7 +56,7 @@ final class ProgressTest {
     }
 
     @Test
-    void theCommandsAroundAChangeAreShownWithTheHostsTheyRunOn() {
+    void beforeAndAfterCommandsAreShownWithTheirHosts() {
         report(
                 0,
                 false,
@@ -88,7 +88,7 @@ final class ProgressTest {
     }
 
     @Test
-    void aChangeWithASecretShowsNeitherSide() {
+    void secretChangeHidesOldAndNewValues() {
         report(0, false, planned(SECRET), next());
 
         assertThat(out()).contains("content differs (secret)");
@@ -189,7 +189,7 @@ final class ProgressTest {
     }
 
     @Test
-    void aFailedOperationNamesTheCauseAndNotTheAdviceAfterIt() {
+    void failedOperationShowsTheCauseRatherThanTrailingAdvice() {
         String output =
                 "mount: /srv: special device /dev/x does not exist.\n       dmesg(1) may have more information.\n";
 
@@ -199,7 +199,7 @@ final class ProgressTest {
     }
 
     @Test
-    void aFailureIsReportedOnceInFullAndThenOnlyNamed() {
+    void failureDetailsAreShownOnlyOnce() {
         String message = "file /etc/motd (modules/nginx/module.yaml:3:5): 'write /etc/motd' failed with status 1: full";
 
         report(
@@ -245,7 +245,7 @@ final class ProgressTest {
     }
 
     @Test
-    void aFailedNodeSaysWhatToDo() {
+    void failedNodeShowsAHint() {
         report(
                 -1,
                 false,
@@ -294,7 +294,7 @@ final class ProgressTest {
     }
 
     @Test
-    void ifFactsAreReadNoChangesAreReported() {
+    void factsRunReportsNodesAsRead() {
         RunListener listener = text(0, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, true);
 
         listener.on(new RunEvent.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK));

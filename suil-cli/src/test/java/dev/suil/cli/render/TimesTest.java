@@ -17,7 +17,7 @@ final class TimesTest {
         "2026-07-01T08:15:00Z, 2026-07-01 10:15:00 +02:00",
         "yesterday, yesterday"
     })
-    void recordedTimeIsShownInTheZoneOfTheUser(String recorded, String shown) {
+    void recordedTimeIsShownInLocalTime(String recorded, String shown) {
         assertThat(berlin.exact(recorded)).isEqualTo(shown);
     }
 
@@ -30,7 +30,7 @@ final class TimesTest {
                 "2026-12-01 23:00:00 UTC",
                 "2026-12-01T23:00:00Z"
             })
-    void typedTimeIsInTheZoneOfTheUserUnlessItHasAnOffset(String typed) {
+    void enteredTimeIsLocalUnlessItHasAnOffset(String typed) {
         assertThat(berlin.parse(typed)).isEqualTo(Instant.parse("2026-12-01T23:00:00Z"));
     }
 }

@@ -6,7 +6,7 @@ properties:
   core_dumps: {description: Whether programs that crash leave a copy of their memory., type: boolean}
   su: {description: Whether all users can start `su`., type: boolean}
 
-  sysctl: {description: Settings of the kernel., $ref: "#/$defs/settings"}
+  sysctl: {description: Kernel settings., $ref: "#/$defs/settings"}
   blocked_modules: {description: "Kernel modules that are never loaded, except for file systems in use.", $ref: "#/$defs/strings"}
   mounts:
     description: File systems with safer options.

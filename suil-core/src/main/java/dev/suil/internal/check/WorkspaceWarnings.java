@@ -51,7 +51,7 @@ final class WorkspaceWarnings {
      * All warnings.
      *
      * @param withCode the modules that have code, not only data
-     * @param nix whether Nix gets the data; it may use any key
+     * @param nix whether the data is passed to Nix; if so, unused keys are not reported
      */
     List<Problem> find(Set<String> withCode, boolean nix) {
         dataOnly(withCode);
@@ -221,7 +221,7 @@ final class WorkspaceWarnings {
         return null;
     }
 
-    /** Hiera lists the highest layer first. */
+    /** Warns if the hierarchy looks reversed, as when it is copied from Hiera, which lists the highest layer first. */
     private void reversedHierarchy() {
         Hierarchy hierarchy = data.common().hierarchy();
         List<LayerPattern> patterns = hierarchy.patterns();

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * A variable under {@code vars} in a {@code module.yaml}.
  *
  * @param value the value, whose strings are rendered with {@code texts}
- * @param texts the compiled strings by location, since each scalar has its own location
+ * @param texts the compiled templates, keyed by source location
  */
 record ModuleVariable(String name, Value value, Map<Origin, Text> texts) {
 

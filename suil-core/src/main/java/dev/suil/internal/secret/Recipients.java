@@ -112,7 +112,7 @@ public final class Recipients {
         return String.join(" ", texts);
     }
 
-    /** The message for an invalid recipient. It shows the word only if the word cannot be a misplaced secret key. */
+    /** The message for an invalid recipient. Omits the input if it could be a private key pasted by mistake. */
     private static String wrong(String word, String subject) {
         String lower = word.toLowerCase(Locale.ROOT);
         if (lower.startsWith("age-secret-key-")) {

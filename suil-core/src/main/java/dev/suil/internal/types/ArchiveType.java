@@ -18,11 +18,11 @@ record ArchiveType(
         String path,
         @Description(Fetched.URL) Optional<String> url,
 
-        @Description("The archive, a file below the module's `files/`.")
+        @Description("The archive, a file in the module's `files/`.")
         Optional<String> source,
 
         @Description("The digest of the archive: `sha256:` or `sha512:` and hex digits. Without it, an archive on the"
-                + " node is unpacked again when it changes, and any other address is downloaded only once.")
+                + " node is unpacked again when it changes, and any other URL is downloaded only once.")
         Optional<String> checksum,
 
         @Description("tar, tar.gz, tar.xz, tar.bz2, tar.zst or zip. Default: from the end of the file name.")

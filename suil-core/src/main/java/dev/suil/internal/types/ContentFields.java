@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 record ContentFields(
         @Description("The content.") Optional<Bytes> content,
 
-        @Description("The content, from a template below the module's `templates/`.")
+        @Description("The content, from a template in the module's `templates/`.")
         Optional<String> template,
 
-        @Description("The content, from a file below the module's `files/`.")
+        @Description("The content, from a file in the module's `files/`.")
         Optional<String> source) {
 
     ContentFields {

@@ -25,7 +25,7 @@ record DirectoryType(
         @Description("The mode. Default: unchanged; `0755` for a new directory.")
         Optional<Mode> mode,
 
-        @Description("A folder below the module's `files/`. Its files are copied into the directory, at"
+        @Description("A folder in the module's `files/`. Its files are copied into the directory, at"
                 + " any depth, with the same owner and group. Its folders also get the same mode. Links to"
                 + " something in the folder stay links. Other files stay, unless `purge` is set.")
         Optional<String> source,

@@ -36,7 +36,7 @@ record Fetched(String url, String checksum) implements FileContent {
 
     /** The description of the field {@code url}. */
     static final String URL =
-            "The address. The node downloads it with curl or wget; `file:///...` is a file on the node.";
+            "The archive's URL. The node downloads it with curl or wget; `file:///...` is a file on the node.";
 
     /** The output of {@link #check} if the file matches the checksum. */
     private static final Output SAME = new Output("same\n");

@@ -16,7 +16,7 @@ record PackageOptions(
         Optional<String> defaultRelease,
 
         @Description(
-                value = "For apt: the address of a `.deb` file. It is installed if the package is missing, or does not"
+                value = "For apt: the URL of a `.deb` file. It is installed if the package is missing, or does not"
                         + " have the `version`. `file:///...` is a file on the node.",
                 single = true)
         Optional<String> url,

@@ -38,7 +38,7 @@ public record PostgresqlDatabaseType(
                         + " later. Default: as in `template1`.")
         Optional<String> locale,
 
-        @Description("Extensions that the database must have. Others stay.")
+        @Description("Extensions that the database must have. Other extensions are kept.")
         Optional<List<String>> extensions,
 
         PostgresqlPort port,

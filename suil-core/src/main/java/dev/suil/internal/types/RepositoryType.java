@@ -42,10 +42,10 @@ record RepositoryType(
         @Description("The public key of the repository, as armored text.")
         Optional<String> key,
 
-        @Description("The public key, as a file below the module's `files/`, armored or not.")
+        @Description("The public key, as a file in the module's `files/`, armored or not.")
         Optional<String> keySource,
 
-        @Description("The address of the public key, armored or not. The node downloads it once.")
+        @Description("The URL of the public key, armored or not. The node downloads it once.")
         Optional<String> keyUrl,
 
         @Description("The digest of the file at `key_url`: `sha256:` and 64 hex digits.")

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines what a host must save so that it can undo a change to a resource. Resource types need no code for this:
- * the facts that they read show what they may change.
+ * their possible changes are inferred from the facts that they read.
  */
 public final class Undo {
 
@@ -39,7 +39,7 @@ public final class Undo {
         return FolderScripts.MAKE + FolderScripts.REMOVE + OtherUsers.FOLLOW + Bundled.text(Undo.class, "undo.sh");
     }
 
-    /** Calls to the script's functions that save what {@code resource} may change. Each call is one line. */
+    /** Returns the shell calls that back up anything that {@code resource} may change. Each call is one line. */
     public static Set<String> saving(Resource resource) {
         if (resource instanceof RunAs other) {
             return saving(other.resource());

@@ -1,4 +1,4 @@
-description: Settings of the kernel, logins and files that make a host harder to attack, as the dev-sec baseline requires
+description: Kernel settings, logins and files that make a host harder to attack, as the dev-sec baseline requires
 facts:
   container: {command: systemd-detect-virt --container}
   # A host that gets its IPv6 address from a router must keep listening to it.

@@ -3,7 +3,7 @@ additionalProperties: false
 properties:
   sysctl:
     description: >-
-      Settings of the kernel. Those that it does not have are left out. A host that forwards packets, such as one with
+      Kernel settings. Those that it does not have are left out. A host that forwards packets, such as one with
       Docker, needs `net.ipv4.ip_forward: 1`.
     $ref: "#/$defs/settings"
   kernel_modules:

@@ -33,7 +33,7 @@ final class HostPatternTest {
 
     @ParameterizedTest
     @CsvSource({"web:2222, web", "web[1:1]:2222, web1", "192.0.2.7:2222, 192.0.2.7", "[2001:db8::1]:2222, 2001:db8::1"})
-    void portIsNotAPartOfTheName(String text, String name) {
+    void portIsNotPartOfTheName(String text, String name) {
         HostPattern pattern = HostPattern.of(text);
 
         assertThat(pattern.names()).containsExactly(name);

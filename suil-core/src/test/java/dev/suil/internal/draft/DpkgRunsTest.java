@@ -46,7 +46,7 @@ final class DpkgRunsTest {
     }
 
     @Test
-    void withoutALogAnInstallationFileCountsIfAScriptNamesIt() {
+    void withoutALogFilesFromTheOsInstallCountOnlyIfAScriptNamesThem() {
         DpkgRuns runs = runs("unpacked\tbase.list\t" + NOON + ".0", "unpacked\tnginx.list\t" + (NOON + 90000) + ".0");
 
         assertThat(runs.wrote(file(NOON + 60), true)).isTrue();

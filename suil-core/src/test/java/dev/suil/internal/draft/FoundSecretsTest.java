@@ -80,7 +80,7 @@ final class FoundSecretsTest {
     }
 
     @Test
-    void variablesOfScriptsAreNotSecrets() {
+    void scriptVariablesAreNotSecrets() {
         assertThat(hidden("/usr/local/bin/x", "#!/bin/sh\npassword=$1\nlogin --password \"$password\"\n"))
                 .doesNotContain("***");
     }
@@ -99,7 +99,7 @@ final class FoundSecretsTest {
     }
 
     @Test
-    void randomCharactersAreSecretIfOthersCannotReadThem() {
+    void randomLookingContentIsSecretUnlessWorldReadable() {
         String text = "1 SHA1 HEX:00AA11BB22CC33DD44EE55FF00AA11BB22CC33DD\n";
 
         assertThat(FoundSecrets.isWhole("/etc/x", text, false)).isTrue();

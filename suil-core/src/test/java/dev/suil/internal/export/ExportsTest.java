@@ -46,7 +46,7 @@ class ExportsTest {
     }
 
     @Test
-    void dataOfModulesThatTheNodeDoesNotUseIsVisible() throws IOException {
+    void unusedModuleDataIsVisible() throws IOException {
         assertThat(export(".nodes[0].config | keys")).isEqualTo("[\"app\"]");
         assertThat(export(".nodes[0].data.other.port")).isEqualTo("53");
     }
@@ -60,7 +60,7 @@ class ExportsTest {
     }
 
     @Test
-    void resultsArePrintedLikeEveryDocument() throws IOException {
+    void resultsUseTheStandardDocumentFormat() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         JsonOutput.document(
                 out,
@@ -170,7 +170,7 @@ class ExportsTest {
     }
 
     @Test
-    void problemsNameThePathOfTheExport() {
+    void problemsIncludeTheExportPath() {
         assertThat(problems(Map.of("a.b", "nosuch")))
                 .extracting(Problem::path)
                 .containsExactly(KeyPath.of("exports", "a.b"));

@@ -108,7 +108,7 @@ class DirectoryJsonTest {
     }
 
     @Test
-    void anUnknownOsIsNullAndTheNodeProvisional() throws IOException {
+    void unknownOsIsPrintedAsNullAndMarksTheNodeProvisional() throws IOException {
         assertThat(config(Run.node("a"), node("a", null, EMPTY, EMPTY)))
                 .contains("\"os\": null,", "\"provisional\": true,", "\"node\": \"a\"");
     }

@@ -72,7 +72,7 @@ class ItemBindingTest {
     }
 
     @Test
-    void aCopiedFolderKeepsItsLinksUnlessTheyLeadOutOfIt() throws IOException {
+    void copiedFolderKeepsLinksUnlessTheyPointOutsideIt() throws IOException {
         Path files = Files.createDirectories(folder.resolve("modules/m/files"));
         Files.createDirectories(files.resolve("site/v2"));
         Files.writeString(files.resolve("site/v2/page"), "x");
@@ -128,7 +128,7 @@ class ItemBindingTest {
     }
 
     @Test
-    void anEmptyVariableIsSet() {
+    void emptyEnvironmentVariableIsAccepted() {
         assertThat(declare("- {command: x, triggers: 1, environment: {A: ''}}", "{}"))
                 .hasSize(1);
     }

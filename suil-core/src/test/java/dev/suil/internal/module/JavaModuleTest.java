@@ -92,7 +92,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void sourcesAreCompiledAndDeclareWithTheirConfigurationAndTemplates() {
+    void compiledModuleDeclaresResourcesFromConfigurationAndTemplates() {
         Declarations declared = workspace.declareAll("m", "{name: a, times: 2, loud: yes}", Secret::digest);
 
         assertThat(declared.resources())
@@ -156,7 +156,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void aModuleIsOnePublicClassThatCanBeConstructed() {
+    void moduleMustHaveOneInstantiablePublicClass() {
         assertThat(workspace.file("modules/a/A.java", "public class A {}").problems("a", "{}"))
                 .extracting(Problem::message)
                 .containsExactly("no class implements dev.suil.module.Module");
@@ -218,7 +218,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void aMissingTemplateAndAnUnknownHandlerAreProblemsAtTheirLine() {
+    void missingTemplateAndUnknownHandlerAreReportedAtTheirLines() {
         module("        resources.template(\"nosuch\");");
         assertThat(workspace.problems("x", "{}"))
                 .extracting(Problem::code, problem -> String.valueOf(problem.place()), Problem::message)
@@ -237,7 +237,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void everyViolationOfTheConfigurationRecordIsReportedAtItsLocationInTheData() {
+    void everyConfigurationViolationIsReportedAtItsDataLocation() {
         assertThat(workspace.problems("m", """
                         nmae: a
                         loud: perhaps
@@ -257,7 +257,7 @@ class JavaModuleTest {
     }
 
     @Test
-    void noStatePassesFromNodeToNode() {
+    void noStateIsSharedBetweenNodes() {
         LoadedModule module = workspace.file("modules/x/X.java", """
                         import dev.suil.module.*;
                         import java.util.*;

@@ -46,7 +46,7 @@ class ModuleLoaderTest {
     }
 
     @Test
-    void twoKindsOfCodeInOneFolderAreAProblem() {
+    void twoKindsOfCodeInOneFolderAreReported() {
         workspace.file("modules/m/module.yaml", "").file("modules/m/src/A.java", "class A {}");
 
         assertThat(problems("m"))
@@ -88,7 +88,7 @@ class ModuleLoaderTest {
 
     @ParameterizedTest
     @CsvSource({"files/a, 2", "files/b, ''", "module.yaml, '# x'", "templates/t, x", "schema.yaml, '{}'"})
-    void theDigestChangesWithEveryFileOfTheCode(String file, String content) {
+    void digestChangesWhenAnyCodeFileChanges(String file, String content) {
         workspace.file("modules/m/module.yaml", "").file("modules/m/files/a", "1");
         String digest = workspace.load("m").digest();
 
@@ -108,7 +108,7 @@ class ModuleLoaderTest {
     }
 
     @Test
-    void withModulesYamlAnUnknownNameIsMissing() {
+    void unknownModuleIsReportedAsMissingWhenModulesYamlExists() {
         workspace.file("modules.yaml", "modules:\n  base: {}\n  ngnix: {}\n").file("modules/base/module.yaml", "");
 
         assertThat(workspace.load("base").name()).isEqualTo("base");
@@ -123,7 +123,7 @@ class ModuleLoaderTest {
     }
 
     @Test
-    void aFolderThatModulesYamlDoesNotNameIsAModuleToo() {
+    void folderNotListedInModulesYamlIsStillAModule() {
         workspace.file("modules.yaml", "modules: {}").file("modules/m/module.yaml", "");
 
         assertThat(workspace.load("m").name()).isEqualTo("m");
@@ -164,7 +164,7 @@ class ModuleLoaderTest {
     }
 
     @Test
-    void aLinkOutOfACheckoutIsNotFollowed() throws IOException {
+    void linkPointingOutsideACheckoutIsNotFollowed() throws IOException {
         ModuleSource.Git git = git(", path: m");
         Files.createDirectories(git.checkout(workspace.cache()));
         Files.createDirectories(folder.resolve("outside"));
@@ -199,7 +199,7 @@ class ModuleLoaderTest {
     }
 
     @Test
-    void everyLinkOutOfAModuleIsAProblem() throws IOException {
+    void everyLinkPointingOutsideAModuleIsReported() throws IOException {
         workspace.file("modules/m/files/a", "1").file("outside", "resources: []");
         Files.createSymbolicLink(folder.resolve("modules/m/module.yaml"), folder.resolve("outside"));
         Files.createSymbolicLink(folder.resolve("modules/m/files/b"), Path.of("a"));

@@ -62,7 +62,7 @@ class ModulesDocumentTest {
     }
 
     @Test
-    void theTestsOfTheModulePass() {
+    void documentedModulePassesItsTests() {
         assertThat(ModuleTests.run(folder, workspace.cache(), "hello", false))
                 .hasSize(4)
                 .allSatisfy(result -> assertThat(result.failures()).isEmpty());

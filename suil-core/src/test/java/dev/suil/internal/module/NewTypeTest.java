@@ -72,7 +72,7 @@ class NewTypeTest {
     }
 
     @Test
-    void aListedClassThatIsNotATypeIsNamed() throws IOException {
+    void listedClassThatIsNotATypeIsReported() throws IOException {
         Path list = folder.resolve("META-INF/services/dev.suil.resource.ResourceType");
         Files.createDirectories(list.getParent());
         Files.writeString(list, "# types\njava.lang.String # not a record\n");

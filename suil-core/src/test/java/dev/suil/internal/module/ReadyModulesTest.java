@@ -83,7 +83,7 @@ class ReadyModulesTest {
 
     @ParameterizedTest
     @MethodSource("modules")
-    void testsOfTheModulePass(String module) throws IOException {
+    void modulePassesItsTests(String module) throws IOException {
         write("data/common.yaml", "");
         if (WRITE) { // suil only writes to the workspace's own modules
             Files.createSymbolicLink(folder.resolve("modules"), MODULES.toAbsolutePath());

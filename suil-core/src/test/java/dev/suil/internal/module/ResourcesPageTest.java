@@ -34,7 +34,7 @@ class ResourcesPageTest {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void appliedHostHasNothingToDo(List<String> example) throws IOException {
+    void hostNeedsNoChangesAfterApply(List<String> example) throws IOException {
         write("data/common.yaml", "");
         write("modules/m/module.yaml", "resources:\n- package: curl\n" + example.get(1));
         write("modules/m/data/main.yaml", "m: {passwords: {app: x, shop: x, backup: x, report: x, monitor: x}}\n");

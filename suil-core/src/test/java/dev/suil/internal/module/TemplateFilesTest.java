@@ -128,7 +128,7 @@ class TemplateFilesTest {
     }
 
     @Test
-    void shQuotesForTheShell() {
+    void shFilterQuotesForTheShell() {
         assertThat(render("echo {{ a | sh }} {{ b | sh }} {{ c | sh }}", "a: it's\nb: plain\nc: [x y, z]"))
                 .isEqualTo("echo 'it'\\''s' plain 'x y' z");
     }
@@ -221,7 +221,7 @@ class TemplateFilesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"../module.yaml", "/etc/passwd", "a/../../module.yaml", "./t", "a//t", "", ".", "..", "a\\b"})
-    void aHostileNameReadsNothing(String name) {
+    void hostileTemplateNameCannotReadFiles(String name) {
         workspace
                 .file(
                         "modules/m/module.yaml",
@@ -244,7 +244,7 @@ class TemplateFilesTest {
     }
 
     @Test
-    void aLinkOutOfTheModuleThatAppearsAfterLoadingReadsNothing() throws IOException {
+    void externalLinkCreatedAfterLoadingIsNotFollowed() throws IOException {
         LoadedModule module = workspace.load("m");
         Path outside = Files.writeString(folder.resolve("outside"), "secret");
         Files.createDirectories(folder.resolve("modules/m/templates"));
@@ -269,7 +269,7 @@ class TemplateFilesTest {
     }
 
     @Test
-    void aTemplateThatIsNotUtf8IsAProblem() throws IOException {
+    void nonUtf8TemplateIsReported() throws IOException {
         Files.createDirectories(folder.resolve("modules/m/templates"));
         Files.write(folder.resolve("modules/m/templates/t"), new byte[] {'a', (byte) 0xff});
 

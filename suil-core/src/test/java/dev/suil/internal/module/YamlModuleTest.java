@@ -93,7 +93,7 @@ class YamlModuleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0644", "'0644'", "644", "0o644", "00644"})
-    void modesAreOctalDigitsHoweverTheyAreWritten(String mode) {
+    void modesAreAlwaysReadAsOctal(String mode) {
         assertThat(thing("{thing: a, mode: " + mode + "}", "{}").fieldValues()).containsEntry("mode", "0644");
         assertThat(thing("{thing: a, mode: '{{ m }}'}", "m: " + mode).fieldValues())
                 .containsEntry("mode", "0644");
@@ -173,7 +173,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void eachRepeatsForAListWithItemAndPosition() {
+    void eachIteratesOverAListWithItemAndPosition() {
         assertThat(module("resources: [{each: sites, thing: '{{ key }}-{{ item.name }}'}]")
                         .things("m", "sites: [{name: a}, {name: b}]"))
                 .extracting(Thing::name)
@@ -181,7 +181,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void eachRepeatsForAMappingWithItemAndKeyInOrder() {
+    void eachIteratesOverAMappingInOrderWithItemAndKey() {
         assertThat(module("resources: [{each: a.b, thing: '{{ key }}={{ item }}'}]")
                         .things("m", "a: {b: {z: 1, y: 2}}"))
                 .extracting(Thing::name)
@@ -189,7 +189,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void eachOverAnEmptyValueDeclaresNothingButAnUnknownPathIsAProblem() {
+    void eachSkipsAnEmptyValueButReportsAnUnknownPath() {
         module("resources: [{each: sites, thing: '{{ item }}'}]");
 
         assertThat(workspace.things("m", "sites: []")).isEmpty();
@@ -222,7 +222,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void falseWhenSkipsTheOtherFields() {
+    void falseConditionSkipsTheOtherFields() {
         assertThat(module("resources: [{when: tls.on, each: tls.certificates, thing: '{{ tls.name }}'}]")
                         .things("m", "tls: {on: no}"))
                 .isEmpty();
@@ -263,7 +263,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void aHandlersCommandIsRenderedAndRunsInAShellOfItsOwn() {
+    void handlerCommandIsRenderedAndRunsInItsOwnShell() {
         module("handlers: {one: {command: 'log {{ what }} | cat', as: www-data}, two: {command: [log, '{{ what }}']}}");
 
         Map<String, Operation> handlers =
@@ -278,7 +278,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void aSecretInAHandlersCommandIsRefusedInBothRenderings() {
+    void secretInAHandlerCommandIsRefusedInBothRenderings() {
         module("handlers:\n  one:\n    command: 'log {{ token }}'\n");
 
         for (String text : List.of("hunter2", "x")) {
@@ -290,7 +290,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void aHandlerGetsASecretInItsVariablesOrItsInput() {
+    void handlerReceivesSecretsThroughVariablesOrInput() {
         module("handlers: {one: {command: use, environment: {TOKEN: '{{ token }}'}, stdin: 'in {{ token }}'}}");
 
         Operation operation = Objects.requireNonNull(workspace
@@ -305,7 +305,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void aHandlersVariableNeedsAName() {
+    void handlerVariableNeedsAName() {
         module("handlers:\n  one:\n    command: use\n    environment: [no name]\n");
 
         assertThat(workspace.problems("m", "{}"))
@@ -331,7 +331,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void asSetsTheDefaultUserOfOperations() {
+    void asFieldSetsTheDefaultUserForOperations() {
         List<DeclaredResource> declared =
                 module("resources: [{thing: a, as: '{{ user }}'}]").declare("m", "user: alice");
 
@@ -411,7 +411,7 @@ class YamlModuleTest {
     }
 
     @Test
-    void secretsAreRenderedAsTheyAreRevealedAndNeverShownInProblems() {
+    void secretsRenderAsDigestsUnlessRevealed() {
         module("""
                 resources:
                   - {thing: a, content: "pw={{ token }}"}

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 final class DeclarationChecksTest {
 
     @Test
-    void twoDeclarationsForOneResourceNameBothLocations() {
+    void conflictingDeclarationsAreReportedWithBothLocations() {
         DeclaredResource other =
                 new DeclaredResource(Setting.of("a", "2"), List.of(), new Origin("modules/n/module.yaml", 9, 3));
 
@@ -56,14 +56,14 @@ final class DeclarationChecksTest {
     }
 
     @Test
-    void theSameDeclarationTwiceIsNotAProblem() {
+    void identicalDeclarationsAreAllowed() {
         assertThat(DeclarationChecks.problems(
                         List.of(module("m", set("a", "1"), set("a", "1")), module("n", set("a", "1")))))
                 .isEmpty();
     }
 
     @Test
-    void aFileThatIsWrittenAndEditedNamesBothLocations() {
+    void writingAndEditingOneFileIsReportedWithBothLocations() {
         DeclaredResource whole = declared(FileResource.of("/etc/x", Bytes.of("a"), Attributes.ANY));
         DeclaredResource part = new DeclaredResource(
                 new BlockResource(
@@ -85,7 +85,7 @@ final class DeclarationChecksTest {
     }
 
     @Test
-    void aLinkWhereADirectoryShouldBeIsAProblem() {
+    void linkInPlaceOfADirectoryIsReported() {
         assertThat(DeclarationChecks.problems(List.of(module(
                         "m",
                         declared(new DirectoryResource("/srv/x", Attributes.ANY, false, false, false, Set.of())),
@@ -136,13 +136,13 @@ final class DeclarationChecksTest {
     }
 
     @Test
-    void aSecretThatDecidesWhatIsDeclaredIsRefused() {
+    void secretCannotControlWhichResourcesAreDeclared() {
         assertThat(problems(declarations(set("a", "1")), declarations(set("a", "1"), set("b", "1"))))
                 .contains("a secret decides");
     }
 
     @Test
-    void aSecretInAValueIsNotAProblem() {
+    void secretInAValueIsAllowed() {
         assertThat(problems(declarations(set("a", "sha256:0")), declarations(set("a", "plain"))))
                 .isEqualTo("[]");
     }

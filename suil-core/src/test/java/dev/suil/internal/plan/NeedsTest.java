@@ -310,7 +310,7 @@ class NeedsTest {
     }
 
     @Test
-    void aFolderBehindALinkMayBeElsewhere() {
+    void folderUnderALinkIsNotReportedAsMissing() {
         Resource link = LinkResource.of("/srv/current", "/srv/releases/2");
 
         assertThat(plan(link, file("/srv/current/conf/f", ANY)).problems()).isEmpty();
@@ -318,7 +318,7 @@ class NeedsTest {
 
     /** Archives, Git trees and mounts create missing parent folders, as a {@code directory} resource does. */
     @Test
-    void missingParentsOfANewFolderAreNotAMistake() {
+    void newFolderMayHaveMissingParents() {
         for (Resource made : List.of(
                 directory("/opt/app/new"),
                 new ArchiveResource(
@@ -346,7 +346,7 @@ class NeedsTest {
     }
 
     @Test
-    void accountsNeedTheirPrograms() {
+    void usersAndGroupsRequireUseradd() {
         for (Resource resource : List.of(user("ann"), new UserAbsent("ann", false), group("web", null))) {
             assertThat(resource.needs()).anySatisfy(need -> {
                 Map<Fact<?, ?>, Object> missing = new HashMap<>();

@@ -38,7 +38,7 @@ final class PlannerTest {
     private static final Origin PLACE = new Origin("modules/m/module.yaml", 2, 3);
 
     @Test
-    void aCorrectResourceIsNotPlanned() {
+    void resourceInTheDesiredStateIsNotPlanned() {
         NodePlan plan = plan(Setting.facts("a", "1"), module("m", set("a", "1")));
 
         assertThat(plan.isEmpty()).isTrue();
@@ -92,7 +92,7 @@ final class PlannerTest {
     }
 
     @Test
-    void handlersRunInTheOrderOfTheirDefinition() {
+    void handlersRunInDefinitionOrder() {
         NodePlan plan = plan(
                 Setting.facts("a", "", "b", "", "c", ""),
                 module("m", set("a", "1", "reboot", "i"), set("b", "1", "reload web"), set("c", "1", "h")));
@@ -114,7 +114,7 @@ final class PlannerTest {
     }
 
     @Test
-    void aResourceOfTwoModulesIsChangedOnceAndNotifiesTheHandlersOfBoth() {
+    void sharedResourceChangesOnceAndNotifiesHandlersInBothModules() {
         NodePlan plan =
                 plan(Setting.facts("a", ""), module("m", set("a", "1", "h")), module("n", set("a", "1", "restart x")));
 
@@ -138,7 +138,7 @@ final class PlannerTest {
     }
 
     @Test
-    void aServiceThatNoResourceNotifiesAnyMoreIsNotPending() {
+    void serviceThatIsNoLongerNotifiedIsNotPending() {
         Set<HandlerRef> pending = Set.of(
                 new HandlerRef("m", "restart auditd"),
                 new HandlerRef("m", "reload nginx"),
@@ -156,7 +156,7 @@ final class PlannerTest {
     }
 
     @Test
-    void aRestartCoversTheReloadOfTheSameService() {
+    void restartSupersedesReloadOfTheSameService() {
         NodePlan plan = plan(
                 Setting.facts("a", "", "b", "", "c", ""),
                 module(
@@ -177,7 +177,7 @@ final class PlannerTest {
     }
 
     @Test
-    void handlersRunWhereTheModuleSaysAndAtItsEnd() {
+    void handlersRunAtExplicitPointsAndAtTheEndOfTheModule() {
         DeclaredResource run = declared(new RunHandlers());
 
         NodePlan plan =
@@ -191,7 +191,7 @@ final class PlannerTest {
     }
 
     @Test
-    void aPendingHandlerRunsAtTheFirstPointOfItsModule() {
+    void pendingHandlerRunsAtTheFirstRunHandlersStep() {
         Desired m = module("m", set("a", "1"), declared(new RunHandlers()), set("b", "1"));
 
         NodePlan plan = Planner.plan(List.of(m), Setting.facts("a", "1", "b", "1"), Set.of(new HandlerRef("m", "h")));
@@ -213,7 +213,7 @@ final class PlannerTest {
     }
 
     @Test
-    void aServiceThatItsPackageMayStartIsUndecided() {
+    void serviceIsUndecidedIfItsPackageMayStartIt() {
         PackageResource nginx = PackageResource.of("debian", List.of("nginx"), new PackageState.Present());
         Map<Fact<?, ?>, Object> facts = new HashMap<>(Map.of(SystemdUnits.of("nginx.service"), SystemdUnit.NOT_FOUND));
         nginx.reads().forEach(fact -> facts.put(fact, false));
@@ -252,7 +252,7 @@ final class PlannerTest {
     }
 
     @Test
-    void someResourcesArePlannedAgainOnTheCurrentState() {
+    void selectedResourcesAreReplannedAgainstTheCurrentState() {
         List<Desired> all = List.of(module("m", set("a", "1", "h"), set("b", "1", "h"), set("c", "1")));
 
         List<PlannedResource> again = Planner.again(

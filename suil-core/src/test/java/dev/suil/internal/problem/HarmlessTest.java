@@ -42,13 +42,13 @@ final class HarmlessTest {
     }
 
     @Test
-    void keepsANameOnItsLine() {
+    void keepsANameOnOneLine() {
         assertThat(Harmless.inLine("::1\n::error::x\u001b##[group]")).isEqualTo("::1 ::error::x\uFFFD# #[group]");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"plain", "tab\tand\nlines\n", "std::string", "ümläut 日本 🎉", "👩\u200d💻", "a ## [b"})
-    void leavesOtherTextAsItIs(String text) {
+    void leavesOtherTextUnchanged(String text) {
         assertThat(Harmless.of(text)).isEqualTo(text);
     }
 }

@@ -186,7 +186,7 @@ class EditorSchemasTest {
     }
 
     @Test
-    void schemaKeysMatchTheKeysOfTheReaders() {
+    void schemasAndReadersHaveTheSameKeys() {
         JsonNode common = EditorSchemas.of("common", KnownNames.NONE, types());
         assertThat(keys(common)).isEqualTo(CommonFile.KEYS);
         assertThat(keys(common.at("/properties/deployment/else"))).isEqualTo(DeploymentKey.keys());

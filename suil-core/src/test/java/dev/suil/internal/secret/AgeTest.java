@@ -41,7 +41,7 @@ class AgeTest {
     }
 
     @Test
-    void theWrittenFormIsOneLineAndReadsBack() {
+    void serializedFormIsOneLineAndSurvivesARoundTrip() {
         byte[] file = Age.encrypt(new byte[5_000], Recipients.parse(key.recipient()));
         String written = EncryptedValue.write(file);
         assertThat(written).startsWith("!ENC[").endsWith("]").doesNotContain("\n");

@@ -77,7 +77,7 @@ class IdentitiesTest {
     }
 
     @Test
-    void openingChecksTheAuthenticationOfTheHeader() {
+    void openingAuthenticatesTheHeader() {
         String text = new String(file, StandardCharsets.ISO_8859_1);
         int mac = text.indexOf("\n--- ") + 5;
         byte[] damaged = file.clone();

@@ -77,7 +77,7 @@ class RedactorTest {
     }
 
     @Test
-    void textWithoutSecretsStaysAsItIs() {
+    void textWithoutSecretsIsUnchanged() {
         String text = "nothing to see";
         assertThat(Redactor.of(List.of("hunter2")).redact(text)).isSameAs(text);
         assertThat(Redactor.none().redact(text)).isSameAs(text);
@@ -94,7 +94,7 @@ class RedactorTest {
     }
 
     @Test
-    void linesOfASecretAreRedactedOneByOneAndTinyOnesAreNot() {
+    void eachLineOfASecretIsRedactedUnlessVeryShort() {
         Redactor redactor = Redactor.of(List.of("-----BEGIN KEY-----\r\nbXkga2V5\r\n}\r\n-----END KEY-----\r\n"));
         assertThat(redactor.redact("    -----BEGIN KEY-----\n    bXkga2V5\n    }\n"))
                 .isEqualTo("    ***\n    ***\n    }\n");
@@ -205,7 +205,7 @@ class RedactorTest {
     }
 
     @Test
-    void base64BrokenIntoLinesIsRedacted() {
+    void lineWrappedBase64IsRedacted() {
         String secret = "a long secret ".repeat(30);
         for (int width : new int[] {76, 64}) {
             String broken = Base64.getMimeEncoder(width, new byte[] {'\n'})
@@ -215,7 +215,7 @@ class RedactorTest {
     }
 
     @Property
-    void base64IsRedactedWhateverIsAroundTheSecret(
+    void base64SecretIsRedactedRegardlessOfSurroundingBytes(
             @ForAll @Size(max = 9) byte[] before,
             @ForAll @StringLength(min = 4, max = 40) String secret,
             @ForAll @Size(max = 9) byte[] after,

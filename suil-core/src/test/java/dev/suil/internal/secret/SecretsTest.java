@@ -86,7 +86,7 @@ class SecretsTest {
     }
 
     @Test
-    void bytesThatAreNotTextAreRefusedAndNotShown() {
+    void binarySecretIsRefusedAndNotShown() {
         byte[] file = Age.encrypt(new byte[] {'a', (byte) 0xC3, '('}, Recipients.parse(key.recipient()));
         Revealer revealer = new Revealer(Identities.parse(key.identity()));
         assertThatThrownBy(() -> revealer.apply(Secret.of(file, at(1))))

@@ -227,7 +227,7 @@ class ExpressionTest {
     }
 
     @Test
-    void endlessLoopsAreProblems() {
+    void infiniteLoopsAreReported() {
         Text loop = templates.text("{% for a in 1..99999 %}{% for b in 1..99999 %}{% endfor %}{% endfor %}", PLACE);
         Text growth = templates.text("{% set s = 'x' %}{% for a in 1..99 %}{% set s = s ~ s %}{% endfor %}", PLACE);
         Text range = templates.text("{% for a in 1..999999999 %}{% endfor %}", PLACE);
@@ -249,7 +249,7 @@ class ExpressionTest {
                 "{% set s = '\"' %}{% for a in 1..99 %}{% set s = s | json %}{% endfor %}",
                 "{{ huge * 2 }}"
             })
-    void unboundedValuesAreProblems(String template) {
+    void unboundedValuesAreReported(String template) {
         assertStopped(template);
     }
 
@@ -261,7 +261,7 @@ class ExpressionTest {
                 "{% macro f(n) %}{% if n > 0 %}{{ f(n - 1) }}{{ f(n - 1) }}{% endif %}{% endmacro %}{{ f(60) }}",
                 "{% for a in 1..99999 %}{% for b in 1..30 %}{% if 'x' in 1..99999 %}{% endif %}{% endfor %}{% endfor %}"
             })
-    void templatesThatTakeTooLongAreProblems(String template) {
+    void slowTemplatesTimeOut(String template) {
         assertStopped(template);
     }
 
@@ -276,7 +276,7 @@ class ExpressionTest {
     }
 
     @Test
-    void aRangeMayReachTheLastNumber() {
+    void rangeCanEndAtLongMaxValue() {
         assertThat(templates
                         .text("{{ range(9223372036854775806, 9223372036854775807) | join(' ') }}", PLACE)
                         .render(variables()))

@@ -55,7 +55,7 @@ class MessagesTest {
     private static final List<String> ALLOWED = List.of(
             // constants for @Description
             "A command that must succeed",
-            "The address. The node",
+            "The archive's URL. The node",
             "The longest time to wait",
             // the syntax of other programs, and of templates
             "\\ No newline",
@@ -107,7 +107,7 @@ class MessagesTest {
     }
 
     @Test
-    void everyKeyAndEveryTextIsWrittenOnce() throws IOException {
+    void messageKeysAndTextsAreUnique() throws IOException {
         List<String[]> entries = new ArrayList<>();
         for (String file : FILES) {
             Files.readAllLines(Path.of("..", file)).stream()

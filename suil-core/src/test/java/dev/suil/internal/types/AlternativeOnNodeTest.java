@@ -25,7 +25,7 @@ class AlternativeOnNodeTest {
     Path folder;
 
     @OnEveryNode
-    void selectionStaysUntilItIsChanged(LocalNode any) throws IOException {
+    void selectionPersistsUntilChanged(LocalNode any) throws IOException {
         LocalNode node = withOwnAlternatives(any);
         AlternativeType one = new AlternativeType("x", Optional.of(folder + "/one"));
         AlternativeType auto = new AlternativeType("x", Optional.empty());

@@ -27,7 +27,7 @@ class CertificateOnNodeTest {
     Path folder;
 
     @OnEveryNode
-    void certificateIsMadeOnceAndRenewedWhenItNoLongerFits(LocalNode any) throws IOException {
+    void certificateIsCreatedOnceAndRenewedWhenItNoLongerMatches(LocalNode any) throws IOException {
         LocalNode node = withOpenssl(any);
         List<String> names = List.of("a.example.com", "2001:db8:0:0:0:0:0:1");
 
@@ -73,7 +73,7 @@ class CertificateOnNodeTest {
     }
 
     @OnEveryNode
-    void onlyTheCertificateOfAFileIsRead(LocalNode any) throws IOException {
+    void readsOnlyTheCertificateFromACombinedPemFile(LocalNode any) throws IOException {
         LocalNode node = withOpenssl(any);
         node.apply(certificate(List.of("a"), 30, "0600"));
         Files.writeString(
@@ -91,7 +91,7 @@ class CertificateOnNodeTest {
     }
 
     @OnEveryNode
-    void checkFailsWithTheDate(LocalNode any) throws IOException {
+    void failedCheckShowsTheExpiryDate(LocalNode any) throws IOException {
         LocalNode node = withOpenssl(any);
         node.apply(certificate(List.of("a"), 30, "0600"));
         assertThat(node.apply(new CertificateCheck(folder + "/a.pem", 50))).isEqualTo(Plan.nothing());

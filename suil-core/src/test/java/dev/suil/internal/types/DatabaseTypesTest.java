@@ -34,7 +34,7 @@ class DatabaseTypesTest {
     private static final String NATIVE = "*D027AD51A51AEC3438576BE6B74D8DAEF904D8F1";
 
     @Test
-    void passwordThatTheServerHasIsRecognised() {
+    void existingPasswordIsRecognised() {
         Resource role = declare("postgresql_user", "shop", Map.of("password", PASSWORD));
         Entry is = entry(Map.of("digest", digest(SCRAM), "salt", "4096:6qh4TR7FwEZFXnTZH46Yfw==", "seed", "1"));
         assertThat(plan(role, is)).isEqualTo(Plan.nothing());
@@ -123,7 +123,7 @@ class DatabaseTypesTest {
     }
 
     @Test
-    void listsOfARoleAreComplete() {
+    void undeclaredRoleAttributesAndMembershipsAreRemoved() {
         Resource role = declare(
                 "postgresql_user", "shop", Map.of("attributes", List.of("login", "createdb"), "member_of", "readers"));
         Entry is = entry(Map.of("attributes", "superuser", "member_of", "writers"));
@@ -146,7 +146,7 @@ class DatabaseTypesTest {
     }
 
     @Test
-    void roleThatOwnsTablesIsRemovedOnlyAfterADatabase() {
+    void removingATableOwnerRequiresAnEarlierDatabaseChange() {
         Resource role = declare("postgresql_user", "shop", Map.of("absent", "true"));
         Facts facts = facts(role, entry(Map.of("owner in", "wiki")));
         Set<Fact<?, ?>> otherRole = declare("postgresql_user", "ann", Map.of()).reads();
@@ -173,7 +173,7 @@ class DatabaseTypesTest {
     }
 
     @Test
-    void encodingOfADatabaseCannotBeChanged() {
+    void databaseEncodingCannotBeChanged() {
         Entry is = entry(Map.of("encoding", "UTF8", "locale", "de_DE.utf8"));
         Map<String, Object> same = Map.of("encoding", "utf-8", "locale", "de_DE.UTF-8");
         assertThat(plan(declare("postgresql_database", "shop", same), is)).isEqualTo(Plan.nothing());
@@ -183,7 +183,7 @@ class DatabaseTypesTest {
     }
 
     @Test
-    void serverThatAPackageWillInstallIsNotKnownYet() {
+    void serverStateIsUnknownUntilItsPackageIsInstalled() {
         Resource old = declare("mariadb_user", "old", Map.of("absent", "true"));
         Facts facts = facts(old, Entry.MISSING);
         assertThat(old.plan(facts, false)).isEqualTo(Plan.nothing());

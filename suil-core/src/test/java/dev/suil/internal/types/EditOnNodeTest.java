@@ -151,7 +151,7 @@ class EditOnNodeTest {
     }
 
     @Test
-    void changeThatEveryApplyWouldRepeatIsRefused() {
+    void nonIdempotentEditIsRefused() {
         EditedFile edited = new EditedFile("/etc/x", false, null, false);
         for (FileEdit edit : List.of(
                 new ReplaceEdit("  ", " ", null, null),

@@ -85,7 +85,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void archiveIsUnpackedOnceAndAgainWhenItChanges(LocalNode node) throws IOException {
+    void unpacksArchiveAgainOnlyWhenItChanges(LocalNode node) throws IOException {
         Files.createDirectories(folder.resolve("x-1/bin"));
         Files.writeString(folder.resolve("x-1/bin/tool"), "one");
         shell(node, "tar -cf - x-1 | gzip > one.tar.gz");
@@ -139,7 +139,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void onlyTheChosenFilesOfAZipAreUnpackedForTheirOwner(LocalNode node) throws IOException {
+    void unpacksOnlySelectedZipEntriesAndSetsOwner(LocalNode node) throws IOException {
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("x.zip")))) {
             for (String name : List.of("x-1/bin/tool", "x-1/bin/other", "x-1/doc/a b/page", "x-1/LICENSE", "top")) {
                 zip.putNextEntry(new ZipEntry(name));
@@ -182,7 +182,7 @@ class FetchedOnNodeTest {
     }
 
     @Test
-    void filesUnderAChangedArchiveOrTreeAreUnknown() {
+    void fileStateIsUnknownUnderAChangedArchiveOrCheckout() {
         FileResource file = FileResource.of("/srv/x/conf", Bytes.of("mine"), Attributes.ANY);
         for (Resource brings : List.of(
                 archive("/srv/x", "https://x/y.tar", Bytes.of(""), "tar", 0),
@@ -216,7 +216,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void treeFollowsItsVersion(LocalNode node) throws IOException {
+    void checksOutRequestedVersion(LocalNode node) throws IOException {
         assumeFalse(node.name().equals("busybox"), "BusyBox has no Git");
         shell(node, """
                 export GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@b GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a@b HOME=$PWD
@@ -251,7 +251,7 @@ class FetchedOnNodeTest {
      * The first commit is requested last. It is not in the shallow clone, so the rest of the history must be fetched.
      */
     @OnEveryNode
-    void shallowTreeFollowsItsVersionToo(LocalNode node) {
+    void shallowCloneChecksOutRequestedVersion(LocalNode node) {
         assumeFalse(node.name().equals("busybox"), "BusyBox has no Git");
         shell(node, ORIGIN + "echo three > f; git commit -q -a -m three; git tag v3; git branch next\n");
         String first = shell(node, "git -C origin rev-parse main~2");
@@ -281,7 +281,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void submodulesCanBeLeftOut(LocalNode node) {
+    void submodulesCanBeSkipped(LocalNode node) {
         assumeFalse(node.name().equals("busybox"), "BusyBox has no Git");
         shell(node, ORIGIN + """
                 printf '[submodule "sub"]\n\tpath = sub\n\turl = file:///no/such/origin\n' >.gitmodules
@@ -301,8 +301,8 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void branchIsNotConfusedWithAnotherThatHasTheSameSuffix(LocalNode node) {
-        assumeFalse(node.name().equals("busybox"), "there is no git among its tools");
+    void distinguishesBranchesWithTheSameSuffix(LocalNode node) {
+        assumeFalse(node.name().equals("busybox"), "BusyBox has no Git");
         shell(node, ORIGIN + "git branch zeta/main v1\n");
         String url = "file://" + folder + "/origin";
         applyAndCheck(node, new GitResource(path("t"), url, "main", true, false));
@@ -313,7 +313,7 @@ class FetchedOnNodeTest {
 
     @OnEveryNode
     void forceOverwritesManualChangesExceptInDeclaredFiles(LocalNode node) throws IOException {
-        assumeFalse(node.name().equals("busybox"), "there is no git among its tools");
+        assumeFalse(node.name().equals("busybox"), "BusyBox has no Git");
         shell(node, ORIGIN);
         GitResource forced = new GitResource(path("t"), "file://" + folder + "/origin", "main", false, true);
         applyAndCheck(node, forced);
@@ -396,7 +396,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void waitSucceedsWhenItsConditionIsMetOrTimesOut(LocalNode node) throws IOException {
+    void waitSucceedsWhenConditionIsMetAndFailsOnTimeout(LocalNode node) throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Resource port = wait(Integer.toString(socket.getLocalPort()));
             assertThat(port.plan(node.read(port), false)).isEqualTo(Plan.nothing());
@@ -431,7 +431,7 @@ class FetchedOnNodeTest {
 
     /** Declares only the kernel's current values or values that it rejects, so nothing changes on this machine. */
     @OnEveryNode
-    void settingsOfAFileAreWrittenTogetherIfTheKernelAcceptsThem(LocalNode node) throws IOException {
+    void settingsInOneFileAreWrittenTogetherIfTheKernelAcceptsThem(LocalNode node) throws IOException {
         Path file = folder.resolve("conf/x.conf");
         Files.createDirectories(folder.resolve("conf"));
         Files.writeString(file, "# ours\n-kernel.ostype=x\nvm.dirty_ratio = 5");
@@ -469,7 +469,7 @@ class FetchedOnNodeTest {
     }
 
     @OnEveryNode
-    void factsOfOtherTypesAreReadWithoutErrors(LocalNode node) {
+    void readsFactsForOtherResourceTypes(LocalNode node) {
         node.read(
                 new HostnameResource("x"),
                 new TimezoneResource("Europe/Berlin"),

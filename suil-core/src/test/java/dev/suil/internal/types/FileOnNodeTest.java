@@ -71,7 +71,7 @@ class FileOnNodeTest {
 
     /** An apply with nothing to do reads hundreds of files. One process per file would dominate its cost. */
     @Test
-    void aFileWithTheExpectedContentIsNotMeasured() throws IOException {
+    void sizeCheckIsSkippedWhenContentMatches() throws IOException {
         Path file = Files.writeString(folder.resolve("abc"), "abc");
         String sum = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
         String script = FilesSource.INSTANCE.script(List.of(FileKey.content(file.toString(), sum)));
@@ -144,7 +144,7 @@ class FileOnNodeTest {
     }
 
     @OnEveryNode
-    void attributesThatAreNotGivenSurviveARewrite(LocalNode node) throws IOException {
+    void rewritePreservesUndeclaredAttributes(LocalNode node) throws IOException {
         Path file = Files.writeString(folder.resolve("kept"), "old");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx--x---"));
         if (isRoot()) {
@@ -161,7 +161,7 @@ class FileOnNodeTest {
     }
 
     @OnEveryNode
-    void ownersByNumberAreSetAndKept(LocalNode node) throws IOException {
+    void numericOwnersAreSetAndPreserved(LocalNode node) throws IOException {
         assumeTrue(isRoot(), "only root gives files away");
         FileResource file = FileResource.of(path("given"), Bytes.of("x"), new Attributes("4242", "4343", "4755"));
         node.apply(file);
@@ -239,7 +239,7 @@ class FileOnNodeTest {
     }
 
     @OnEveryNode
-    void missingFolderIsNamed(LocalNode node) throws IOException {
+    void missingFolderIsReported(LocalNode node) throws IOException {
         FileResource file = FileResource.of(path("missing/file"), Bytes.of("x"), PLAIN);
         LocalNode.Output output =
                 node.run(file.plan(node.read(file), false).operations().get(0));
@@ -288,7 +288,7 @@ class FileOnNodeTest {
     }
 
     @OnEveryNode
-    void contentForDiffsIsLimitedInTotalAndContentToEditIsNot(LocalNode node) throws IOException {
+    void totalReadLimitAppliesToDiffsButNotToEdits(LocalNode node) throws IOException {
         String wanted = "0".repeat(64);
         Set<Fact<FileKey, FileState>> facts = new LinkedHashSet<>();
         for (int i = 0; i < 45; i++) {

@@ -370,7 +370,7 @@ class HostileUserTest {
     }
 
     @Test
-    void everyTypeIsAttackedOrTouchesNoFiles() {
+    void everyTypeThatTouchesFilesHasAnAttackTest() {
         Set<String> attacked = works().map(Work::type).collect(Collectors.toSet());
         assertThat(TypeRecord.installed().stream().map(TypeRecord::name))
                 .allSatisfy(type -> assertThat(attacked.contains(type) != NO_FILES.containsKey(type))
@@ -403,7 +403,7 @@ class HostileUserTest {
 
     @ParameterizedTest
     @MethodSource("works")
-    void rootActsInNoOtherFolder(Work work) throws IOException {
+    void userCannotRedirectRootToAnotherFolder(Work work) throws IOException {
         prepare(work, "home");
         String before = state();
         int commands = attacked(work, 0);
@@ -427,7 +427,7 @@ class HostileUserTest {
      */
     @ParameterizedTest
     @MethodSource("works")
-    void rootActsInNoOtherFolderInARace(Work work) throws Exception {
+    void raceCannotRedirectRootToAnotherFolder(Work work) throws Exception {
         int triesOfType = Integer.getInteger("suil.tries", 0);
         assumeTrue(triesOfType > 0, "runs with -Dsuil.tries=200");
         long works = works().filter(other -> other.type().equals(work.type())).count();

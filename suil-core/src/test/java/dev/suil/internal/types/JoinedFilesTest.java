@@ -70,7 +70,7 @@ class JoinedFilesTest {
     }
 
     @OnEveryNode
-    void directoryCreatedAfterPlanningStaysAndNoTemporaryFileRemains(LocalNode node) throws IOException {
+    void directoryCreatedAfterPlanningIsKeptAndTempFilesAreRemoved(LocalNode node) throws IOException {
         List<Operation> operations = joined(node, List.of(file("a", "1", "0644"), file("b", "2", "0644")));
         Files.createDirectory(folder.resolve("b"));
 
@@ -142,7 +142,7 @@ class JoinedFilesTest {
     }
 
     @OnEveryNode
-    void existingFilesKeepUndeclaredAttributesAndOthersAreNew(LocalNode node) throws IOException {
+    void existingFilesKeepUndeclaredAttributesAndNewFilesGetDefaults(LocalNode node) throws IOException {
         Path there = Files.writeString(folder.resolve("there"), "old");
         Files.setPosixFilePermissions(there, PosixFilePermissions.fromString("rw-r-x--x"));
         Path asked = Files.writeString(folder.resolve("asked"), "old");

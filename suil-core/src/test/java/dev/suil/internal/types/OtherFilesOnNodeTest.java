@@ -42,7 +42,7 @@ class OtherFilesOnNodeTest {
     }
 
     @OnEveryNode
-    void copyIsMadeAgainWhenItsSourceChanges(LocalNode node) throws IOException {
+    void fileIsCopiedAgainWhenItsSourceChanges(LocalNode node) throws IOException {
         Path source = Files.writeString(folder.resolve("source"), "one");
         Files.createSymbolicLink(folder.resolve("link"), Path.of("source"));
         Resource copy = FileResource.fetched(path("copy"), "file://" + path("link"), "", PRIVATE);
@@ -117,7 +117,7 @@ class OtherFilesOnNodeTest {
     }
 
     @OnEveryNode
-    void linkStaysAndItsTargetIsWritten(LocalNode node) throws IOException {
+    void linkIsPreservedAndItsTargetIsWritten(LocalNode node) throws IOException {
         Files.createDirectory(folder.resolve("deep"));
         int number = 0;
         for (String name : FileOnNodeTest.HOSTILE) {

@@ -44,7 +44,7 @@ class PackageBringsFilesTest {
     }
 
     @Test
-    void aServiceThatShouldBeOffIsStoppedAndDisabledAfterAPackageThatMayStartIt() {
+    void unwantedServiceIsStoppedAndDisabledAfterPackageInstall() {
         SystemdServiceResource off = new SystemdServiceResource("nginx", false, false, null);
         Facts before = facts(false);
         assertThat(off.plan(before, false).operations()).isEmpty();
@@ -66,7 +66,7 @@ class PackageBringsFilesTest {
     }
 
     @Test
-    void aPackageThatIsHeldIsNeitherReplacedNorRemoved() {
+    void heldPackageIsNeitherReplacedNorRemoved() {
         PackageStatus held = new PackageStatus(true, "1.22", null, null, true);
         Map<Fact<?, ?>, Object> known = Map.of(
                 AptPackages.of("nginx", false),

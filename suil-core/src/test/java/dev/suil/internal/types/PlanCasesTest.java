@@ -783,7 +783,7 @@ class PlanCasesTest {
     }
 
     @Test
-    void anUnknownNewestVersionWouldFailWithItsCause() {
+    void unknownLatestVersionPredictsAFailureWithItsCause() {
         Resource newest = packages("curl", Map.of("latest", "true", "default_release", "sid"));
 
         assertThat(missing(newest, PackageStatus.NEWEST, true))
@@ -815,7 +815,7 @@ class PlanCasesTest {
     }
 
     @Test
-    void anUpgradeAndAPackageInTheSameRunShareTheWork() {
+    void upgradeAndPackageInOneRunDoNotDuplicateWork() {
         Facts before =
                 Facts.of(upgrades(new PackageUpgrades(Map.of("curl", new PackageUpgrades.Step("7.0", "7.1")), true)));
         Resource upgrade = new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, true);
@@ -836,7 +836,7 @@ class PlanCasesTest {
     }
 
     @Test
-    void aMaskedUnitIsNeitherStartedNorEnabledUnlessItIsToBeUnmasked() {
+    void maskedUnitMustBeUnmaskedBeforeStartingOrEnabling() {
         Facts masked = Facts.of(Map.of(SystemdUnits.of("x.service"), MASKED));
         for (SystemdServiceResource service : List.of(
                 new SystemdServiceResource("x", true, null, null), new SystemdServiceResource("x", null, true, null))) {

@@ -57,7 +57,7 @@ class PlanLawsTest {
     }
 
     @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
-    void planHasOperationsExactlyIfItHasDifferences(@ForAll("cases") States.Case any) {
+    void planHasOperationsIfAndOnlyIfItHasDifferences(@ForAll("cases") States.Case any) {
         Plan plan = any.resource().plan(any.facts(), false);
         assertThat(plan.operations().isEmpty()).isEqualTo(plan.changes().isEmpty());
         if (plan.operations().isEmpty()) {
@@ -66,7 +66,7 @@ class PlanLawsTest {
     }
 
     @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
-    void forceAddsOperationsAndNoDifference(@ForAll("cases") States.Case any) {
+    void forceAddsOperationsButNoDifferences(@ForAll("cases") States.Case any) {
         Facts facts = any.facts().has(DpkgInterrupted.FACT)
                 ? any.facts().with(Map.of(DpkgInterrupted.FACT, false))
                 : any.facts();
@@ -99,7 +99,7 @@ class PlanLawsTest {
     }
 
     @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
-    void contentAndPasswordsAreInNoScriptAndNoSummary(@ForAll("cases") States.Case any) {
+    void scriptsAndSummariesOmitContentAndPasswords(@ForAll("cases") States.Case any) {
         for (Operation operation : any.resource().plan(any.facts(), true).operations()) {
             assertThat(operation.script() + operation.summary()).doesNotContain("s3cret");
         }

@@ -41,7 +41,7 @@ class ReferenceTest {
 
     @ParameterizedTest
     @MethodSource("types")
-    void sectionOfATypeHasItsDescriptionAndItsFields(TypeRecord type) throws IOException {
+    void typeSectionHasADescriptionAndFields(TypeRecord type) throws IOException {
         if (System.getProperty("suil.reference", "").equals("write")) {
             write(type);
         }
@@ -58,7 +58,7 @@ class ReferenceTest {
 
     @ParameterizedTest
     @MethodSource("types")
-    void examplesOfATypeDeclareResources(TypeRecord type) throws IOException {
+    void typeExamplesDeclareResources(TypeRecord type) throws IOException {
         Matcher examples = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL).matcher(section(type));
         int found = 0;
         while (examples.find()) {
@@ -72,7 +72,7 @@ class ReferenceTest {
     }
 
     @Test
-    void everyTypeHasASectionAndEverySectionAType() throws IOException {
+    void typesAndSectionsMatchOneToOne() throws IOException {
         List<String> sections = Pattern.compile("(?m)^## (.*)$")
                 .matcher(page())
                 .results()

@@ -57,7 +57,7 @@ class RepositoryTypeTest {
     }
 
     @Test
-    void rpmRepositoryWithoutAKeyUsesTheKeysOfTheNode() {
+    void rpmRepositoryWithoutAKeyUsesInstalledKeys() {
         assertThat(text(declare("redhat", Map.of("uris", "https://x/y")).sources()))
                 .contains("gpgcheck=1\n");
 
@@ -102,7 +102,7 @@ class RepositoryTypeTest {
 
     /** The path of the new file replaces every {@code %s}. */
     @Test
-    void theScriptThatTriesSourcesUsesThemOnce() {
+    void trySourcesScriptHasExactlyOnePlaceholder() {
         assertThat(AptScripts.TRY_SOURCES.split("%s", -1)).hasSize(2);
     }
 
@@ -132,7 +132,7 @@ class RepositoryTypeTest {
     }
 
     @Test
-    void aFamilyWithoutRepositoriesIsNamed() {
+    void familyWithoutRepositorySupportIsReported() {
         assertThatExceptionOfType(BadResource.class)
                 .isThrownBy(() -> declare("alpine", Map.of("uris", "https://x/y")))
                 .withMessageContaining("family alpine");

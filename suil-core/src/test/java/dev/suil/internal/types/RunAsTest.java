@@ -19,7 +19,7 @@ class RunAsTest {
     private static final Command THERE = new Command(List.of("psql -c 'SELECT 1'"), true);
 
     @Test
-    void commandChecksRunAsTheUserOfTheCommand() {
+    void checksRunAsTheSameUserAsTheCommand() {
         CommandResource command = new CommandResource(
                 "role", new Command(List.of("createuser", "ann"), false), "/x", THERE, null, null, null, null);
         RunAs resource = new RunAs(command, "postgres");

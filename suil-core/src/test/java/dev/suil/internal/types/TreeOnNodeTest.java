@@ -74,7 +74,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void modeOfADirectoryIsCorrected(LocalNode node) throws IOException {
+    void directoryModeIsCorrected(LocalNode node) throws IOException {
         Path there = Files.createDirectory(folder.resolve("there"));
         Files.setPosixFilePermissions(there, PosixFilePermissions.fromString("rwxrwxrwx"));
         Files.createFile(there.resolve("inside"));
@@ -349,7 +349,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void commandThatWasDoneMeanwhileOrIsForcedDoesNotRunTwice(LocalNode node) throws IOException {
+    void completedCommandDoesNotRunAgainEvenIfForced(LocalNode node) throws IOException {
         Command command = new Command(List.of("echo again >> runs; touch made"), true);
         Command done = new Command(List.of("test", "-e", path("made")), false);
         Command open = new Command(List.of("test", "!", "-e", path("made")), false);
@@ -412,7 +412,7 @@ class TreeOnNodeTest {
     }
 
     @OnEveryNode
-    void aCheckRunsAsItsUserAndAsRootIfThereIsNoSuchUser(LocalNode node) {
+    void checkRunsAsItsUserOrAsRootIfTheUserIsMissing(LocalNode node) {
         assumeTrue(isRoot(), "only root runs commands as others");
         assumeFalse(node.name().equals("busybox"), "the BusyBox of Debian has no su");
         for (Map.Entry<String, String> run :

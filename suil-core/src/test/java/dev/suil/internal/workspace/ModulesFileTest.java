@@ -29,7 +29,7 @@ class ModulesFileTest {
     }
 
     @Test
-    void withoutTheFileNothingIsReported() {
+    void missingFileIsNotAnError() {
         ModulesFile file = ModulesFile.read(folder);
 
         assertThat(file.present()).isFalse();
@@ -38,7 +38,7 @@ class ModulesFileTest {
     }
 
     @Test
-    void modulesAreFoldersOrRepositoriesInTheirOrder() {
+    void folderAndRepositoryModulesAreReadInOrder() {
         ModulesFile file = read("""
                 modules:
                   web: {}
@@ -88,7 +88,7 @@ class ModulesFileTest {
                         "ssh://x@-oProxyCommand=id/a",
                 "a@b::c"
             })
-    void everyOtherAddressIsReportedAtItsLocation(String url) {
+    void unsupportedUrlIsReportedAtItsLocation(String url) {
         assertThat(read("modules:\n  a:\n    git: '" + url + "'\n    version: v1\n")
                         .problems())
                 .extracting(Problem::code, p -> String.valueOf(p.place()))
@@ -106,7 +106,7 @@ class ModulesFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"../x", "/x", "a/../b", "-x", ".", "a//b", "a/"})
-    void aPathOutOfTheRepositoryIsReportedAtItsLocation(String path) {
+    void pathOutsideTheRepositoryIsReportedAtItsLocation(String path) {
         assertThat(read("modules:\n  a: {git: https://example.com/a, version: v1, path: " + path + "}\n")
                         .problems())
                 .extracting(Problem::code, p -> String.valueOf(p.path()))
@@ -140,7 +140,7 @@ class ModulesFileTest {
     }
 
     @Test
-    void pinThatDiffersFromTheVersionCommitIsAProblem() {
+    void pinThatDiffersFromTheVersionCommitIsReported() {
         String other = "%040d".formatted(2);
         assertThat(read("modules:\n  a:\n    git: https://example.com/a\n    version: " + "%040d".formatted(1)
                                 + "\n    commit: " + other + "\n")

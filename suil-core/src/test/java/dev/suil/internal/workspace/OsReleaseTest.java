@@ -28,7 +28,7 @@ class OsReleaseTest {
     }
 
     @Test
-    void lineEndsAndByteOrderMarkMakeNoDifference() {
+    void lineEndingsAndByteOrderMarkAreIgnored() {
         assertThat(OsRelease.facts("\uFEFF" + DEBIAN.replace("\n", "\r\n"), null))
                 .isEqualTo(OsRelease.facts(DEBIAN, null));
     }
@@ -80,7 +80,7 @@ class OsReleaseTest {
 
     @ParameterizedTest
     @CsvSource({"1.10,x,1.10", ",sid,sid", ",,rolling"})
-    void releaseIsTheVersionOrElseTheCodename(String version, String codename, String release) {
+    void releaseFallsBackFromVersionToCodename(String version, String codename, String release) {
         String text = "ID=debian\nVERSION_ID=" + (version == null ? "" : version) + "\nVERSION_CODENAME="
                 + (codename == null ? "\"\"" : codename);
         assertThat(OsRelease.facts(text, null).release()).isEqualTo(release);
@@ -88,7 +88,7 @@ class OsReleaseTest {
 
     @ParameterizedTest
     @CsvSource({"ID=../../etc", "VERSION_ID='12 '';x'", "VERSION_CODENAME=-x", "ID=a/b"})
-    void valueThatMustNotBecomePartOfAPathIsRefused(String line) {
+    void valueThatIsUnsafeInAPathIsRefused(String line) {
         assertThatThrownBy(() -> OsRelease.facts(line, null))
                 .isInstanceOf(SuilException.class)
                 .hasMessageContaining("os.bad-value");

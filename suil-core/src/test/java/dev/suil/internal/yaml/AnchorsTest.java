@@ -13,7 +13,7 @@ class AnchorsTest {
     private static final String BASE = "base: &b {x: 1, y: 2, l: [1]}\nother: &o {x: 9, z: 9}\n";
 
     @Test
-    void anAliasStandsForTheLastAnchorOfItsName() {
+    void aliasRefersToTheLatestAnchorWithThatName() {
         assertThat(Reads.data("a: &x 1\nb: *x\nc: &x 2\nd: *x\n")).hasToString("{a: 1, b: 1, c: 2, d: 2}");
     }
 
@@ -25,13 +25,13 @@ class AnchorsTest {
     }
 
     @Test
-    void inAListOfMergedMappingsTheEarlierWins() {
+    void earlierMappingWinsInAMergeList() {
         assertThat(Reads.at(BASE + "one: {<<: [*o, *b]}\n", "one")).hasToString("{x: 9, z: 9, y: 2, l: [1]}");
         assertThat(Reads.at(BASE + "one: {<<: [{x: 0}, *b]}\n", "one")).hasToString("{x: 0, y: 2, l: [1]}");
     }
 
     @Test
-    void mergeKeysOfAMergedMappingAreApplied() {
+    void nestedMergeKeysAreApplied() {
         assertThat(Reads.at(BASE + "one: &n {<<: *b, n: 1}\ntwo: {<<: *n, x: 5}\n", "two"))
                 .hasToString("{x: 5, y: 2, l: [1], n: 1}");
     }
@@ -81,7 +81,7 @@ class AnchorsTest {
     }
 
     @Test
-    void aColonThatBelongsToAnAliasIsReported() {
+    void colonInAnAliasNameIsReported() {
         assertThat(Reads.onlyProblem("a: &x name\nb:\n  *x: 1\n").hint()).contains("space before the ':'");
     }
 }

@@ -123,7 +123,7 @@ class BlockReaderTest {
             """;
 
     @Test
-    void theBlockStyleOfMostFilesIsRead() {
+    void readsCommonBlockStyle() {
         Value root = read(EVERYTHING);
         assertThat(root).isNotNull();
         assertThat(described(root)).isEqualTo(described(byLibrary(EVERYTHING).root()));
@@ -171,7 +171,7 @@ class BlockReaderTest {
 
     @Tag("slow")
     @Property(tries = 5000)
-    void anythingIsReadAsTheLibraryReadsIt(@ForAll("texts") String text) {
+    void matchesTheLibraryOnAnyInput(@ForAll("texts") String text) {
         @Nullable Value root = read(text);
         if (root != null) {
             ReadFile expected = byLibrary(text);
@@ -181,7 +181,7 @@ class BlockReaderTest {
     }
 
     @Test
-    void filesOfRealFleetsAreReadAsTheLibraryReadsThem() throws IOException {
+    void matchesTheLibraryOnRealFleetFiles() throws IOException {
         Path files = Corpora.folder("yaml-trees").resolve("files");
         int simple = 0;
         try (Stream<Path> all = Files.walk(files).filter(Files::isRegularFile)) {

@@ -66,14 +66,14 @@ class LimitsTest {
     }
 
     @Test
-    void aliasesOfAValidFileAreNotABomb() {
+    void ordinaryAliasesAreNotMistakenForABomb() {
         String text =
                 "base: &b {a: [1, 2, 3], t: text}\nl:\n" + "- *b\n".repeat(20_000) + "- {<<: *b}\n".repeat(20_000);
         assertThat(Reads.layer(text).problems()).isEmpty();
     }
 
     @Test
-    void aFileOfSixteenMebibytesIsReadAndALargerOneIsNot() {
+    void fileSizeIsLimitedToSixteenMebibytes() {
         byte[] bytes = new byte[16 * MIB];
         Arrays.fill(bytes, (byte) '\n');
         bytes[0] = 'a';
@@ -87,14 +87,14 @@ class LimitsTest {
     }
 
     @Test
-    void aLineOfFourMebibytesIsReadAndALongerOneIsNot() {
+    void lineLengthIsLimitedToFourMebibytes() {
         String line = "a: " + "x".repeat(4 * MIB - 3);
         assertThat(Reads.layer(line + "\r\nb: c").problems()).isEmpty();
         assertThat(Reads.problems("b: c\r\n" + line + "x\n")).containsExactly("yaml.limit 2:1");
     }
 
     @Test
-    void halfAMillionValuesAreReadAndMoreAreNot() {
+    void valueCountIsLimitedToHalfAMillion() {
         assertThat(Reads.layer("a: [" + "bb,".repeat(524_286) + "]").problems()).isEmpty();
         assertThat(Reads.problems("a: [" + "bb,".repeat(524_287) + "]")).containsExactly("yaml.limit 1:1572863 a");
     }

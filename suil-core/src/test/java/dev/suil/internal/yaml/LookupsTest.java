@@ -59,7 +59,7 @@ class LookupsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"no", "Off", "FALSE", "'false'"})
-    void fieldOneAcceptsAnyBooleanSpelling(String word) {
+    void fieldNamedOneAcceptsAnyBooleanSpelling(String word) {
         assertThat(marker("field: x\none: " + word + "\n").one()).isFalse();
     }
 
@@ -107,7 +107,7 @@ class LookupsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a: !LOOKUP x.y", "a: !LOOKUP [x]", "a: !LOOKUP"})
-    void aLookupIsAMapping(String text) {
+    void lookupMustBeAMapping(String text) {
         assertThat(Reads.problems(text)).containsExactly("lookup.bad-key 1:4 a");
     }
 

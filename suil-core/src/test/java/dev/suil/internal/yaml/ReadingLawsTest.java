@@ -82,14 +82,14 @@ class ReadingLawsTest {
     }
 
     @Property(tries = 5000)
-    void anyPiecesOfYamlAreReadOrRefusedWithALocation(@ForAll("pieces") String text) {
+    void randomYamlFragmentsAreReadOrRefusedWithALocation(@ForAll("pieces") String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         check(YamlReader.readLayer(bytes, "f"), new String(bytes, StandardCharsets.UTF_8));
         check(YamlReader.readValue(text, "f"), text);
     }
 
     @Property(tries = 3000)
-    void ifAValidFileIsBrokenItIsReadOrRefusedWithALocation(
+    void corruptedFileIsReadOrRefusedWithALocation(
             @ForAll("data") Data data, @ForAll("pieces") String piece, @ForAll int where) {
         String text = data.text();
         int at = Math.floorMod(where, text.length() + 1);
@@ -113,7 +113,7 @@ class ReadingLawsTest {
     }
 
     @Property
-    void lineEndsAndTheByteOrderMarkMakeNoDifference(@ForAll("data") Data data) {
+    void lineEndingsAndByteOrderMarkDoNotAffectTheResult(@ForAll("data") Data data) {
         ReadFile plain = YamlReader.readValue(data.text(), "f");
         ReadFile other = YamlReader.readValue("\uFEFF" + data.text().replace("\n", "\r\n"), "f");
         assertThat(other.root()).isEqualTo(plain.root());

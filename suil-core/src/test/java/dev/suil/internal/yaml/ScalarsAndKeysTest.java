@@ -92,7 +92,7 @@ class ScalarsAndKeysTest {
     }
 
     @Test
-    void duplicateKeyIsRefusedAndNamesTheFirst() {
+    void duplicateKeyErrorPointsToTheFirstOccurrence() {
         var problem = Reads.onlyProblem("app:\n  1: a\n  b: 2\n  \"1\": c\n");
         assertThat(Reads.problems("app:\n  1: a\n  b: 2\n  \"1\": c\n"))
                 .containsExactly("yaml.duplicate-key 4:3 app.1");
@@ -130,7 +130,7 @@ class ScalarsAndKeysTest {
     }
 
     @Test
-    void byteOrderMarkAndLineEndsMakeNoDifference() {
+    void byteOrderMarkAndLineEndingsAreIgnored() {
         String text = "a: 1\nb:\n  - |\n    x\n    y\n  - 'p\n\n    q'\n";
         Written plain = Reads.data(text);
         assertThat(Reads.data("\uFEFF" + text)).isEqualTo(plain);
@@ -148,7 +148,7 @@ class ScalarsAndKeysTest {
     }
 
     @Test
-    void aTopLevelThatIsNotAMappingIsRefusedWhereItStarts() {
+    void nonMappingTopLevelIsReportedAtItsStart() {
         assertThat(Reads.problems("# c\n- a\n")).containsExactly("yaml.top-level 2:1");
         assertThat(Reads.problems("text")).containsExactly("yaml.top-level 1:1");
         assertThat(Reads.problems("!replace {a: 1}")).containsExactly("yaml.top-level 1:1");

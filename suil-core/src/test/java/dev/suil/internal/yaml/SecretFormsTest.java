@@ -35,7 +35,7 @@ class SecretFormsTest {
                 "a: S\nb: 'S'",
                 "\"\uD83D\uDE00\": 1\na: S"
             })
-    void aSecretMayAppearWhereverAValueMay(String text) {
+    void secretIsAllowedInAnyValuePosition(String text) {
         assertThat(Reads.at(text.replace("S", SECRET), "a")).isEqualTo(Secret.of(AGE, Origin.file("")));
     }
 
@@ -93,18 +93,18 @@ class SecretFormsTest {
     }
 
     @Test
-    void aSecretThatIsNotClosedIsReportedWhereItStarts() {
+    void unclosedSecretIsReportedAtItsStart() {
         assertThat(Reads.problems("a: 1\nb: !ENC[abc\nc: 2\n")).containsExactly("secret.malformed 2:4");
     }
 
     @Test
-    void aSyntaxErrorAfterASecretIsStillTheOneReported() {
+    void secretDoesNotHideALaterSyntaxError() {
         assertThat(Reads.problems("# S\na: [S, @]\n".replace("S", SECRET)))
                 .containsExactly("yaml.syntax 2:" + (7 + SECRET.length()));
     }
 
     @Test
-    void secretsAreReadInFilesThatAreNotMergedAndInSingleValues() {
+    void secretsAreReadInUnmergedFilesAndSingleValues() {
         assertThat(YamlReader.readPlain(("a: " + SECRET).getBytes(StandardCharsets.UTF_8), "f")
                         .problems())
                 .isEmpty();

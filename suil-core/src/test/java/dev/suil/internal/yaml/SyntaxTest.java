@@ -53,7 +53,7 @@ class SyntaxTest {
     }
 
     @Test
-    void aSpecialSpaceWhereAnOrdinaryOneWasMeantIsReported() {
+    void accidentalUnicodeSpaceIsReported() {
         assertThat(Reads.problems("a:\n\u00A0\u00A0b: 1\n")).containsExactly("yaml.syntax 2:1");
         assertThat(Reads.problems("a: x\u00A0\n")).containsExactly("yaml.syntax 1:4 a");
         assertThat(Reads.problems("a:\n  -\u00A0b\n")).containsExactly("yaml.syntax 2:3 a");
@@ -72,7 +72,7 @@ class SyntaxTest {
     }
 
     @Test
-    void theEndOfADocumentMayBeMarked() {
+    void documentEndMarkerIsAllowed() {
         assertThat(Reads.data("---\na: 1\n...\n# the end\n")).hasToString("{a: 1}");
     }
 
@@ -92,7 +92,7 @@ class SyntaxTest {
     }
 
     @Test
-    void aReplacementCharacterThatTheAuthorWroteIsText() {
+    void literalReplacementCharacterIsAccepted() {
         assertThat(Reads.data("a: \uFFFD")).hasToString("{a: \uFFFD}");
     }
 
@@ -106,7 +106,7 @@ class SyntaxTest {
     }
 
     @Test
-    void messagesAreHarmlessToATerminal() {
+    void messagesAreSafeToPrintOnATerminal() {
         assertThat(Reads.onlyProblem("a: !!int \"\\e[31m\\n\"").message()).doesNotContain("\u001B", "\n");
         assertThat(Reads.layer("\"\\e[31m\": 1\n\"\\e[31m\": 2")
                         .problems()

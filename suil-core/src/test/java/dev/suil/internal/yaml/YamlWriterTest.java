@@ -148,7 +148,7 @@ final class YamlWriterTest {
     }
 
     @Test
-    void aFragmentHasItsStringsOnOneLine() {
+    void fragmentEscapesNewlinesInStrings() {
         assertThat(YamlWriter.fragment("a\nb")).isEqualTo("\"a\\nb\"");
         assertThat(YamlWriter.fragment(List.of("a", "b"))).isEqualTo("- a\n- b");
     }

@@ -37,7 +37,7 @@ final class MergeLawsTest {
     }
 
     @Property
-    void anEmptyLayerChangesNothingWhereverItIs(
+    void emptyLayerHasNoEffectInAnyPosition(
             @ForAll("stack") List<String> texts, @ForAll @IntRange(max = 5) int position) {
         Stack stack = Stack.read(texts);
         List<Layer> more = new ArrayList<>(stack.layers());
@@ -135,7 +135,7 @@ final class MergeLawsTest {
     }
 
     @Property
-    void keysAreInTheOrderOfTheirFirstAppearanceSinceTheyWereLastDeleted(@ForAll("stack") List<String> texts) {
+    void keysKeepInsertionOrderAndDeletionResetsTheirPosition(@ForAll("stack") List<String> texts) {
         Stack stack = Stack.read(texts);
         assertThat(KeyOrder.of(stack.merged().data()))
                 .isEqualTo(KeyOrder.expected(

@@ -109,7 +109,7 @@ final class ApplyTest {
     }
 
     @Test
-    void aDryRunOfANewNodeKeepsItsOsAndWritesNothingElse() throws IOException {
+    void dryRunOnANewNodeCachesItsOsAndWritesNothingElse() throws IOException {
         List<String> before = files(root);
 
         apply(RunSettings.defaults().withDryRun(true));
@@ -120,7 +120,7 @@ final class ApplyTest {
     }
 
     @Test
-    void aConnectionLostInTheMiddleIsRecordedAndTheNextApplyConverges() {
+    void disconnectDuringApplyIsRecordedAndTheNextApplyConverges() {
         watcher = event -> {
             if (event instanceof OperationStarted started && started.resource().endsWith("pages/one")) {
                 node.drop();

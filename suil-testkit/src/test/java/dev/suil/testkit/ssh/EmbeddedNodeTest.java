@@ -68,7 +68,7 @@ class EmbeddedNodeTest extends ConnectorContract {
     }
 
     @Test
-    void commandsSeeTheScratchRootAndNothingOfThisProcess() throws Exception {
+    void commandsSeeTheScratchRootButNotTheParentEnvironment() throws Exception {
         try (Connection connection = connect(way())) {
             assertThat(SshResult.run(connection, "pwd").ok().text().strip())
                     .isEqualTo(node.root().toString());

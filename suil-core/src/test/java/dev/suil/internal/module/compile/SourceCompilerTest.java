@@ -92,7 +92,7 @@ class SourceCompilerTest {
     }
 
     @Test
-    void theStampOfAClassPathChangesWithItsFiles() throws IOException {
+    void classPathStampChangesWhenItsFilesChange() throws IOException {
         write("lib/A.txt", "1");
         ClassPath classPath = new ClassPath(List.of(folder.resolve("lib")));
         String before = classPath.stamp();

@@ -92,7 +92,7 @@ class ConfigSchemaTest {
     }
 
     @Test
-    void aTypoGetsTheKnownNames() {
+    void typoIsReportedWithTheKnownNames() {
         assertThat(problems("port: 80\nnmae: a")).extracting(Problem::hint).containsExactly("did you mean 'name'?");
         assertThat(problems(
                         "$defs: {size: {enum: [small, large]}}\nproperties: {size: {$ref: '#/$defs/size'}}",

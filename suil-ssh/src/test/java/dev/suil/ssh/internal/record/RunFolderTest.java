@@ -62,7 +62,7 @@ final class RunFolderTest {
     }
 
     @Test
-    void aRunFromTheFutureIsNotTheLast() throws IOException {
+    void futureDatedRunIsNotTreatedAsTheLatest() throws IOException {
         Instant now = Instant.now();
         for (Instant time : List.of(
                 now.minus(Duration.ofDays(2)), now.plus(Duration.ofDays(3650)), now.minus(Duration.ofDays(1)))) {
@@ -107,7 +107,7 @@ final class RunFolderTest {
     }
 
     @Test
-    void aNodeThatCannotBeRecordedLeavesNothing() throws IOException {
+    void failureToRecordANodeLeavesNoFiles() throws IOException {
         RunFolder folder = create();
         folder.write(record("a", "changed", null), NOTHING);
 

@@ -49,7 +49,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void operationsRunInOrderEachInAShellOfItsOwn(String shell) throws Exception {
+    void operationsRunInOrderInSeparateShells(String shell) throws Exception {
         List<Outcome> outcomes = run(
                 shell,
                 resource("x=1; cd /tmp; echo one"),
@@ -82,7 +82,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void inputThatIsNotReadDoesNoHarm(String shell) throws Exception {
+    void unreadInputIsHarmless(String shell) throws Exception {
         List<Outcome> outcomes = run(
                 shell, request(Operation.of("skip", "exit 0").withInput(new byte[500_000])), resource("echo after"));
 
@@ -145,7 +145,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void aPrintingOperationFinishesAfterTheServerEndsTheShell(String shell) throws Exception {
+    void operationWithOutputFinishesAfterTheServerEndsTheShell(String shell) throws Exception {
         Path events = fifo("events");
         Path go = fifo("go");
         ShellConnection connection = connection(shell).likeSshd();
@@ -174,7 +174,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void aDaemonThatKeepsTheOutputOpenIsNotWaitedFor(String shell) throws Exception {
+    void doesNotWaitForADaemonThatKeepsOutputOpen(String shell) throws Exception {
         List<Outcome> outcomes = run(shell, resource("sleep 20 & echo started"), resource("echo next"));
 
         assertThat(outcomes).extracting(Outcome::status).containsExactly(0, 0);
@@ -207,7 +207,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void aPrintingOperationFinishesAfterTheConnectionIsLost(String shell) throws Exception {
+    void operationWithOutputFinishesAfterTheConnectionIsLost(String shell) throws Exception {
         Path events = fifo("events");
         Path go = fifo("go");
         ShellConnection connection = connection(shell).likeSshd();
@@ -348,7 +348,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void lastPendingHandlerLeavesNoFile(String shell) throws Exception {
+    void clearingTheLastPendingHandlerRemovesTheFile(String shell) throws Exception {
         run(
                 shell,
                 new Request(number++, Kind.RESOURCE, Operation.of("x", ":"), LIMIT, List.of("a/b"), List.of()),
@@ -392,7 +392,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void aCommandWhoseSuccessCannotBeRecordedFails(String shell) throws Exception {
+    void commandFailsIfItsSuccessCannotBeRecorded(String shell) throws Exception {
         Files.createDirectories(folder.resolve("triggers.new"));
 
         List<Outcome> outcomes = run(shell, triggered("echo done", new Trigger("x", Bytes.of("v1"))));
@@ -500,7 +500,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void aConfirmedApplyLeavesNothingThatCouldUndoIt(String shell) throws Exception {
+    void confirmingAnApplyRemovesItsUndoState(String shell) throws Exception {
         Path file = Files.writeString(folder.resolve("file"), "old\n");
         try (ApplyChannel channel = open(shell, "me")) {
             channel.protect(LIMIT);
@@ -555,7 +555,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void aSecondApplyIsRefusedWithTheNameOfTheFirst(String shell) throws Exception {
+    void concurrentApplyIsRefusedAndNamesTheLockHolder(String shell) throws Exception {
         try (ApplyChannel first = open(shell, "alice@laptop")) {
             assertThatThrownBy(() -> open(shell, "bob"))
                     .isInstanceOf(ApplyRefusedException.class)
@@ -568,7 +568,7 @@ final class ApplyChannelTest {
     }
 
     @Test
-    void aNodeThatCannotBeLockedSaysWhy() throws Exception {
+    void lockFailureReportsItsCause() throws Exception {
         Path file = Files.createFile(folder.resolve("file"));
 
         assertThatThrownBy(() ->
@@ -579,7 +579,7 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void aShellThatEndsInTheMiddleLeavesTheOutcomeUnknown(String shell) throws Exception {
+    void outcomeIsUnknownIfTheShellExitsMidOperation(String shell) throws Exception {
         try (ApplyChannel channel = open(shell, "me")) {
             channel.send(resource("kill -KILL $PPID"));
 

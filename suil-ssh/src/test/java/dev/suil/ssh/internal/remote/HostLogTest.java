@@ -43,7 +43,7 @@ final class HostLogTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void aDamagedOrHugeMemoryIsIgnoredAndReported(String shell) throws Exception {
+    void corruptOrOversizedHostStateIsIgnoredAndReported(String shell) throws Exception {
         Files.writeString(folder.resolve("state.json"), "{\"digests\": ");
         assertThat(probe(shell).memory()).isEqualTo(HostMemory.NONE);
         assertThat(probe(shell).damage()).contains("/var/lib/suil/state.json");
@@ -54,7 +54,7 @@ final class HostLogTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
-    void anApplyFailsIfTheMemoryCannotBeWritten(String shell) throws Exception {
+    void applyFailsIfHostStateCannotBeWritten(String shell) throws Exception {
         Files.createDirectories(folder.resolve("state.json.new/x"));
 
         try (ApplyChannel channel = open(shell)) {

@@ -72,7 +72,7 @@ final class HostMemoryTest {
                 "{\"nodes\":[[\"a\"]],\"lookups\":{\"web.peers\":1}}",
                 "{\"nodes\":[],\"lookups\":{\"web.peers\":-1}}"
             })
-    void invalidMemoryIsRefused(String text) {
+    void invalidHostStateIsRefused(String text) {
         assertThatThrownBy(() -> parse(text)).isInstanceOf(IOException.class);
     }
 

@@ -56,7 +56,7 @@ final class ReadingTest {
 
     @ParameterizedTest
     @MethodSource("dev.suil.ssh.internal.remote.ShellConnection#shells")
-    void quotesAndManySectionsDoNoHarm(String shell) throws Exception {
+    void handlesQuotesAndManySections(String shell) throws Exception {
         String many = "printf '%s' 'it'\\''s \"$0\" `x`'\n".repeat(20_000);
 
         assertThat(read(shell, many, "echo end"))
@@ -74,7 +74,7 @@ final class ReadingTest {
                 "printf '%s end 99999999999\\n' $m",
                 "printf '%s nonsense\\n' $m"
             })
-    void anAnswerThatIsEndlessOrForgedFailsTheReadingAndNamesIt(String script) {
+    void endlessOrForgedResponseFailsWithTheSectionName(String script) {
         assertThatThrownBy(() -> read("/bin/sh", script))
                 .isInstanceOf(TransportException.class)
                 .hasMessageMatching("the host answered with .* while reading x");
@@ -89,7 +89,7 @@ final class ReadingTest {
     }
 
     @Test
-    void aSectionThatHangsIsNamed() {
+    void hangingSectionIsReportedByName() {
         assertThatThrownBy(() -> Reading.read(
                         connection("/bin/sh"),
                         NONE,

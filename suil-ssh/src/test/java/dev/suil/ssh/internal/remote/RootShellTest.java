@@ -76,21 +76,21 @@ final class RootShellTest {
     }
 
     @Test
-    void sudoGetsItsPasswordOnceItAsks() throws Exception {
+    void passwordIsSentWhenSudoPrompts() throws Exception {
         sudoThatAsks("right");
 
         assertThat(echo(sudoConnection(), new Elevation(true, null, "right"))).isEqualTo("here\n");
     }
 
     @Test
-    void sudoThatDoesNotAskGetsNothing() throws Exception {
+    void passwordIsNotSentUnlessSudoPrompts() throws Exception {
         fakeSudo("exec \"$@\"");
 
         assertThat(echo(sudoConnection(), new Elevation(true, null, "right"))).isEqualTo("here\n");
     }
 
     @Test
-    void aWrongPasswordEndsAtTheSecondPrompt() throws Exception {
+    void wrongPasswordFailsAtTheSecondPrompt() throws Exception {
         sudoThatAsks("right");
 
         TransportException failure = refused(sudoConnection(), new Elevation(true, null, "wrong"));
@@ -101,7 +101,7 @@ final class RootShellTest {
     }
 
     @Test
-    void aWrongPasswordThatSudoAsksForOnceIsReported() throws Exception {
+    void wrongPasswordIsReportedWhenSudoPromptsOnlyOnce() throws Exception {
         fakeSudo("printf '%s' \"$prompt\" >&2; read -r given; echo 'sudo: 1 incorrect password attempt' >&2; exit 1");
 
         assertThat(refused(sudoConnection(), new Elevation(true, null, "wrong")))
@@ -131,7 +131,7 @@ final class RootShellTest {
     }
 
     @Test
-    void doasGetsItsPasswordAtATerminal() throws Exception {
+    void doasReceivesThePasswordThroughATerminal() throws Exception {
         Path script = Path.of("/usr/bin/script");
         assumeTrue(Files.exists(script), "there is no /usr/bin/script on this machine");
         executable("doas", """
@@ -151,7 +151,7 @@ final class RootShellTest {
     }
 
     @Test
-    void aMissingPasswordSaysWhereToPutIt() throws Exception {
+    void missingPasswordErrorExplainsWhereToSetIt() throws Exception {
         sudoThatAsks("right");
 
         TransportException failure = refused(sudoConnection(), NO_PASSWORD);
@@ -174,7 +174,7 @@ final class RootShellTest {
     }
 
     @Test
-    void doasThatAsksOrRefusesIsReported() throws Exception {
+    void doasPromptOrRefusalIsReported() throws Exception {
         executable("doas", "echo 'doas: Authentication required' >&2; exit 1");
         assertThat(refused(withoutSudo(), NO_PASSWORD)).hasMessageContaining("doas asks deploy for a password");
 

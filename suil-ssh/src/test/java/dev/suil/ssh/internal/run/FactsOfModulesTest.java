@@ -76,7 +76,7 @@ final class FactsOfModulesTest extends WorkspaceFixture {
     }
 
     @Test
-    void aModuleThatNeverEndsIsStopped() throws IOException {
+    void moduleThatNeverConvergesIsStopped() throws IOException {
         write(
                 "modules/app/module.yaml",
                 "facts:",

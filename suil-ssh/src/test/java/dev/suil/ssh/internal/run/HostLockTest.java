@@ -63,7 +63,7 @@ final class HostLockTest extends RunEngineFixture {
     }
 
     @Test
-    void onlyALocalProcessCanBeDetectedAsEnded() throws Exception {
+    void exitIsDetectedOnlyForLocalProcesses() throws Exception {
         long dead = ended();
         Operator here = new Operator("ann", "a", Instant.now());
 
@@ -82,7 +82,7 @@ final class HostLockTest extends RunEngineFixture {
 
     /** Two runs that start in the same second have the same holder. */
     @Test
-    void runWithTheSameIdentityHasEndedOnlyIfNoOtherIsActive() {
+    void ownLockIsStaleOnlyIfNoOtherRunIsActive() {
         HostLock.started(me);
         assertThat(HostLock.hasEnded(me.holder(), me)).isTrue();
         HostLock.started(me);

@@ -67,7 +67,7 @@ final class ReviewedPlanTest extends WorkspaceFixture {
     }
 
     @Test
-    void aCommandThatLooksTheSameAndDoesSomethingElseIsRefused() throws IOException {
+    void changedCommandIsRefusedEvenIfItLooksTheSame() throws IOException {
         SavedPlan plan = plan();
         module(mark + "; true");
 
@@ -76,7 +76,7 @@ final class ReviewedPlanTest extends WorkspaceFixture {
     }
 
     @Test
-    void aResourceThatWasAddedIsRefused() throws IOException {
+    void resourceAddedAfterReviewIsRefused() throws IOException {
         SavedPlan plan = plan();
         module(mark, "  - directory: " + root + "/new");
 
@@ -101,7 +101,7 @@ final class ReviewedPlanTest extends WorkspaceFixture {
     }
 
     @Test
-    void aNodeThatCouldNotBePlannedIsNamedAndLeftOut() throws IOException {
+    void nodeThatCouldNotBePlannedIsReportedAndSkipped() throws IOException {
         nodes.unreachable.add("a");
         SavedPlan plan = plan();
         nodes.unreachable.clear();

@@ -29,7 +29,7 @@ final class RunEngineConfirmTest extends RunEngineFixture {
     }
 
     @Test
-    void aChangeCostsOneMoreLoginAndLeavesNothing() throws IOException {
+    void confirmationTakesOneExtraLoginAndLeavesNoFiles() throws IOException {
         inputs.node("b", null).module("m", () -> declare(file("keys", "new\n")));
 
         assertThat(apply().nodes()).containsEntry("a", NodeResult.CHANGED);

@@ -50,7 +50,7 @@ final class RunEngineFailuresTest extends RunEngineFixture {
     }
 
     @Test
-    void aPhaseAndLaterPhasesContinueAfterAllowedFailures() {
+    void currentAndLaterPhasesContinueAfterAllowedFailures() {
         inputs.phase("first", 1, "a", "b").phase("second", 0, "c", "d");
         nodes.unreachable.add("a");
 
@@ -69,7 +69,7 @@ final class RunEngineFailuresTest extends RunEngineFixture {
     }
 
     @Test
-    void oneFailureMoreThanAllowedStopsThePhaseAndLaterPhases() {
+    void exceedingTheFailureLimitStopsCurrentAndLaterPhases() {
         inputs.phase("first", 1, "a", "b", "c").phase("second", 5, "d");
         nodes.unreachable.add("a");
         nodes.unreachable.add("b");
@@ -142,7 +142,7 @@ final class RunEngineFailuresTest extends RunEngineFixture {
     }
 
     @Test
-    void keepGoingRemovesTheLimitOfEveryPhase() {
+    void keepGoingDisablesTheFailureLimitInEveryPhase() {
         inputs.phase("first", 0, "a", "b").phase("second", 0, "c", "d");
         nodes.unreachable.add("a");
         nodes.unreachable.add("c");

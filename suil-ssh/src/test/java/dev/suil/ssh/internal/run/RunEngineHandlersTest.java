@@ -62,7 +62,7 @@ final class RunEngineHandlersTest extends RunEngineFixture {
     }
 
     @Test
-    void handlersLeftForLaterStayPendingAndTheNextApplyRunsThem() {
+    void deferredHandlersStayPendingUntilTheNextApply() {
         Path noted = root.resolve("noted");
         inputs.node("a", null)
                 .module(
@@ -84,7 +84,7 @@ final class RunEngineHandlersTest extends RunEngineFixture {
     }
 
     @Test
-    void aHandlerThatIsNoLongerDeclaredIsDroppedOnceEvenThoughNothingDiffers() throws IOException {
+    void undeclaredPendingHandlerIsDroppedOnceEvenWithoutChanges() throws IOException {
         inputs.node("a", null).module("m", () -> declare(file("one", "1\n")));
         apply();
         Files.writeString(nodes.state("a").resolve("owed"), "m/restart auditd\n");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class RunEngineMemoryTest extends RunEngineFixture {
 
     @Test
-    void aColleagueHasNothingToDoAndWritesNothing() throws IOException {
+    void repeatApplyFromAnotherMachineChangesNothing() throws IOException {
         inputs.node("a", null).module("m", () -> declare(file("motd", "hello\n")));
         apply();
         List<String> before = files();
@@ -36,7 +36,7 @@ final class RunEngineMemoryTest extends RunEngineFixture {
     }
 
     @Test
-    void aColleagueSeesWhatIsNoLongerDeclared() throws IOException {
+    void anotherMachineDetectsResourcesThatAreNoLongerDeclared() throws IOException {
         inputs.node("a", null).module("m", () -> declare(file("motd", "hello\n"), file("old", "x\n")));
         apply();
 
@@ -114,7 +114,7 @@ final class RunEngineMemoryTest extends RunEngineFixture {
     }
 
     @Test
-    void connectionLostAfterTheLastChangeFailsTheNodeAndReportsAllChangesAsDone() {
+    void disconnectAfterTheLastChangeFailsTheNodeButReportsChangesAsDone() {
         inputs.node("a", null).module("m", () -> declare(file("motd", "hello\n")));
         watcher = event -> {
             if (event instanceof RunEvent.StepStarted started && started.step() == RunEvent.Step.CHECK) {
@@ -150,7 +150,7 @@ final class RunEngineMemoryTest extends RunEngineFixture {
     }
 
     @Test
-    void anApplyThatIsFoundIncompleteAfterwardsIsLoggedAsFailed() throws IOException {
+    void applyThatFailsVerificationIsLoggedAsFailed() throws IOException {
         inputs.node("a", null)
                 .module(
                         "m",

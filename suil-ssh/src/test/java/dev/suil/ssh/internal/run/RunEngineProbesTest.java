@@ -51,7 +51,7 @@ final class RunEngineProbesTest extends RunEngineFixture {
     }
 
     @Test
-    void knownNodeReturnsTheAnswersWithTheProbe() throws IOException {
+    void moduleProbesShareTheFirstExecOnAKnownNode() throws IOException {
         Files.createFile(root.resolve("there"));
         apply();
         nodes.reset();
@@ -62,7 +62,7 @@ final class RunEngineProbesTest extends RunEngineFixture {
     }
 
     @Test
-    void otherModulesAreStillReadWithTheProbe() throws IOException {
+    void modulesWithoutProbesNeedNoExtraExec() throws IOException {
         Files.createFile(root.resolve("there"));
         inputs.module("n", () -> declare(file("other", "2\n")));
         apply();

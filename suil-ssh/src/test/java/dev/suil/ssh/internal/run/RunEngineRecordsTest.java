@@ -39,7 +39,7 @@ final class RunEngineRecordsTest extends RunEngineFixture {
     }
 
     @Test
-    void runThatIsStoppedWhileItReadsAnUnknownOsIsRecorded() throws IOException {
+    void runStoppedDuringOsDetectionIsRecorded() throws IOException {
         inputs.node("a", null).module("m", () -> declare(file("motd", "hello\n")));
         watcher = event -> {
             if (event instanceof RunEvent.StepStarted) {

@@ -56,7 +56,7 @@ final class RunEngineSecondLookTest extends RunEngineFixture {
     }
 
     @Test
-    void aDryRunSaysWhatIsDecidedDuringTheApply() {
+    void dryRunReportsUndecidedResources() {
         noting(declared(touch("made")), declared(absent("other"), "note"), declared(file("after", "1\n")));
         settings = settings.withDryRun(true);
 

@@ -49,7 +49,7 @@ final class RunEngineTest extends RunEngineFixture {
     }
 
     @Test
-    void aDryRunShowsTheDiffAndKeepsOnlyTheOs() throws IOException {
+    void dryRunShowsTheDiffAndCachesOnlyTheOs() throws IOException {
         inputs.node("a", null).module("m", () -> declare(file("motd", "one\ntwo\n")));
         Files.writeString(root.resolve("motd"), "one\nzwei\n");
         settings = settings.withDryRun(true);
@@ -151,7 +151,7 @@ final class RunEngineTest extends RunEngineFixture {
     }
 
     @Test
-    void anUnreachableNodeFailsInItsTurnAndStopsTheRest() {
+    void unreachableNodeFailsWhenItsTurnComesAndStopsLaterNodes() {
         inputs.node("a", null).node("b", null).node("c", null).module("m", () -> declare(file("motd", "hello\n")));
         nodes.unreachable.add("b");
 

@@ -60,7 +60,7 @@ final class SafeTextTest {
     /** This also covers events and fields that are added later. */
     @ParameterizedTest
     @MethodSource("records")
-    void everyTextOfEveryEventAndRecordIsSafe(Class<? extends Record> type) throws ReflectiveOperationException {
+    void allTextInEventsAndRecordsIsSafe(Class<? extends Record> type) throws ReflectiveOperationException {
         SafeText safe = new SafeText(List.of(), "tr0ub4dor");
 
         String shown = safe.all(hostile(type)).toString();
@@ -117,7 +117,7 @@ final class SafeTextTest {
 
     /** A plan looks up resource digests by name. */
     @Test
-    void aResourceAndItsDigestKeepTheSameName() {
+    void redactedResourceIdStillMatchesItsDigestKey() {
         SafeText safe = new SafeText(List.of(), "postgres");
         ResourceId id = new ResourceId("postgres", "::1\u001b postgres");
 

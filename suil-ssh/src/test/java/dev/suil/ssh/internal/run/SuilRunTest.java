@@ -72,7 +72,7 @@ final class SuilRunTest extends WorkspaceFixture {
     }
 
     @Test
-    void nodesOfALayerSourceAreApplied() {
+    void nodesFromALayerSourceAreApplied() {
         OpenWorkspace opened = Suil.open(workspace, folder.resolve("cache"), List.of(new Inventory("c", "d")));
 
         RunResult result = SuilRun.of(opened, Run.all(), settings).apply(events::add);
@@ -175,7 +175,7 @@ final class SuilRunTest extends WorkspaceFixture {
     }
 
     @Test
-    void stoppingNowDoesNotWaitForOperations() {
+    void immediateStopDoesNotWaitForOperations() {
         SuilRun run = SuilRun.of(open(), Run.role("web").set("site.wait=sleep 600"), settings);
 
         RunResult result = run.apply(event -> {

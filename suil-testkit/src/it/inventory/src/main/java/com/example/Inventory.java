@@ -44,7 +44,7 @@ public final class Inventory {
         return lines.toString();
     }
 
-    /** Keeps the workspace that it has if the new one is wrong. */
+    /** Keeps the current workspace if the new one is invalid. */
     private boolean reload() {
         try {
             OpenWorkspace fresh = opened.refresh();

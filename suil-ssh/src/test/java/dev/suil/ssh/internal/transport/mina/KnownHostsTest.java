@@ -53,7 +53,7 @@ class KnownHostsTest {
     }
 
     @Test
-    void aHashedNameIsFoundAgain() throws IOException {
+    void hashedHostNameIsRecognised() throws IOException {
         String line = KnownHosts.hash("[web]:2222") + " " + KEY;
         assertThat(line).doesNotContain("web");
         assertThat(judge(line, "web", 2222, KEY)).isInstanceOf(Known.class);
@@ -82,7 +82,7 @@ class KnownHostsTest {
     }
 
     @Test
-    void theKeyThatWasReplacedIsNamedRatherThanOneOfAnotherType() throws IOException {
+    void changedKeyReportPrefersTheEntryOfTheSameType() throws IOException {
         assertThat(judge("web " + RSA + "\nweb " + OTHER, "web", 22, KEY))
                 .isInstanceOfSatisfying(
                         Changed.class,
@@ -100,7 +100,7 @@ class KnownHostsTest {
     }
 
     @Test
-    void aCertificateOfAKnownAuthorityIsKnownAndItsKeyAloneIsNot() throws IOException {
+    void certificateFromAKnownAuthorityIsTrustedButItsBareKeyIsNot() throws IOException {
         KnownHosts hosts = read("@cert-authority *.example.com " + RSA, "web.example.com", 22);
         assertThat(hosts.judge(KEY, RSA)).isInstanceOf(Known.class);
         assertThat(hosts.judge(KEY, OTHER)).isInstanceOf(Unknown.class);

@@ -45,7 +45,7 @@ final class SshCorporaTest {
     }
 
     @Test
-    void hostsHaveTheLinesThatSshKeygenFinds() throws IOException {
+    void hostLookupMatchesSshKeygen() throws IOException {
         for (Path answers : files("known_hosts", "expected-by-ssh-keygen.json")) {
             Path file = answers.resolveSibling("known_hosts");
             for (JsonNode question : read(answers).get("cases")) {
@@ -88,7 +88,7 @@ final class SshCorporaTest {
     }
 
     @Test
-    void keysHaveTheFingerprintsThatSshKeygenShows() throws IOException {
+    void fingerprintsMatchSshKeygen() throws IOException {
         for (Path answer : files("pubkeys", ".expected.json")) {
             String name = answer.getFileName().toString().replace(".expected.json", "");
             JsonNode expected = read(answer);
@@ -109,7 +109,7 @@ final class SshCorporaTest {
 
     @ParameterizedTest
     @CsvSource({"ssh, 85, 0", "/does/not/exist/ssh, 54, 31"})
-    void hostsAreConfiguredAsSshPrintsThem(String program, int allRight, int allDifferent) throws IOException {
+    void hostConfigurationMatchesOpenSsh(String program, int allRight, int allDifferent) throws IOException {
         assumeTrue(
                 !program.equals("ssh") || Files.isExecutable(Path.of("/usr/bin/ssh")),
                 "there is no ssh client on this machine");
