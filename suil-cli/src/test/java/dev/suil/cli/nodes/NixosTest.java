@@ -79,6 +79,18 @@ class NixosTest {
     }
 
     @Test
+    void unreachableCacheDoesNotHideTheCauseOfAFailedBuild(@TempDir Path scratch) throws Exception {
+        node(TWO, "fault: build");
+        Path output = scratch.resolve("output");
+        site.suil
+                .with("NIX_USER_CONF_FILES", System.getenv().getOrDefault("NIX_USER_CONF_FILES", ""))
+                .with("NIX_CONFIG", "substitute = true\nsubstituters = http://127.0.0.1:1\ndownload-attempts = 2")
+                .start(output, "apply", "--all", "--confirm")
+                .waitFor();
+        assertThat(output).content().contains("missing semicolon").doesNotContain("failed: error: unable to download");
+    }
+
+    @Test
     void resultThatIsNotASystemIsRefused() throws IOException {
         site.write("modules/system/system.nix", "{ other = 1; }");
         assertThat(site.run(3, "apply --all --confirm")).contains("has no system for this node");

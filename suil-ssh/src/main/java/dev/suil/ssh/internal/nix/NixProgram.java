@@ -92,9 +92,11 @@ public final class NixProgram implements AutoCloseable {
             }
             String printed = errors.get();
             if (process.exitValue() != 0) {
+                // A warning can contain "error:" too, but not at the start of a line.
+                int error = ("\n" + printed).indexOf("\nerror:");
                 throw new NixException(
-                        printed.contains("error:")
-                                ? printed.substring(printed.indexOf("error:")).strip()
+                        error >= 0
+                                ? printed.substring(error).strip()
                                 : Messages.text(
                                                 "NixProgram.status",
                                                 program.command().get(0),
