@@ -113,7 +113,7 @@ final class NewModuleCommand implements Subcommand {
         return copy;
     }
 
-    /** Renames the configuration of a module: its key, paths in lookups and problems, and its handlers. */
+    /** Replaces the module name in the top-level key, lookup paths, expected errors and handler references. */
     private static String renamed(String text, String from, String name) {
         return text.replaceAll(
                 "(?m)(^|field: |problems: \\[|handler )" + Pattern.quote(from) + "(?=[:./])",

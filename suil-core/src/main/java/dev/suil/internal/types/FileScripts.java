@@ -26,7 +26,7 @@ final class FileScripts {
     }
 
     /**
-     * Changes a part of the file; see {@link FileEdit#script}. If the result is the same, the file is not touched. If
+     * Edits part of the file; see {@link FileEdit#script}. If the result is the same, the file is not touched. If
      * all lines end in CRLF, those line endings are preserved.
      */
     static String edit(String path, boolean create, Attributes fresh, @Nullable Command validate, FileEdit edit) {
@@ -105,7 +105,7 @@ final class FileScripts {
                 """;
     }
 
-    /** Changes to the folder of {@code path}, and sets {@code $name} to the name of the file in it. */
+    /** Changes to the parent folder of {@code path}, and sets {@code $name} to the name of the file in it. */
     static String enter(String path) {
         return "path=" + Sh.quote(path) + " name=" + Sh.quote(path.substring(path.lastIndexOf('/') + 1)) + "\n"
                 + FolderScripts.STAGE + "suil_enter " + Sh.quote(Check.parent(path)) + "\n";
@@ -119,8 +119,8 @@ final class FileScripts {
 
     /**
      * Runs {@code validate} with the path of the new file in place of {@code %s}. If other users can write to the
-     * folder, this path leads through {@code /proc}, where they cannot change it. Otherwise the other files of the
-     * folder are linked beside the new one, since it may include them.
+     * folder, the file is accessed through {@code /proc}, so they cannot swap it. Otherwise the folder's other files
+     * are linked next to the new file, because its include directives may refer to them.
      */
     private static String validation(String path, Command validate) {
         String folder = Check.parent(path);
@@ -137,7 +137,7 @@ final class FileScripts {
                 + "fi\n";
     }
 
-    /** A path in a shell command is quoted only if necessary, so that a plain path also works between quotes. */
+    /** Quotes the path only if necessary, so that a simple path still works if the command already quotes it. */
     private static String validation(Command validate, String before, String variable, String after) {
         if (validate.shell()) {
             String word = Sh.quote(Sh.quote(before)) + variable + Sh.quote(Sh.quote(after));

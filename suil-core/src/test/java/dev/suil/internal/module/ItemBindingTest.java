@@ -100,14 +100,14 @@ class ItemBindingTest {
     }
 
     @Test
-    void groupOwnerDoesNotApplyToAnAbsentFile() {
+    void inheritedOwnerDoesNotApplyToAnAbsentFile() {
         assertThat(declare("- {owner: web, resources: [{file: /a, absent: yes}, {file: /b, content: ''}]}", "{}"))
                 .extracting(one -> one.resource().id().toString())
                 .containsExactly("file /a", "file /b");
     }
 
     @Test
-    void theDataCanDecideThatAnItemIsAbsent() {
+    void absentCanBeSetFromData() {
         String items =
                 "- {each: sites, file: '/{{ key }}', content: '{{ item.text }}', mode: '0600', absent: '{{ item.gone }}'}";
 
@@ -119,7 +119,7 @@ class ItemBindingTest {
     }
 
     @Test
-    void groupOwnerDoesNotApplyToADatabase() {
+    void inheritedOwnerDoesNotApplyToADatabase() {
         assertThat(declare("- {owner: web, resources: [{postgresql_database: shop}]}", "{}"))
                 .extracting(DeclaredResource::resource)
                 .isEqualTo(declare("- {postgresql_database: shop}", "{}").stream()

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A test resource: a named setting with a desired value and a label that must exist.
+ * A test resource: a named setting with a desired value and a label, which is appended to the value.
  *
  * @param source the setting whose value is read; usually {@code name}
  * @param brings the name of another setting whose value becomes unknown after the change; empty for none

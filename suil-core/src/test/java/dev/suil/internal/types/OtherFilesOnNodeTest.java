@@ -75,7 +75,7 @@ class OtherFilesOnNodeTest {
     }
 
     @OnEveryNode
-    void digestIsFoundInAList(LocalNode node) throws Exception {
+    void digestIsLookedUpInAChecksumFile(LocalNode node) throws Exception {
         String tool = digest("sha256", "tool");
         String other = digest("sha256", "other");
         try (Site site = new Site(Map.of(
@@ -142,7 +142,7 @@ class OtherFilesOnNodeTest {
 
     @OnEveryNode
     void linkOwnedByAnotherUserIsNotFollowed(LocalNode node) throws IOException {
-        assumeTrue(FileOnNodeTest.isRoot(), "only root has files that others must not reach");
+        assumeTrue(FileOnNodeTest.isRoot(), "needs root to change the owners of files");
         Path home = Files.createDirectory(folder.resolve("home"));
         Files.writeString(folder.resolve("secret"), "secret");
         Files.createSymbolicLink(home.resolve("link"), folder.resolve("secret"));
