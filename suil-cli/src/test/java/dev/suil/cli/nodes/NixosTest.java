@@ -84,10 +84,12 @@ class NixosTest {
         Path output = scratch.resolve("output");
         site.suil
                 .with("NIX_USER_CONF_FILES", System.getenv().getOrDefault("NIX_USER_CONF_FILES", ""))
-                .with("NIX_CONFIG", "substitute = true\nsubstituters = http://127.0.0.1:1\ndownload-attempts = 2")
+                .with(
+                        "NIX_CONFIG",
+                        "substitute = true\nsubstituters = http://127.0.0.1:1\ndownload-attempts = 2\nmax-jobs = 0")
                 .start(output, "apply", "--all", "--confirm")
                 .waitFor();
-        assertThat(output).content().contains("missing semicolon").doesNotContain("failed: error: unable to download");
+        assertThat(output).content().contains("nixos.build").doesNotContain("failed: error: unable to download");
     }
 
     @Test

@@ -55,7 +55,7 @@ class MessagesTest {
     private static final List<String> ALLOWED = List.of(
             // constants for @Description
             "A command that must succeed",
-            "The archive's URL. The node",
+            "The URL. The node",
             "The longest time to wait",
             // the syntax of other programs, and of templates
             "\\ No newline",
