@@ -1,5 +1,6 @@
 app:
   settings:
+    Type: exec    # otherwise the health check can start before the application does
     Restart: on-failure
     RestartSec: 5
     UMask: "0027"
