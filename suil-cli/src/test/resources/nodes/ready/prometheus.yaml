@@ -13,6 +13,7 @@ change:
     alerts:
       Example: {expr: 'up{job="node"} == 1', for: 0s, summary: "{instance} answers"}
 then: |
-  timeout 60 sh -c "until amtool --alertmanager.url http://localhost:9093 alert query | grep -q '$(hostname).* answers'; do sleep 1; done"
+  # If the alert was sent before Alertmanager restarted, Prometheus sends it again only after a minute.
+  timeout 180 sh -c "until amtool --alertmanager.url http://localhost:9093 alert query | grep -q '$(hostname).* answers'; do sleep 1; done"
 service: prometheus
 left: [package prometheus, package prometheus-node-exporter]
