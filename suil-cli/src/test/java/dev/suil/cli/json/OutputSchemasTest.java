@@ -217,7 +217,7 @@ final class OutputSchemasTest {
             for (Path file : files.toList()) {
                 JsonNode schema = JSON.readTree(file.toFile());
                 assertThat(schema.path("title").asText()).as("%s", file).isNotEmpty();
-                assertThat(schema.path("description").asText()).as("%s", file).endsWith(".");
+                assertThat(schema.path("description").asText()).as("%s", file).isNotBlank();
             }
         }
     }

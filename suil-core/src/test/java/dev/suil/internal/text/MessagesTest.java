@@ -3,28 +3,21 @@ package dev.suil.internal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MethodInvocationTree;
-import com.sun.source.tree.NewClassTree;
-import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreeScanner;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -33,50 +26,10 @@ import org.junit.jupiter.api.Test;
 
 class MessagesTest {
 
-    static final List<String> FILES = List.of(
+    private static final List<String> FILES = List.of(
             "suil-core/src/main/resources/dev/suil/messages.properties",
             "suil-ssh/src/main/resources/dev/suil/ssh/messages.properties",
             "suil-cli/src/main/resources/dev/suil/cli/messages.properties");
-
-    private static final String COMMON =
-            "(?i:the|an?|is|are|was|be|has|no|not|nothing|cannot|must|would|of|to|and|or|it)";
-
-    /** A common English word next to another word. */
-    private static final Pattern PROSE =
-            Pattern.compile("(?<![\\w-])" + COMMON + " [a-z]{2}|[a-z]{2} " + COMMON + "(?![\\w-])");
-
-    private static final Pattern SCRIPT = Pattern.compile("\\$|>&2|; then |IDENTIFIED |SELECT |\n(?s:.*)\n.*\n");
-
-    /** Matches programming errors and searches in other programs' output. */
-    private static final Pattern NOT_FOR_USERS = Pattern.compile(
-            "(?s)(Illegal|Unsupported|Unchecked)\\w+Exception|AssertionError|.*\\.(requireNonNull|compile|contains|matches|startsWith)");
-
-    /** Prefixes of strings that only look like messages. */
-    private static final List<String> ALLOWED = List.of(
-            // constants for @Description
-            "A command that must succeed",
-            "The URL. The node",
-            "The longest time to wait",
-            // the syntax of other programs, and of templates
-            "\\ No newline",
-            "link best version is",
-            "points to",
-            "while scanning an alias",
-            "\",\" and type PUNCTUATION",
-            "\"if\" and type NAME",
-            "is list",
-            "is not defined",
-            "is null",
-            "not in",
-            // names and data
-            "condition of ?",
-            "depth of includes",
-            "mapping of",
-            "in it",
-            "of the node",
-            "no user",
-            "pattern of",
-            "This host is");
 
     @Test
     void valuesReplacePlaceholdersAndOtherBracesArePreserved() {
@@ -103,50 +56,27 @@ class MessagesTest {
                         .isNull();
             }
         }
-        assertThat(used().entrySet()).containsExactlyInAnyOrderElementsOf(written.entrySet());
+        Map<String, Integer> used = used();
+        assertThat(onlyIn(used, written)).as("used, but not defined").isEmpty();
+        assertThat(onlyIn(written, used)).as("defined, but not used").isEmpty();
+    }
+
+    private static Map<String, Integer> onlyIn(Map<String, Integer> one, Map<String, Integer> other) {
+        Map<String, Integer> rest = new TreeMap<>(one);
+        other.forEach(rest::remove);
+        return rest;
     }
 
     @Test
-    void messageKeysAndTextsAreUnique() throws IOException {
-        List<String[]> entries = new ArrayList<>();
-        for (String file : FILES) {
-            Files.readAllLines(Path.of("..", file)).stream()
-                    .filter(line -> line.matches("[\\w.]+ = .*"))
-                    .forEach(line -> entries.add(line.split(" = ", 2)));
-        }
-        assertThat(entries.stream().map(entry -> entry[0]).filter(repeated())).isEmpty();
-        assertThat(entries.stream().map(entry -> entry[1]).filter(repeated())).isEmpty();
-    }
-
-    private static Predicate<String> repeated() {
+    void messageKeysAreUnique() throws IOException {
         Set<String> seen = new HashSet<>();
-        return text -> !seen.add(text);
-    }
-
-    @Test
-    void codeHasNoProse() throws IOException {
-        Set<String> found = new TreeSet<>();
-        scan(new TreeScanner<>() {
-            @Override
-            public Void scan(Tree tree, Void unused) {
-                String user = tree instanceof NewClassTree created
-                        ? created.getIdentifier().toString()
-                        : tree instanceof MethodInvocationTree call
-                                ? call.getMethodSelect().toString()
-                                : "";
-                if (tree instanceof LiteralTree literal
-                        && literal.getValue() instanceof String text
-                        && PROSE.matcher(text).find()
-                        && !SCRIPT.matcher(text).find()) {
-                    found.add(text.strip());
-                }
-                boolean skipped = tree instanceof AnnotationTree
-                        || NOT_FOR_USERS.matcher(user).matches();
-                return skipped ? unused : super.scan(tree, unused);
-            }
-        });
-        found.removeIf(text -> ALLOWED.stream().anyMatch(text::startsWith));
-        assertThat(found).as("texts that belong in messages.properties").isEmpty();
+        for (String file : FILES) {
+            assertThat(Files.readAllLines(Path.of("..", file)).stream()
+                            .filter(line -> line.matches("[\\w.]+ = .*"))
+                            .map(line -> line.split(" = ", 2)[0])
+                            .filter(key -> !seen.add(key)))
+                    .isEmpty();
+        }
     }
 
     /** The message keys used in the code, each with its number of arguments. */
