@@ -1,0 +1,25 @@
+package dev.suil.cli.releases;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The files that a release wrote. {@code src/test/releases/record} creates them. */
+enum Release {
+    FIRST("5ae3d9c5"),
+    SECOND("325a8d5d");
+
+    private final String commit;
+
+    Release(String commit) {
+        this.commit = commit;
+    }
+
+    Path file(String name) {
+        return Path.of("src/test/releases", commit, name);
+    }
+
+    String key() throws IOException {
+        return Files.readString(file("test-key.txt")).strip();
+    }
+}

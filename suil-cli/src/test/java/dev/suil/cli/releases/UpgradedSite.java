@@ -1,0 +1,87 @@
+package dev.suil.cli.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.cli.SuilCommand;
+import dev.suil.testkit.ssh.EmbeddedNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+
+/** A copy of the workspace and the host that a release left behind. The host is a folder. */
+final class UpgradedSite implements AutoCloseable {
+
+    final Path workspace;
+    final Path host;
+    final EmbeddedNode node;
+    final SuilCommand suil;
+    private final Release release;
+
+    UpgradedSite(Release release, Path folder) throws IOException {
+        this.release = release;
+        workspace = folder.resolve("workspace");
+        host = folder.resolve("host");
+        copy("workspace", workspace);
+        copy("host", host);
+        node = EmbeddedNode.builder()
+                .root(host)
+                .environment("HOST", host.toString())
+                .start();
+        edit(
+                "data/common.yaml",
+                "deployment: .*",
+                "deployment: " + new ObjectMapper().writeValueAsString(node.deployment()));
+        // The tests may run on another OS family, and suil refuses a host whose family has changed.
+        Files.delete(workspace.resolve("facts/web/suil.yaml"));
+        suil = SuilCommand.in(workspace, folder).with("SUIL_AGE_KEY", release.key());
+    }
+
+    /** Copies a file or folder of the release. Only the path of the host's folder changes. */
+    void copy(String name, Path target) throws IOException {
+        Path source = release.file(name);
+        try (Stream<Path> files = Files.walk(source)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                write(
+                        target.resolve(source.relativize(file)),
+                        Files.readString(file).replace("/srv/host", host.toString()));
+            }
+        }
+    }
+
+    static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.resolveSibling(""));
+        Files.writeString(file, text);
+    }
+
+    /** Replaces the first match of {@code regex} in a file of the workspace. */
+    void edit(String name, String regex, String replacement) throws IOException {
+        Path file = workspace.resolve(name);
+        String text = Files.readString(file);
+        assertThat(text).containsPattern(regex);
+        Files.writeString(file, text.replaceFirst(regex, Matcher.quoteReplacement(replacement)));
+    }
+
+    /** Changes the port and the password, as they were when the release saved its plan. */
+    void changeData() throws IOException {
+        copy("next.yaml", workspace.resolve("data/nodes/web.yaml"));
+    }
+
+    /** Runs a command that must succeed, and returns all of its output. */
+    String run(String arguments) {
+        SuilCommand.Result result = suil.line("suil " + arguments);
+        assertThat(result.exit()).as(result.all()).isZero();
+        return result.all();
+    }
+
+    String apply(String options) {
+        return run("apply --role web --scope workspace " + options);
+    }
+
+    @Override
+    public void close() throws IOException {
+        node.close();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.suil.cli.releases;
+
+import org.jspecify.annotations.NullMarked;
