@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
@@ -17,22 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class Accounts implements FactSource<Accounts.Key, Accounts.Entry> {
 
     public static final Accounts INSTANCE = new Accounts();
-
-    private static final String SCRIPT = """
-            LC_ALL=C awk -F : '
-              BEGIN { for (i = 3; i < ARGC; i++) { want[ARGV[i]]; ARGV[i] = "" } }
-              FNR == 1 { kind = FILENAME; sub(/.*\\//, "", kind) }
-              { name = kind ":" $1; id = kind ":" $3 }
-              name in want && !(name in found) { found[name] = $1 ":" $3 }
-              id in want && !(id in found) { found[id] = $1 ":" $3 }
-              END { for (key in want) print key, (key in found ? found[key] : "") }
-            ' /etc/passwd /etc/group %s |
-            while read -r key entry; do
-              [ -n "$entry" ] || entry=$(getent "${key%%%%:*}" "${key#*:}" 2>/dev/null </dev/null | cut -d : -f 1,3)
-              printf '%%s %%s\\n' "$key" "$entry"
-            done
-            echo end
-            """;
 
     private Accounts() {}
 
@@ -98,7 +83,8 @@ public final class Accounts implements FactSource<Accounts.Key, Accounts.Entry> 
 
     @Override
     public String script(List<Key> keys) {
-        return SCRIPT.formatted(Sh.words(keys.stream().map(Key::toString).toList()));
+        return "set -- " + Sh.words(keys.stream().map(Key::toString).toList()) + "\n"
+                + Bundled.script(Accounts.class, "accounts.sh");
     }
 
     @Override

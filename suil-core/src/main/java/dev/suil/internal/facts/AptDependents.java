@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import java.util.LinkedHashMap;
@@ -12,21 +13,6 @@ import java.util.TreeSet;
 public final class AptDependents implements FactSource<AptDependents.Key, AptDependents.Names> {
 
     public static final AptDependents INSTANCE = new AptDependents();
-
-    private static final String FUNCTIONS = """
-            LC_ALL=C; export LC_ALL
-            suil_removed() {
-              option=$1
-              shift
-              echo "with $*"
-              for name do
-                shift
-                ! dpkg-query -W -f '${db:Status-Status}\\n' -- "$name" 2>/dev/null |
-                  grep -q -v -e '^config-files' -e '^not-installed' || set -- "$@" "$name"
-              done
-              [ $# = 0 ] || apt-get -s -q remove $option -- "$@" 2>/dev/null </dev/null | awk '$1 == "Remv" { print $2 }'
-            }
-            """;
 
     private AptDependents() {}
 
@@ -70,7 +56,7 @@ public final class AptDependents implements FactSource<AptDependents.Key, AptDep
 
     @Override
     public String script(List<Key> keys) {
-        StringBuilder script = new StringBuilder(FUNCTIONS);
+        StringBuilder script = new StringBuilder(Bundled.script(AptDependents.class, "apt-dependents.sh"));
         for (Key key : keys) {
             script.append("suil_removed ")
                     .append(key.autoremove() ? "--auto-remove " : "'' ")

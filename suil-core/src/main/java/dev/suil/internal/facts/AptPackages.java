@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
@@ -22,52 +23,6 @@ public final class AptPackages implements FactSource<AptKey, PackageStatus> {
 
     private static final Set<String> CONFIGURED = Set.of("installed", "triggers-awaited", "triggers-pending");
     private static final Set<String> HALF = Set.of("half-installed", "unpacked", "half-configured");
-
-    private static final String LIST = """
-            LC_ALL=C; export LC_ALL
-            arch=$(dpkg --print-architecture) || exit 1
-            printf 'arch\\t%s\\n' "$arch"
-            dpkg-query -W -f '${Package}\\t${Architecture}\\t${db:Status-Status}\\t${Version}\\t${Provides}\\t${db:Status-Want}\\n' |
-            awk -F '\\t' -v arch="$arch" -v names='@NAMES@' '
-              BEGIN { n = split(names, list, " "); for (i = 1; i <= n; i++) want[list[i]] = 1 }
-              $1 in want { print "is\\t" $1 "\\t" $2 "\\t" $3 "\\t" $4 }
-              $1 in want && $6 == "hold" { print "held\\t" $1 "\\t" $2 }
-              $3 == "installed" && $5 != "" && ($2 == arch || $2 == "all") {
-                n = split($5, given, ",")
-                for (i = 1; i <= n; i++) {
-                  sub(/^ */, "", given[i]); sub(/[ (:].*/, "", given[i])
-                  if (given[i] in want) print "provides\\t" given[i] "\\t" $1
-                }
-              }'
-            """;
-
-    /**
-     * Lists packages that apt installed as dependencies. Architecture-independent packages are listed with the host's
-     * architecture.
-     */
-    private static final String AUTOMATIC = """
-            [ ! -e /var/lib/apt/extended_states ] || awk -v names='@NAMES@' '
-              BEGIN { n = split(names, list, " "); for (i = 1; i <= n; i++) want[list[i]] = 1 }
-              $1 == "Package:" { name = $2 }
-              $1 == "Architecture:" { arch = $2 }
-              $1 == "Auto-Installed:" && $2 == 1 && name in want { print "automatic\\t" name "\\t" arch }
-            ' /var/lib/apt/extended_states
-            """;
-
-    private static final String CANDIDATES = AptIndex.READ + """
-            suil_candidates() {
-              where=$1 age=$2 release=$3
-              shift 3
-              if suil_index "$age" && found=$(suil_with apt-cache policy ${release:+-oAPT::Default-Release=$release} -- "$@")
-              then
-                printf '%s\\n' "$found" | awk -v where="$where" '
-                  /^[^ ].*:$/ { name = substr($0, 1, length($0) - 1) }
-                  $1 == "Candidate:" && $2 != "(none)" { print "candidate\\t" where "\\t" name "\\t" $2 }'
-              else
-                printf 'unknown\\t%s\\n' "$where"
-              fi
-            }
-            """;
 
     private AptPackages() {}
 
@@ -103,9 +58,13 @@ public final class AptPackages implements FactSource<AptKey, PackageStatus> {
                         .add(key.name());
             }
         }
-        StringBuilder script = new StringBuilder(LIST.replace("@NAMES@", names))
-                .append(AUTOMATIC.replace("@NAMES@", names))
-                .append(candidates.isEmpty() ? "" : CANDIDATES);
+        StringBuilder script = new StringBuilder("names=" + Sh.quote(names) + "\n")
+                .append(Bundled.script(AptPackages.class, "apt-packages.sh"))
+                .append(Bundled.script(AptPackages.class, "apt-automatic.sh"))
+                .append(
+                        candidates.isEmpty()
+                                ? ""
+                                : AptIndex.read() + Bundled.script(AptPackages.class, "apt-candidates.sh"));
         candidates.forEach((index, wanted) -> script.append("suil_candidates ")
                 .append(Sh.words(List.of(
                         index.toString(),

@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
@@ -17,25 +18,6 @@ import java.util.stream.Collectors;
 public final class AptUnlisted implements FactSource<String, Boolean> {
 
     public static final AptUnlisted INSTANCE = new AptUnlisted();
-
-    private static final String SCRIPT = """
-            LC_ALL=C; export LC_ALL
-            set -- @NAMES@
-            there=$(dpkg-query -W -f '${Package} ${Package}:${Architecture} ' -- "$@" 2>/dev/null)
-            for name do
-              shift
-              case " $there " in *" $name "*) ;; *) set -- "$@" "$name";; esac
-            done
-            for index in /var/lib/apt/lists/*_Packages*; do break; done
-            if [ $# -gt 0 ] && [ -e "$index" ]; then
-              known=$(apt-cache policy -- "$@" 2>/dev/null | sed -n 's/^\\([^ ].*\\):$/\\1/p' | tr '\\n' ' ')
-              arch=$(dpkg --print-architecture)
-              for name do
-                case " $known " in *" $name "* | *" ${name%":$arch"} "*) ;; *) printf '%s\\n' "$name";; esac
-              done
-            fi
-            echo end
-            """;
 
     private AptUnlisted() {}
 
@@ -58,7 +40,7 @@ public final class AptUnlisted implements FactSource<String, Boolean> {
 
     @Override
     public String script(List<String> keys) {
-        return SCRIPT.replace("@NAMES@", String.join(" ", keys));
+        return "set -- " + String.join(" ", keys) + "\n" + Bundled.script(AptUnlisted.class, "apt-unlisted.sh");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
@@ -14,20 +15,6 @@ import org.jspecify.annotations.Nullable;
 public final class AptUpgrades implements FactSource<AptUpgrades.Key, PackageUpgrades> {
 
     public static final AptUpgrades INSTANCE = new AptUpgrades();
-
-    private static final String FUNCTIONS = AptIndex.READ + """
-            suil_upgrades() {
-              if suil_index "$1" && steps=$(suil_with apt-get -s upgrade --with-new-pkgs $2); then
-                printf '%s\\n' "$steps" | awk '
-                  $1 == "Inst" && $3 ~ /^\\[/ { print "is\\t" $2 "\\t" substr($3, 2, length($3) - 2) "\\t" substr($4, 2) }
-                  $1 == "Inst" && $3 ~ /^\\(/ { print "is\\t" $2 "\\t\\t" substr($3, 2) }
-                  $1 == "Remv" { print "is\\t" $2 "\\t" substr($3, 2, length($3) - 2) "\\t" }'
-              else
-                echo unknown
-              fi
-              echo end
-            }
-            """;
 
     private AptUpgrades() {}
 
@@ -55,7 +42,8 @@ public final class AptUpgrades implements FactSource<AptUpgrades.Key, PackageUpg
 
     @Override
     public String script(List<Key> keys) {
-        StringBuilder script = new StringBuilder("LC_ALL=C; export LC_ALL\n" + FUNCTIONS);
+        StringBuilder script = new StringBuilder(
+                "LC_ALL=C; export LC_ALL\n" + AptIndex.read() + Bundled.script(AptUpgrades.class, "apt-upgrades.sh"));
         for (Key key : keys) {
             script.append("suil_upgrades '")
                     .append(key.age() == null ? "" : key.age())

@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
@@ -17,25 +18,6 @@ import java.util.stream.Collectors;
 public final class AptVersions implements FactSource<AptVersions.Key, Boolean> {
 
     public static final AptVersions INSTANCE = new AptVersions();
-
-    private static final String FUNCTIONS = "LC_ALL=C; export LC_ALL\n" + AptIndex.READ + """
-            suil_is_among() {
-              wanted=$1; shift
-              for version do
-                # shellcheck disable=SC2254
-                case $version in $wanted) return 0;; esac
-              done
-              return 1
-            }
-            suil_version() {
-              ! suil_is_among "$2" "$(dpkg-query -W -f '${Version}' -- "$1" 2>/dev/null)" || { echo yes; return; }
-              suil_index ''
-              listed=$(suil_with apt-cache madison -- "$1" | cut -d '|' -f 2)
-              # shellcheck disable=SC2086,SC2046
-              if [ -z "$listed" ] || suil_is_among "$2" $listed || ! suil_index 0 ||
-                suil_is_among "$2" $(suil_with apt-cache madison -- "$1" | cut -d '|' -f 2); then echo yes; else echo no; fi
-            }
-            """;
 
     private AptVersions() {}
 
@@ -65,7 +47,8 @@ public final class AptVersions implements FactSource<AptVersions.Key, Boolean> {
 
     @Override
     public String script(List<Key> keys) {
-        StringBuilder script = new StringBuilder(FUNCTIONS);
+        StringBuilder script = new StringBuilder(
+                "LC_ALL=C; export LC_ALL\n" + AptIndex.read() + Bundled.script(AptVersions.class, "apt-versions.sh"));
         for (Key key : keys) {
             script.append("suil_version ")
                     .append(Sh.words(List.of(key.name(), key.version())))

@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
@@ -28,22 +29,6 @@ public final class Certificates implements FactSource<Certificates.Key, Certific
     public static final Certificates INSTANCE = new Certificates();
 
     private static final int SECONDS_OF_A_DAY = 86_400;
-
-    private static final String FUNCTIONS = """
-            suil_certificate() {
-              [ ! -f "$1" ] || head -c 1048576 "$1" 2>/dev/null | tr -d '\\r' |
-                awk '/^-----END CERTIFICATE/ { exit } on { printf "%s", $1 } /^-----BEGIN CERTIFICATE/ { on = 1 }'
-              echo
-              public=
-              [ ! -f "$2" ] || public=$(openssl pkey -passin pass: -pubout -in "$2" 2>/dev/null </dev/null)
-              if [ -n "$public" ] && [ "$public" = "$(openssl x509 -pubkey -noout -in "$1" 2>/dev/null)" ]; then
-                echo yes
-              else
-                echo no
-              fi
-            }
-            date +%s
-            """;
 
     private Certificates() {}
 
@@ -84,7 +69,7 @@ public final class Certificates implements FactSource<Certificates.Key, Certific
 
     @Override
     public String script(List<Key> keys) {
-        StringBuilder script = new StringBuilder(FUNCTIONS);
+        StringBuilder script = new StringBuilder(Bundled.script(Certificates.class, "certificates.sh"));
         keys.forEach(key -> script.append("suil_certificate ")
                 .append(Sh.words(List.of(key.path(), key.key())))
                 .append('\n'));

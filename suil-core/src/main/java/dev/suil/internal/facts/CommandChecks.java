@@ -16,10 +16,6 @@ public final class CommandChecks implements FactSource<CommandCheck, Boolean> {
 
     public static final CommandChecks INSTANCE = new CommandChecks();
 
-    private static final String AS_USER = OtherUsers.AS + """
-            suil_check() { if id -u "$1"; then suil_as "$@"; else sh -c "$2"; fi; }
-            """;
-
     private CommandChecks() {}
 
     /** Asks if {@code path} exists. */
@@ -45,7 +41,9 @@ public final class CommandChecks implements FactSource<CommandCheck, Boolean> {
     @Override
     public String script(List<CommandCheck> keys) {
         boolean users = keys.stream().anyMatch(key -> key instanceof CommandCheck.Succeeds of && of.user() != null);
-        StringBuilder script = new StringBuilder(users ? AS_USER : "");
+        StringBuilder script = new StringBuilder(users ? OtherUsers.AS + """
+                suil_check() { if id -u "$1"; then suil_as "$@"; else sh -c "$2"; fi; }
+                """ : "");
         for (CommandCheck key : keys) {
             script.append("if ").append(test(key)).append("; then echo yes; else echo no; fi\n");
         }

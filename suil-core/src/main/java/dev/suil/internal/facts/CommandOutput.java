@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
@@ -23,17 +24,6 @@ public final class CommandOutput implements FactSource<Command, CommandOutput.Ou
 
     private static final int SECONDS = 30;
     private static final int LONGEST = 1024 * 1024;
-
-    /** Prints the exit status after the output, in the same base64 stream. */
-    private static final String SCRIPT =
-            """
-            suil_limit=$(command -v timeout) && { timeout 1 true 2>/dev/null || suil_limit=; }
-            suil_output() {
-              { ${suil_limit:+timeout @SECONDS@} "$@" </dev/null 2>/dev/null; printf '\\n%s' "$?"; } |
-                { head -c @LONGEST@; cat >/dev/null; } | base64 | tr -d '\\n'
-              echo
-            }
-            """.replace("@SECONDS@", Integer.toString(SECONDS)).replace("@LONGEST@", Integer.toString(LONGEST));
 
     private static final String TIMED_OUT = "124";
 
@@ -60,7 +50,8 @@ public final class CommandOutput implements FactSource<Command, CommandOutput.Ou
 
     @Override
     public String script(List<Command> keys) {
-        StringBuilder script = new StringBuilder(SCRIPT);
+        StringBuilder script = new StringBuilder("suil_seconds=" + SECONDS + " suil_longest=" + LONGEST + "\n"
+                + Bundled.script(CommandOutput.class, "command-output.sh"));
         for (Command key : keys) {
             script.append("suil_output sh -c ").append(Sh.quote(key.isolated())).append('\n');
         }

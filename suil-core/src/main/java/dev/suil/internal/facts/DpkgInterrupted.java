@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import java.util.List;
@@ -17,15 +18,6 @@ public final class DpkgInterrupted implements FactSource<String, Boolean> {
     /** The only fact that this source provides. */
     public static final Fact<String, Boolean> FACT = new Fact<>(INSTANCE, "dpkg");
 
-    private static final String SCRIPT = """
-            statuses=$(dpkg-query -W -f '${db:Status-Status}\\n') || exit 1
-            lock=$(ls -i /var/lib/dpkg/lock-frontend 2>/dev/null)
-            if [ -n "$lock" ] && grep -q ":${lock%% *} " /proc/locks 2>/dev/null; then echo no
-            elif [ -n "$(ls -A /var/lib/dpkg/updates 2>/dev/null)" ] ||
-              printf '%s\\n' "$statuses" | grep -q -x -e unpacked -e half-configured -e 'triggers-.*'
-            then echo yes; else echo no; fi
-            """;
-
     private DpkgInterrupted() {}
 
     @Override
@@ -35,7 +27,7 @@ public final class DpkgInterrupted implements FactSource<String, Boolean> {
 
     @Override
     public String script(List<String> keys) {
-        return SCRIPT;
+        return Bundled.script(DpkgInterrupted.class, "dpkg-interrupted.sh");
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.suil.internal.facts;
 
 import dev.suil.internal.facts.FileState.Type;
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
@@ -40,76 +41,6 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
     private static final int DIFF_LIMIT = 8 << 20;
 
     private static final int CHUNK = 100;
-    static final String FUNCTIONS = OtherUsers.ENTER
-            + """
-            LC_ALL=C; export LC_ALL
-            suil_line() { base64 | tr -d '\\n'; }
-            suil_refused() { printf '%s %s\\n' "$1" "$(printf %s "$2" | suil_line)"; }
-            suil_ways() {
-              k=0
-              for folder do
-                why=$(suil_enter "$folder" 2>&1) || [ $? != 3 ] || suil_refused "refused $k" "$why"
-                k=$((k + 1))
-              done
-            }
-            suil_content() {
-              folder=${1%/*}
-              suil_enter "${folder:-/}"
-              suil_open "${1##*/}"
-              suil_line <&9
-            }
-            suil_stat() { stat -c '%f:%u:%g:%s:%U:%G' "$@" 2>/dev/null; }
-            suil_states() {
-              k=0; there=
-              for f do
-                shift
-                if [ -e "$f" ] || [ -L "$f" ]; then set -- "$@" "$f"; there="$there $k"; fi
-                k=$((k + 1))
-              done
-              echo "there$there"
-              [ $# -gt 0 ] || return 0
-              # A path that vanished since then leaves a gap, so the answers are given once more, one by one.
-              suil_stat "$@" || {
-                echo again
-                for f do
-                  suil_stat "$f" || { if [ -e "$f" ] || [ -L "$f" ]; then exit 1; fi; echo gone; }
-                done
-              }
-              for f do
-                [ ! -L "$f" ] || echo "link $(readlink "$f" | suil_line)"
-              done
-            }
-            suil_sums() { for f do sha256sum < "$f" || exit 1; done; }
-            suil_digests() {
-              sum=$1; shift
-              k=0; there=
-              for f do
-                shift
-                if [ -f "$f" ] && [ ! -L "$f" ]; then set -- "$@" "$f"; there="$there $k"; fi
-                k=$((k + 1))
-              done
-              echo "files$there"
-              [ $# -gt 0 ] || return 0
-              sums=$($sum "$@") || exit 1
-              for k in $there; do
-                read -r sum
-                sum=${sum%% *}
-                echo "$sum"
-                if ! suil_known "$k:$sum" && size=$(wc -c < "$1") && [ "$size" -le @LIMIT@ ]; then
-                  if text=$(suil_content "$1" 2>&1); then
-                    echo "content $text"
-                    left=$((left - size))
-                  elif [ $? = 3 ]; then
-                    suil_refused refused "$text"
-                  fi
-                fi
-                shift
-              done <<EOF
-            $sums
-            EOF
-            }
-            left=@LEFT@
-            """.replace("@LIMIT@", Integer.toString(CONTENT_LIMIT)).replace("@LEFT@", Integer.toString(DIFF_LIMIT));
 
     private FilesSource() {}
 
@@ -188,7 +119,7 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
 
     @Override
     public String script(List<FileKey> keys) {
-        StringBuilder script = new StringBuilder(FUNCTIONS).append(ways(folders(keys)));
+        StringBuilder script = new StringBuilder(functions()).append(ways(folders(keys)));
         for (List<FileKey> chunk : chunks(keys)) {
             script.append("suil_states ").append(paths(chunk)).append('\n');
         }
@@ -439,5 +370,10 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
             chunks.add(keys.subList(from, Math.min(keys.size(), from + CHUNK)));
         }
         return chunks;
+    }
+
+    static String functions() {
+        return OtherUsers.ENTER + "content_limit=" + CONTENT_LIMIT + " left=" + DIFF_LIMIT + "\n"
+                + Bundled.script(FilesSource.class, "files.sh");
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
@@ -14,18 +15,6 @@ import java.util.Map;
 public final class FollowedFiles implements FactSource<FileKey, FileState> {
 
     public static final FollowedFiles INSTANCE = new FollowedFiles();
-
-    private static final String FUNCTIONS = FilesSource.FUNCTIONS + OtherUsers.FOLLOW + """
-            suil_at() {
-              if at=$(suil_real "$1" 2>&1 && echo .); then
-                at=${at%.}
-                echo "at $(printf %s "$at" | suil_line)"
-              else
-                suil_refused no "$at"
-                at=
-              fi
-            }
-            """;
 
     private FollowedFiles() {}
 
@@ -46,7 +35,8 @@ public final class FollowedFiles implements FactSource<FileKey, FileState> {
 
     @Override
     public String script(List<FileKey> keys) {
-        StringBuilder script = new StringBuilder(FUNCTIONS);
+        StringBuilder script = new StringBuilder(
+                FilesSource.functions() + OtherUsers.FOLLOW + Bundled.script(FollowedFiles.class, "followed-files.sh"));
         for (FileKey key : keys) {
             script.append("suil_at ").append(Sh.quote(key.path())).append("\nsuil_states \"$at\"\n");
             if (key.digest()) {

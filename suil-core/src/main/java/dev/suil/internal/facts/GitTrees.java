@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -15,59 +16,6 @@ import org.jspecify.annotations.Nullable;
 public final class GitTrees implements FactSource<GitTrees.Key, GitTrees.Tree> {
 
     public static final GitTrees INSTANCE = new GitTrees();
-
-    /** Reads the tree in the current folder, without writing to its index. */
-    private static final String TREE = """
-            export GIT_TERMINAL_PROMPT=0 GIT_OPTIONAL_LOCKS=0
-            suil_git() { git -c core.fsmonitor=false "$@" 2>/dev/null; }
-            suil_commit() {
-              suil_git rev-parse -q --verify "refs/remotes/origin/$1^{commit}" ||
-                suil_git rev-parse -q --verify "refs/tags/$1^{commit}" ||
-                { case $1 in *[!0-9a-f]*) false;; *) suil_git rev-parse -q --verify "$1^{commit}";; esac; } || echo
-            }
-            suil_tree() {
-              export GIT_SSH_COMMAND="$3"
-              head= local=
-              if [ ! -e .git ]; then printf 'url \\nhead \\nlocal \\n'
-              else
-                head=$(suil_git rev-parse -q --verify HEAD || echo none)
-                local=$(suil_commit "$1")
-                printf 'url %s\\n' "$(suil_git config --get remote.origin.url)"
-                printf 'head %s\\nlocal %s\\n' "$head" "$local"
-              fi
-              remote=
-              if [ -n "$2" ]; then
-                # A repository answers with every name that ends so: feature/main for main. A tag has a line for itself and
-                # one for its commit.
-                names=$(git ls-remote -- "$2" "$1" "refs/tags/$1^{}" 2>/dev/null </dev/null)
-                for name in "$1" "refs/heads/$1" "refs/tags/$1^{}" "refs/tags/$1"; do
-                  [ -n "$remote" ] || remote=$(printf '%s\\n' "$names" | awk -F '\\t' -v n="$name" '$2 == n { print $1 }')
-                done
-                # A commit has no name there, and is what it is.
-                case $1 in *[!0-9a-f]*) ;; *) [ -n "$remote" ] || remote=$(suil_commit "$1");; esac
-              fi
-              printf 'remote %s\\n' "$remote"
-              # Changes by hand also matter if another commit is to be checked out.
-              if [ ! -e .git ] || { [ "$4" = no ] && [ "$head" = "${remote:-$local}" ]; }; then echo 'changed '
-              else
-                printf 'changed %s\\n' "$(suil_git status --porcelain -z -uno --no-renames --ignore-submodules="$5" | base64 | tr -d '\\n')"
-              fi
-            }
-            """;
-
-    /** Reads a tree. If that fails, the answer only says that the tree exists; the operation reports the reason. */
-    private static final String FUNCTIONS =
-            OtherUsers.ENTER + OtherUsers.IN_TREE + "suil_functions=" + Sh.quote(TREE) + "\n" + """
-            suil_read() {
-              answer=$(
-                exec 2>/dev/null </dev/null
-                [ ! -d "$1" ] || suil_enter "$1"
-                [ -e .git ] || cd /
-                suil_in_tree "$suil_functions$2"
-              ) && printf '%s\\n' "$answer" ||
-                printf 'url \\nhead %s\\nlocal \\nremote \\nchanged \\n' "$([ ! -e "$1/.git" ] || echo none)"
-            }
-            """;
 
     private GitTrees() {}
 
@@ -133,7 +81,7 @@ public final class GitTrees implements FactSource<GitTrees.Key, GitTrees.Tree> {
 
     @Override
     public String script(List<Key> keys) {
-        StringBuilder script = new StringBuilder(FUNCTIONS);
+        StringBuilder script = new StringBuilder(functions());
         for (Key key : keys) {
             Remote remote = key.remote();
             List<String> words = List.of(
@@ -173,5 +121,11 @@ public final class GitTrees implements FactSource<GitTrees.Key, GitTrees.Tree> {
     @Override
     public Object shown(Tree tree) {
         return Map.of("url", tree.url(), "head", tree.head());
+    }
+
+    private static String functions() {
+        return OtherUsers.ENTER + OtherUsers.IN_TREE + "suil_functions="
+                + Sh.quote(Bundled.script(GitTrees.class, "git-tree.sh")) + "\n"
+                + Bundled.script(GitTrees.class, "git-read.sh");
     }
 }

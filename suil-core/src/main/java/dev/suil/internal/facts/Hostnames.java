@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
@@ -14,12 +15,6 @@ public final class Hostnames implements FactSource<String, Hostnames.Names> {
 
     /** The only fact that this source provides. */
     public static final Fact<String, Names> FACT = new Fact<>(INSTANCE, "hostname");
-
-    private static final String SCRIPT = """
-            name=
-            [ ! -r /etc/hostname ] || IFS= read -r name </etc/hostname || :
-            printf 'file %s\\nkernel %s\\n' "$name" "$(uname -n)"
-            """;
 
     private Hostnames() {}
 
@@ -39,7 +34,7 @@ public final class Hostnames implements FactSource<String, Hostnames.Names> {
 
     @Override
     public String script(List<String> keys) {
-        return SCRIPT;
+        return Bundled.script(Hostnames.class, "hostnames.sh");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
@@ -26,17 +27,7 @@ public final class LocalUsers implements FactSource<String, List<Map<String, Obj
 
     @Override
     public String script(List<String> keys) {
-        return """
-                LC_ALL=C awk -F : '
-                  BEGIN {
-                    while ((getline line <"/etc/shadow") > 0) {
-                      split(line, part, ":")
-                      if (part[2] !~ /^[!*]/) valid[part[1]]
-                    }
-                  }
-                  NF == 7 && $3 ~ /^[0-9]+$/ && $4 ~ /^[0-9]+$/ { print $0 ":" ($1 in valid) }' /etc/passwd || exit 1
-                echo end
-                """;
+        return Bundled.script(LocalUsers.class, "local-users.sh");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
@@ -13,15 +14,6 @@ import java.util.Map;
 public final class MountPoints implements FactSource<String, List<String>> {
 
     public static final MountPoints INSTANCE = new MountPoints();
-
-    private static final String FUNCTIONS = """
-            suil_points() {
-              while read -r _ at _; do
-                case $at in "$1"|"$1"/*) printf 'at %s\\n' "$at";; esac
-              done </proc/self/mounts
-              echo end
-            }
-            """;
 
     private MountPoints() {}
 
@@ -37,7 +29,7 @@ public final class MountPoints implements FactSource<String, List<String>> {
 
     @Override
     public String script(List<String> keys) {
-        StringBuilder script = new StringBuilder(FUNCTIONS);
+        StringBuilder script = new StringBuilder(Bundled.script(MountPoints.class, "mount-points.sh"));
         keys.forEach(key -> script.append("suil_points ")
                 .append(Sh.quote(Mounts.field(key)))
                 .append('\n'));

@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
@@ -7,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -19,66 +21,27 @@ import java.util.stream.Collectors;
  * @param candidates a script that prints {@code candidate NAME VERSION} for each installed package in {@code $names}
  *     that has a newer version, or for all of them if {@code $names} is empty; it prints nothing if there is no index
  */
-public record PackageList(String name, String installed, String candidates)
+public record PackageList(String name, Supplier<String> installed, Supplier<String> candidates)
         implements FactSource<PackageKey, PackageStatus> {
 
+    private static final Supplier<String> RPM = () -> Bundled.script(PackageList.class, "rpm-installed.sh");
+
     /** Installed packages come from rpm, and newer versions from the dnf cache, or the yum cache on older systems. */
-    public static final PackageList DNF = new PackageList("package.dnf", Scripts.RPM, """
-            dnf=$(command -v dnf || command -v yum) || exit 0
-            { "$dnf" -q -C check-update $names 2>/dev/null || :; } | awk '
-              /^Obsoleting/ { exit }
-              { for (i = 1; i <= NF; i++) word[n++] = $i }
-              END {
-                for (i = 0; i + 2 < n; i += 3) {
-                  name = word[i]; sub(/\\.[^.]*$/, "", name); sub(/^[0-9]+:/, "", word[i + 1])
-                  print "candidate\\t" name "\\t" word[i + 1]
-                }
-              }'
-            """);
+    public static final PackageList DNF =
+            new PackageList("package.dnf", RPM, () -> Bundled.script(PackageList.class, "dnf-candidates.sh"));
 
-    public static final PackageList ZYPPER = new PackageList("package.zypper", Scripts.RPM, """
-            { zypper --quiet --non-interactive --no-refresh list-updates 2>/dev/null || :; } | awk -F '|' '
-              NF >= 6 && $1 ~ /^v/ {
-                for (i = 3; i <= 5; i++) gsub(/ /, "", $i)
-                sub(/^[0-9]+:/, "", $5)
-                print "candidate\\t" $3 "\\t" $5
-              }'
-            """);
+    public static final PackageList ZYPPER =
+            new PackageList("package.zypper", RPM, () -> Bundled.script(PackageList.class, "zypper-candidates.sh"));
 
-    public static final PackageList APK = new PackageList("package.apk", """
-            awk '
-              /^P:/ { name = substr($0, 3) }
-              /^V:/ { print "is\\t" name "\\t" substr($0, 3) }
-              /^p:/ {
-                n = split(substr($0, 3), given, " ")
-                for (i = 1; i <= n; i++) { sub(/=.*/, "", given[i]); print "provides\\t" given[i] "\\t" name }
-              }' /lib/apk/db/installed || exit 1
-            """, """
-            apk version -l '<' $names 2>/dev/null | awk '
-              $2 == "<" { name = $1; sub(/-[^-]*-r[0-9]+$/, "", name); print "candidate\\t" name "\\t" $3 }'
-            """);
+    public static final PackageList APK = new PackageList(
+            "package.apk",
+            () -> Bundled.script(PackageList.class, "apk-installed.sh"),
+            () -> Bundled.script(PackageList.class, "apk-candidates.sh"));
 
-    public static final PackageList PACMAN = new PackageList("package.pacman", """
-            pacman -Q | awk 'NF == 2 { print "is\\t" $1 "\\t" $2 }'
-            missing=$(pacman -T $names 2>/dev/null | tr '\\n' ' ')
-            for name in $names; do
-              case " $missing " in
-                *" $name "*) ;;
-                *) printf 'provides\\t%s\\tanother\\n' "$name";;
-              esac
-            done
-            """, """
-            { pacman -Qu $names 2>/dev/null || :; } | awk '$3 == "->" { print "candidate\\t" $1 "\\t" $4 }'
-            """);
-
-    private static final class Scripts {
-        static final String RPM = """
-                rpm -qa --qf 'is\\t%{NAME}\\t%{VERSION}-%{RELEASE}\\nis\\t%{NAME}.%{ARCH}\\t%{VERSION}-%{RELEASE}\\n[provides\\t%{PROVIDENAME}\\t%{=NAME}\\n]' |
-                awk -F '\\t' -v names="$names" '
-                  BEGIN { n = split(names, list, " "); for (i = 1; i <= n; i++) want[list[i]] = 1 }
-                  $2 in want'
-                """;
-    }
+    public static final PackageList PACMAN = new PackageList(
+            "package.pacman",
+            () -> Bundled.script(PackageList.class, "pacman-installed.sh"),
+            () -> Bundled.script(PackageList.class, "pacman-candidates.sh"));
 
     /** The fact for a package. {@code candidate} adds the version that would be installed. */
     public Fact<PackageKey, PackageStatus> of(String name, boolean candidate) {
@@ -93,8 +56,8 @@ public record PackageList(String name, String installed, String candidates)
                 .collect(Collectors.joining(" "));
         return "LC_ALL=C; export LC_ALL\nnames='"
                 + keys.stream().map(PackageKey::name).distinct().collect(Collectors.joining(" "))
-                + "'\n" + installed
-                + (newer.isEmpty() ? "" : "names='" + newer + "'\n" + candidates)
+                + "'\n" + installed.get()
+                + (newer.isEmpty() ? "" : "names='" + newer + "'\n" + candidates.get())
                 + "echo end\n";
     }
 
@@ -150,12 +113,12 @@ public record PackageList(String name, String installed, String candidates)
 
         @Override
         public String script(List<String> keys) {
-            return "LC_ALL=C; export LC_ALL\nnames=\nnewer=$(\n" + list.candidates + """
+            return "LC_ALL=C; export LC_ALL\nnames=\nnewer=$(\n" + list.candidates.get() + """
                     )
                     if [ -n "$newer" ]; then
                     printf '%s\\n' "$newer"
                     names=$(printf '%s\\n' "$newer" | cut -f 2 | tr '\\n' ' ')
-                    """ + list.installed
+                    """ + list.installed.get()
                     + "fi\necho end\n";
         }
 

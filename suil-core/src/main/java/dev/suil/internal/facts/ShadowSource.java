@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
@@ -14,17 +15,6 @@ import java.util.Map;
 public final class ShadowSource implements FactSource<String, ShadowSource.Entry> {
 
     public static final ShadowSource INSTANCE = new ShadowSource();
-
-    private static final String SCRIPT = """
-            LC_ALL=C awk -F : '
-              BEGIN { for (i = 2; i < ARGC; i++) { name[i] = ARGV[i]; ARGV[i] = "" } }
-              !($1 in line) {
-                password = $2 ~ /^!+$/ ? "none" : $2 ~ /^!/ ? "locked" : "open"
-                line[$1] = password ":" $4 ":" $5 ":" $6 ":" $7 ":" $8
-              }
-              END { for (i = 2; i < ARGC; i++) print (name[i] in line ? line[name[i]] : "absent") }
-            ' /etc/shadow %s || exit 1
-            """;
 
     private ShadowSource() {}
 
@@ -86,7 +76,7 @@ public final class ShadowSource implements FactSource<String, ShadowSource.Entry
 
     @Override
     public String script(List<String> keys) {
-        return SCRIPT.formatted(Sh.words(keys));
+        return "set -- " + Sh.words(keys) + "\n" + Bundled.script(ShadowSource.class, "shadow.sh");
     }
 
     @Override

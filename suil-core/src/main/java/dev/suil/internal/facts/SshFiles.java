@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
@@ -16,27 +17,6 @@ public final class SshFiles implements FactSource<String, SshFiles.Content> {
 
     /** The largest file that is read, in bytes. */
     public static final int LIMIT = 256 * 1024;
-
-    private static final String FUNCTIONS = OtherUsers.ENTER + """
-            suil_ssh_file() {
-              name=${1##*/} user=${1#?}
-              entry=$(awk -F : -v name="${user%%/*}" '$1 == name { print $3 ":" $6; exit }' /etc/passwd)
-              folder=${entry#*:}/.ssh
-              whose=own content=
-              if [ "$folder" = /.ssh ] || ! suil_is "$folder"; then
-                :
-              elif [ -L "$folder" ] || [ -L "$folder/$name" ]; then
-                whose=link
-              else
-                whose=$(ls -ldn "$folder" "$folder/$name" 2>/dev/null | awk -v uid="${entry%%:*}" '
-                  $3 != uid || substr($1, 6, 1) == "w" || substr($1, 9, 1) == "w" { open = 1 }
-                  END { print open ? "open" : "own" }')
-                [ ! -f "$folder/$name" ] ||
-                  content=$( (suil_enter "$folder"; suil_open "$name"; head -c @LIMIT@ <&9) 2>/dev/null | base64 | tr -d '\\n')
-              fi
-              echo "$whose $content"
-            }
-            """.replace("@LIMIT@", Integer.toString(LIMIT + 1));
 
     private SshFiles() {}
 
@@ -64,7 +44,8 @@ public final class SshFiles implements FactSource<String, SshFiles.Content> {
 
     @Override
     public String script(List<String> keys) {
-        StringBuilder script = new StringBuilder(FUNCTIONS);
+        StringBuilder script = new StringBuilder(
+                OtherUsers.ENTER + "limit=" + (LIMIT + 1) + "\n" + Bundled.script(SshFiles.class, "ssh-files.sh"));
         keys.forEach(
                 key -> script.append("suil_ssh_file ").append(Sh.quote(key)).append('\n'));
         return script.toString();

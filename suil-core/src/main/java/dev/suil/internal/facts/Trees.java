@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
@@ -16,19 +17,6 @@ import org.jspecify.annotations.Nullable;
 public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
 
     public static final Trees INSTANCE = new Trees();
-
-    private static final String FUNCTIONS = OtherUsers.ENTER + """
-            suil_tree() { printf 'in %s\\n' "$(suil_entries "$@" 2>/dev/null)"; }
-            suil_entries() {
-              path=$1 depth=$2
-              shift 2
-              [ -d "$path" ] && [ ! -L "$path" ] || return 0
-              suil_enter "$path"
-              # An owner that the node does not know yet owns no file: all differ then.
-              find . -prune "$@" >/dev/null || set --
-              find . -xdev -mindepth 1 $depth "$@" -print0 | base64 | tr -d '\\n'
-            }
-            """;
 
     private Trees() {}
 
@@ -144,7 +132,7 @@ public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
 
     @Override
     public String script(List<Key> keys) {
-        StringBuilder script = new StringBuilder(FUNCTIONS);
+        StringBuilder script = new StringBuilder(OtherUsers.ENTER + Bundled.script(Trees.class, "trees.sh"));
         for (Key key : keys) {
             script.append("suil_tree ")
                     .append(Sh.quote(key.path()))

@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Trigger;
@@ -54,11 +55,7 @@ public final class Triggers implements FactSource<String, Triggers.Recorded> {
 
     @Override
     public String script(List<String> keys) {
-        return """
-                triggers=${SUIL_NODE_STATE:-/var/lib/suil}/triggers
-                [ ! -e "$triggers" ] || cat "$triggers"
-                echo end
-                """;
+        return Bundled.script(Triggers.class, "triggers.sh");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
@@ -23,23 +24,6 @@ public final class UsersSource implements FactSource<UserKey, UserAccount> {
 
     public static final UsersSource INSTANCE = new UsersSource();
 
-    private static final String SCRIPT = """
-            LC_ALL=C; export LC_ALL
-            awk -F : '{ if (NF >= 4) print "group:" $1 ":" $3 ":" $4 }' /etc/group || exit 1
-            suil_users() {
-              awk -F : '
-                BEGIN { for (i = 2; i < ARGC; i++) { name[i] = ARGV[i]; ARGV[i] = "" } }
-                !($1 in line) { line[$1] = $0 }
-                END { for (i = 2; i < ARGC; i++) print "user:" (name[i] in line ? line[name[i]] : "") }
-              ' /etc/passwd "$@" || exit 1
-            }
-            suil_password() {
-              printf 'password:'
-              field=$(awk -F : -v name="$1" '$1 == name { print $2; exit }' /etc/shadow) || exit 1
-              printf %s "$field" | sha256sum
-            }
-            """;
-
     private UsersSource() {}
 
     /** The fact for a user. {@code password} adds the password digest. */
@@ -59,7 +43,7 @@ public final class UsersSource implements FactSource<UserKey, UserAccount> {
 
     @Override
     public String script(List<UserKey> keys) {
-        StringBuilder script = new StringBuilder(SCRIPT);
+        StringBuilder script = new StringBuilder(Bundled.script(UsersSource.class, "users.sh"));
         script.append("suil_users ")
                 .append(Sh.words(keys.stream().map(UserKey::name).toList()))
                 .append('\n');

@@ -1,5 +1,6 @@
 package dev.suil.internal.host;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Sh;
@@ -21,18 +22,11 @@ public final class Sections {
      * @param mark a random word that starts the lines between the answers
      */
     public static String script(String mark, List<Section> sections) {
-        StringBuilder script =
-                new StringBuilder().append("{\nm=").append(mark).append("\n").append("""
-                        LC_ALL=C
-                        PATH=${PATH:+$PATH:}/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-                        export LC_ALL PATH
-                        umask 077
-                        section() {
-                          printf '%s begin\\n' "$m"
-                          ( s=$1; shift; eval "$s" ) </dev/null
-                          printf '\\n%s end %s\\n' "$m" "$?"
-                        }
-                        """);
+        StringBuilder script = new StringBuilder()
+                .append("{\nm=")
+                .append(mark)
+                .append("\n")
+                .append(Bundled.script(Sections.class, "sections.sh"));
         for (Section section : sections) {
             script.append("section ").append(Sh.quote(section.script())).append('\n');
         }

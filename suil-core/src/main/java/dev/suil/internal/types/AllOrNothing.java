@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
@@ -14,28 +15,6 @@ import org.jspecify.annotations.Nullable;
  * parts changed are restored. If the connection is lost, all parts still finish together.
  */
 final class AllOrNothing {
-
-    private static final String FUNCTIONS = FolderScripts.STAGE + """
-            suil_save() (
-              [ -d "${2%/*}" ] || exit 0
-              suil_enter "${2%/*}"
-              suil_is "./${2##*/}" || exit 0
-              suil_stage
-              suil_pin "${2##*/}"
-              cp -a "$was" "$kept/$1"
-            )
-            suil_restore() (
-              [ -d "${2%/*}" ] || exit 0
-              suil_enter "${2%/*}"
-              if suil_is "$kept/$1"; then
-                suil_stage
-                cp -a "$kept/$1" "./new/${2##*/}" && suil_place "${2##*/}"
-              else
-                rm -f -- "./${2##*/}"
-              fi
-            )
-            suil_input() { IFS= read -r suil_line; printf '%s' "$suil_line" | base64 -d; }
-            """;
 
     private AllOrNothing() {}
 
@@ -68,17 +47,13 @@ final class AllOrNothing {
                     .append(Sh.quote(Messages.text("AllOrNothing.cannotRestore", files.get(i))))
                     .append(" >&2\n");
         }
-        StringBuilder script = new StringBuilder(FUNCTIONS)
+        StringBuilder script = new StringBuilder(
+                        FolderScripts.STAGE + Bundled.script(AllOrNothing.class, "all-or-nothing.sh"))
                 .append("suil_put_back() {\n  set +e\n")
                 .append(restore)
                 .append(undo)
                 .append("}\n")
-                .append("""
-                        kept=
-                        trap 'status=$?; [ $status = 0 ] || [ -z "$kept" ] || suil_put_back; rm -rf "$kept"; exit $status' EXIT
-                        trap 'exit 1' HUP INT TERM
-                        kept=$(mktemp -d)
-                        """)
+                .append(Bundled.script(AllOrNothing.class, "put-back.sh"))
                 .append(keep);
         ByteArrayOutputStream input = new ByteArrayOutputStream();
         for (Operation operation : operations) {

@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.PlanException;
@@ -22,13 +23,6 @@ record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, boolean 
         implements FileEdit {
 
     private static final String MARK = "{mark}";
-
-    private static final String EMPTY_BEFORE = """
-            if [ -n "$(head -n "$keep" "$old" | tail -n 1)" ]; then
-              { echo; cat "$in"; } > ./longer
-              mv ./longer "$in"
-            fi
-            """;
 
     private static final String EMPTY_AFTER = """
             [ -z "$(sed -n "$((to + 1))p" "$old")" ] || echo >> "$in"
@@ -79,14 +73,7 @@ record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, boolean 
     public String script() {
         String markers = "begin=" + Sh.quote(marker.replace(MARK, "BEGIN")) + "\n"
                 + "end=" + Sh.quote(marker.replace(MARK, "END")) + "\n"
-                + """
-                from=$(grep -n -F -x -e "$begin" "$old" | cut -d : -f 1)
-                to=$(grep -n -F -x -e "$end" "$old" | cut -d : -f 1)
-                if [ -n "$from$to" ] && ! [ "$from" -lt "$to" ] 2>/dev/null; then
-                  echo "each marker must be in $path once, '$begin' above '$end'" >&2
-                  exit 1
-                fi
-                """;
+                + Bundled.script(BlockEdit.class, "block-markers.sh");
         if (content == null) {
             return markers + "[ -n \"$from\" ] || exit 0\nsuil_put $((from - 1)) \"$to\" > \"$tmp\"\n";
         }
@@ -94,7 +81,7 @@ record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, boolean 
                 + "if [ -n \"$from\" ]; then\n  keep=$((from - 1))\nelse\n"
                 + (anchor.script(false) + "to=$keep\n").indent(2)
                 + "fi\n"
-                + (emptyBefore ? EMPTY_BEFORE : "")
+                + (emptyBefore ? Bundled.script(BlockEdit.class, "block-empty-before.sh") : "")
                 + (emptyAfter ? EMPTY_AFTER : "")
                 + "suil_put \"$keep\" \"$to\" > \"$tmp\"\n";
     }

@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.resource.Sh;
@@ -17,29 +18,6 @@ import org.jspecify.annotations.Nullable;
 record Checksum(String algorithm, String value) {
 
     private static final Map<String, Integer> DIGITS = Map.of("sha256", 64, "sha512", 128, "sha1", 40, "md5", 32);
-
-    /** {@code suil_get URL} prints a remote file. */
-    static final String GET = """
-            suil_get() {
-              if command -v curl >/dev/null 2>&1; then curl -fsSL --connect-timeout 20 -- "$1"
-              elif command -v wget >/dev/null 2>&1; then wget -q -O - -- "$1"
-              else echo 'the node needs curl or wget to download a file' >&2; exit 1
-              fi </dev/null
-            }
-            """;
-
-    /**
-     * {@code suil_listed LIST URL DIGITS} prints the digest of a file. Each line in the list has a digest and a name,
-     * which is matched against the end of the URL. The list can also consist of just a digest.
-     */
-    private static final String LISTED = GET + """
-            suil_listed() {
-              suil_get "$1" | url=$2 awk -v digits="$3" '
-                { sub(/\\r$/, ""); name = $0; sub(/^[^ ]* *[*]?([.]\\/)?/, "", name) }
-                $1 ~ /^[0-9A-Fa-f]+$/ && length($1) == digits && (NF == 1 ||
-                  substr(ENVIRON["url"], length(ENVIRON["url"]) - length(name)) == "/" name) { print tolower($1); exit }'
-            }
-            """;
 
     /** Parses {@code sha256:} followed by hex digits or a URL. */
     static Checksum of(String text) {
@@ -80,23 +58,23 @@ record Checksum(String algorithm, String value) {
             return "wanted=" + value + "\n";
         }
         List<String> words = List.of(value, url.replaceFirst("[?#].*", ""), "" + DIGITS.get(algorithm));
-        return LISTED + "wanted=$(suil_listed " + Sh.words(words) + ")\n[ -n \"$wanted\" ] || { echo "
-                + Sh.quote(notListed(url)) + " >&2; exit 1; }\n";
+        return get() + Bundled.script(Checksum.class, "checksum-listed.sh") + "wanted=$(suil_listed " + Sh.words(words)
+                + ")\n[ -n \"$wanted\" ] || { echo " + Sh.quote(notListed(url)) + " >&2; exit 1; }\n";
     }
 
     /** Script lines that fail if {@code file}, a shell word, does not match the checksum for {@code url}. */
     String verify(String url, String file) {
-        return wanted(url) + "sum=" + algorithm + "sum file=" + file + "\n" + """
-                is=$($sum < "$file")
-                if [ "${is%% *}" != "$wanted" ]; then
-                  echo "the file has a different checksum: its $sum is ${is%% *}" >&2
-                  exit 1
-                fi
-                """;
+        return wanted(url) + "sum=" + algorithm + "sum file=" + file + "\n"
+                + Bundled.script(Checksum.class, "checksum-verify.sh");
     }
 
     @Override
     public String toString() {
         return algorithm + ":" + value;
+    }
+
+    /** {@code suil_get URL} prints a remote file. */
+    static String get() {
+        return Bundled.script(Checksum.class, "get.sh");
     }
 }

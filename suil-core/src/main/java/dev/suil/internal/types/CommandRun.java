@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
@@ -31,17 +32,6 @@ public record CommandRun(
 
     /** The maximum length of a value, in bytes. Linux allows 128 KiB for a variable including its name. */
     private static final int LONGEST_VALUE = 100_000;
-
-    /** Sets the variables named by its arguments. Their values are the first lines of standard input, in base64. */
-    private static final String READ_ENVIRONMENT = """
-            suil_environment() {
-              for suil_name do
-                IFS= read -r suil_value
-                suil_value=$(printf '%s' "$suil_value" | base64 -d; echo .)
-                export "$suil_name=${suil_value%.}"
-              done
-            }
-            """;
 
     public CommandRun {
         Check.noNul(command.words());
@@ -78,7 +68,8 @@ public record CommandRun(
                 + "cd " + Sh.quote(folder == null ? "/" : folder) + "\n"
                 + (environment.isEmpty()
                         ? ""
-                        : READ_ENVIRONMENT + "suil_environment " + String.join(" ", environment.keySet()) + "\n")
+                        : Bundled.script(CommandRun.class, "environment.sh") + "suil_environment "
+                                + String.join(" ", environment.keySet()) + "\n")
                 + command.isolated()
                 + (input == null ? " </dev/null\n" : "\n");
         Operation operation = Operation.of(summary, script);

@@ -63,7 +63,7 @@ record Fetched(String url, String checksum) implements FileContent {
     String script(String file) {
         String source = source();
         return (source == null
-                        ? Checksum.GET + "suil_get " + Sh.quote(url)
+                        ? Checksum.get() + "suil_get " + Sh.quote(url)
                         : OtherUsers.FOLLOW + "suil_read " + Sh.quote(source))
                 + " > " + file + "\n"
                 + (checksum.isEmpty() ? "" : Checksum.of(checksum).verify(url, file));

@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Command;
 import dev.suil.resource.Sh;
 import java.util.Arrays;
@@ -41,17 +42,10 @@ final class FileScripts {
                 else
                   suil_fail "$path is not a regular file, so it cannot be edited"
                 fi
-                cr=$(printf '\\r') crlf=
-                ended=$(wc -l < "$old")
-                [ "$ended" -eq 0 ] || [ "$(head -n "$ended" "$old" | grep -c -v "$cr\\$")" -gt 0 ] || crlf=yes
-                [ -z "$(tail -c 1 "$old")" ] || echo >> "$old"
-                [ -z "$crlf" ] || { sed "s/$cr\\$//" "$old" > ./lf; mv ./lf "$old"; }
-                suil_line() { grep -n "$2" -e "$3" "$old" | sed -n "$1s/:.*//p"; }
-                suil_put() { head -n "$1" "$old"; cat "$in"; tail -n "+$(($2 + 1))" "$old"; }
-                """.formatted(missing) + edit.script() + """
-                if [ "$(sha256sum < "$tmp")" = "$(sha256sum < "$old")" ]; then exit 0; fi
-                [ -z "$crlf" ] || { sed "s/\\$/$cr/" "$tmp" > "$old"; mv "$old" "$tmp"; }
-                """;
+                """.formatted(missing)
+                + Bundled.script(FileScripts.class, "edit-start.sh")
+                + edit.script()
+                + Bundled.script(FileScripts.class, "edit-end.sh");
         String done = edit.removes() ? "[ -e " + Sh.quote(path) + " ] || exit 0\n" : "";
         return done + replace(path, Attributes.ANY, fresh, validate, produce);
     }
@@ -60,12 +54,7 @@ final class FileScripts {
     static String replace(
             String path, Attributes attributes, Attributes fresh, @Nullable Command validate, String produce) {
         return enter(path)
-                + """
-                ! suil_is_folder "./$name" || suil_fail "$path is a directory"
-                suil_stage
-                tmp=./new/$name was=
-                ! suil_is "../$name" || suil_pin "$name"
-                """
+                + Bundled.script(FileScripts.class, "replace-start.sh")
                 + produce
                 + """
                 if [ -f "$was" ] && [ ! -L "$was" ]; then

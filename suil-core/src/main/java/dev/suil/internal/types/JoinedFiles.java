@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Batch;
 import dev.suil.resource.Bytes;
@@ -74,12 +75,8 @@ record JoinedFiles(String folder, List<JoinedFile> files) implements Batch {
     }
 
     private String script() {
-        return FolderScripts.STAGE + "suil_enter " + Sh.quote(folder) + "\n" + """
-                suil_stage
-                mkdir was
-                cd -P ./new
-                tar -xmf -
-                """
+        return FolderScripts.STAGE + "suil_enter " + Sh.quote(folder) + "\n"
+                + Bundled.script(JoinedFiles.class, "joined-unpack.sh")
                 + scripts(JoinedFile::fresh)
                 + """
                 set --
@@ -95,16 +92,7 @@ record JoinedFiles(String folder, List<JoinedFile> files) implements Batch {
                   done
                 """
                 + scripts(JoinedFile::attributes).indent(2)
-                + """
-                fi
-                if ! mv -f -- * ../../ 2>/dev/null; then
-                  set -- *
-                  cd -P ..
-                  for file do
-                    [ ! -e "./new/$file" ] || suil_place "$file"
-                  done
-                fi
-                """;
+                + "fi\n" + Bundled.script(JoinedFiles.class, "joined-place.sh");
     }
 
     /** Script lines that set the attributes of the files, in one step for all files with the same attributes. */

@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import java.nio.charset.StandardCharsets;
@@ -16,21 +17,6 @@ import java.util.Optional;
  * @param exact true to remove all other lines too
  */
 record KeysEdit(List<String> removed, List<String> added, boolean exact) implements FileEdit {
-
-    /**
-     * The first input line says whether the edit is exact. Each later line starts with a sign that selects the action.
-     */
-    private static final String SCRIPT = """
-            awk '
-              FNR == NR && NR == 1 { exact = /exact/; next }
-              FNR == NR && /^-/ { removed[substr($0, 2)]; next }
-              FNR == NR { line[++n] = substr($0, 2); added[line[n]]; next }
-              $0 in removed { next }
-              exact && !/^[ \\t\\r]*(#|$)/ && !($0 in added) { next }
-              { print; there[$0] }
-              END { for (i = 1; i <= n; i++) if (!(line[i] in there)) print line[i] }
-            ' "$in" "$old" >"$tmp"
-            """;
 
     @Override
     public TextLines apply(TextLines old) {
@@ -85,7 +71,7 @@ record KeysEdit(List<String> removed, List<String> added, boolean exact) impleme
 
     @Override
     public String script() {
-        return SCRIPT;
+        return Bundled.script(KeysEdit.class, "keys-edit.sh");
     }
 
     @Override

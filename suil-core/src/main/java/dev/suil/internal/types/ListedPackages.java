@@ -5,6 +5,7 @@ import dev.suil.internal.facts.PackageKey;
 import dev.suil.internal.facts.PackageList;
 import dev.suil.internal.facts.PackageStatus;
 import dev.suil.internal.facts.PackageUpgrades;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.ResourceType.BadResource;
@@ -19,10 +20,6 @@ import org.jspecify.annotations.Nullable;
 enum ListedPackages implements PackageManager {
     /** dnf, or yum on older systems. yum needs a separate step to install an older version. */
     DNF(PackageList.DNF, """
-            dnf=$(command -v dnf || command -v yum)
-            suil_dnf() { "$dnf" -y -q --setopt=clean_requirements_on_remove=False "$@" </dev/null; }
-            suil_has() { rpm -q -- "$1" >/dev/null 2>&1; }
-            """, """
             suil_dnf install -- "$@"
             case $dnf in *yum) suil_dnf downgrade -- "$@" 2>/dev/null || :;; esac
             """, """
@@ -33,10 +30,6 @@ enum ListedPackages implements PackageManager {
             """, "suil_dnf upgrade\n"),
 
     ZYPPER(PackageList.ZYPPER, """
-            ZYPP_LOCK_TIMEOUT=300; export ZYPP_LOCK_TIMEOUT
-            suil_zypper() { zypper --quiet --non-interactive "$@" </dev/null; }
-            suil_has() { rpm -q -- "$1" >/dev/null 2>&1; }
-            """, """
             suil_zypper install --auto-agree-with-licenses --oldpackage -- "$@"
             """, """
             suil_zypper install --auto-agree-with-licenses -- "$@"
@@ -45,9 +38,6 @@ enum ListedPackages implements PackageManager {
             """, "suil_zypper update --auto-agree-with-licenses\n"),
 
     APK(PackageList.APK, """
-            suil_apk() { apk --wait 300 --quiet --no-interactive "$@" </dev/null; }
-            suil_has() { apk info -e "$1" >/dev/null 2>&1; }
-            """, """
             suil_apk add "$@" || { suil_apk update && suil_apk add "$@"; }
             """, """
             suil_apk add --upgrade "$@" || { suil_apk update && suil_apk add --upgrade "$@"; }
@@ -57,17 +47,6 @@ enum ListedPackages implements PackageManager {
 
     /** pacman offers only one version of each package, the newest. */
     PACMAN(PackageList.PACMAN, """
-            suil_pacman() {
-              left=60
-              while [ -e /var/lib/pacman/db.lck ] && [ $left -gt 0 ]; do
-                left=$((left - 1))
-                sleep 5
-              done
-              pacman --noconfirm --noprogressbar "$@" </dev/null
-            }
-            suil_has() { pacman -Q -- "$1" >/dev/null 2>&1; }
-            for list in /var/lib/pacman/sync/*.db; do break; done
-            """, """
             [ -e "$list" ] || suil_pacman -Sy
             suil_pacman -S -- "$@"
             """, """
@@ -78,15 +57,13 @@ enum ListedPackages implements PackageManager {
             """, "suil_pacman -Su\n");
 
     private final PackageList list;
-    private final String functions;
     private final String install;
     private final String latest;
     private final String remove;
     private final String upgrade;
 
-    ListedPackages(PackageList list, String functions, String install, String latest, String remove, String upgrade) {
+    ListedPackages(PackageList list, String install, String latest, String remove, String upgrade) {
         this.list = list;
-        this.functions = functions;
         this.install = install;
         this.latest = latest;
         this.remove = remove;
@@ -131,7 +108,7 @@ enum ListedPackages implements PackageManager {
 
     @Override
     public String install(List<String> words, PackageOptions options) {
-        return script(words, PackageTransaction.MISSING + install);
+        return script(words, PackageTransaction.missing() + install);
     }
 
     @Override
@@ -141,7 +118,7 @@ enum ListedPackages implements PackageManager {
 
     @Override
     public String remove(List<String> names, PackageOptions options) {
-        return script(names, PackageTransaction.INSTALLED + remove);
+        return script(names, PackageTransaction.installed() + remove);
     }
 
     @Override
@@ -151,10 +128,19 @@ enum ListedPackages implements PackageManager {
 
     @Override
     public String upgrade(UpgradeResource wanted) {
-        return functions + upgrade;
+        return functions() + upgrade;
     }
 
     private String script(List<String> words, String does) {
-        return functions + "set -- " + Sh.words(words) + "\n" + does;
+        return functions() + "set -- " + Sh.words(words) + "\n" + does;
+    }
+
+    private String functions() {
+        return switch (this) {
+            case DNF -> Bundled.script(ListedPackages.class, "dnf.sh");
+            case ZYPPER -> Bundled.script(ListedPackages.class, "zypper.sh");
+            case APK -> Bundled.script(ListedPackages.class, "apk.sh");
+            case PACMAN -> Bundled.script(ListedPackages.class, "pacman.sh");
+        };
     }
 }

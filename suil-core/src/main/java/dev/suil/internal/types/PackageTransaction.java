@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Batch;
 import dev.suil.resource.Operation;
@@ -19,27 +20,6 @@ import java.util.stream.Stream;
 record PackageTransaction(
         PackageManager manager, Kind kind, List<String> names, List<String> words, PackageOptions options)
         implements Batch {
-
-    /** Keeps only the arguments that {@code suil_has} finds. Packages that are not installed cannot be removed. */
-    static final String INSTALLED = """
-            for name do
-              shift
-              ! suil_has "$name" || set -- "$@" "$name"
-            done
-            [ $# -gt 0 ] || exit 0
-            """;
-
-    /**
-     * Keeps only the arguments that {@code suil_has} does not find: missing packages, and names with a version. For an
-     * installed package, package managers would install a newer version, which the user did not ask for.
-     */
-    static final String MISSING = """
-            for name do
-              shift
-              suil_has "$name" || set -- "$@" "$name"
-            done
-            [ $# -gt 0 ] || exit 0
-            """;
 
     PackageTransaction {
         names = List.copyOf(names);
@@ -121,5 +101,18 @@ record PackageTransaction(
 
     private static List<String> both(List<String> some, List<String> more) {
         return Stream.concat(some.stream(), more.stream()).toList();
+    }
+
+    /** Keeps only the arguments that {@code suil_has} finds. Packages that are not installed cannot be removed. */
+    static String installed() {
+        return Bundled.script(PackageTransaction.class, "only-installed.sh");
+    }
+
+    /**
+     * Keeps only the arguments that {@code suil_has} does not find: missing packages, and names with a version. For an
+     * installed package, package managers would install a newer version, which the user did not ask for.
+     */
+    static String missing() {
+        return Bundled.script(PackageTransaction.class, "only-missing.sh");
     }
 }

@@ -114,7 +114,7 @@ record RepositoryType(
                 Bytes.of(text),
                 new Attributes(null, null, "0644"),
                 false,
-                apt ? new Command(List.of(AptScripts.TRY_SOURCES), true) : null,
+                apt ? new Command(List.of(AptScripts.trySources()), true) : null,
                 false);
         Resource ownKey = keyUrl.isPresent()
                 ? new RepositoryKey(

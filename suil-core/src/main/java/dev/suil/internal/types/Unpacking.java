@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Need;
 import dev.suil.resource.Sh;
 import java.util.List;
@@ -40,22 +41,9 @@ public record Unpacking(String format, long strip, List<String> include, List<St
 
     /** Script lines that unpack the file {@code archive} into the folder {@code new}, and remove it. */
     String script() {
-        return "strip=" + strip + "\n" + (format.equals("zip") ? ZIP : tar()) + included() + excluded();
+        return "strip=" + strip + "\n" + (format.equals("zip") ? Bundled.script(Unpacking.class, "unzip.sh") : tar())
+                + included() + excluded();
     }
-
-    private static final String ZIP = """
-            unzip -q -o archive -d new
-            rm -f archive
-            while [ $strip -gt 0 ]; do
-              mkdir inner
-              for folder in new/* new/.[!.]*; do
-                ! suil_is_folder "$folder" || cp -a -- "$folder/." inner/
-              done
-              rm -rf new
-              mv inner new
-              strip=$((strip - 1))
-            done
-            """;
 
     private String tar() {
         return program() + (program().equals("cat") ? "" : " -dc") + " < archive > tar\nrm -f archive\n"

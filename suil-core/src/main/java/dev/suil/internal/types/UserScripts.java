@@ -1,6 +1,7 @@
 package dev.suil.internal.types;
 
 import dev.suil.internal.facts.OtherUsers;
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Sh;
 import java.io.ByteArrayOutputStream;
@@ -14,50 +15,6 @@ final class UserScripts {
 
     /** Reads {@code name:hash} from standard input, where no other process can see it. */
     static final String PASSWORD = "chpasswd -e\n";
-
-    /** {@code suil_add} adds a user. If the script fails later, the user and the new home are removed again. */
-    private static final String ADD = FolderScripts.STAGE + """
-            suil_has() { cut -d: -f1 "$1" | grep -q -x -F -e "$name"; }
-            suil_drop() {
-              suil_has /etc/passwd || return 0
-              [ -z "$make_home" ] || set -- -r
-              userdel "$@" -- "$name" >/dev/null 2>&1 || :
-              # It takes the group of that name along.
-              [ -z "$had_group" ] || suil_has /etc/group || groupadd -g "$had_group" -- "$name"
-            }
-            suil_add() {
-              [ -n "$home" ] || home=$(useradd -D | sed -n 's/^HOME=//p')/$name
-              had_group=$(awk -F : -v name="$name" '$1 == name { print $3 }' /etc/group)
-              [ ! -e "$home" ] || make_home=
-              if [ -n "$make_home" ]; then
-                suil_alone "$home" 'set create_home: false, and declare the home as a directory'
-                set -- -m "$@"
-              else
-                set -- -M "$@"
-              fi
-              trap '[ $? = 0 ] || suil_drop' EXIT
-              trap 'exit 1' HUP INT TERM
-              useradd "$@" -- "$name"
-            }
-            """;
-
-    /**
-     * Replaces {@code userdel -r}, which uses paths: the user's processes may still be running and could replace
-     * folders.
-     */
-    private static final String REMOVE_HOME = OtherUsers.ENTER + FolderScripts.REMOVE + """
-            home=${entry#*:}
-            home=${home%/}
-            [ ! -d /var/mail ] || (suil_enter /var/mail; rm -f -- "./$name")
-            [ -n "$home" ] && [ -d "$home" ] || exit 0
-            other=$(awk -F : -v name="$name" -v home="$home/" '$1 != name && index($6 "/", home) == 1 { print $1; exit }' /etc/passwd)
-            [ -z "$other" ] || suil_fail "the user is removed, but not $home: the home of $other is in it"
-            suil_enter "${home%/*}/"
-            home=${home##*/}
-            [ "$(stat -c %u "./$home")" = "${entry%%:*}" ] ||
-              suil_fail "the user is removed, but not $PWD/$home: it belongs to $(stat -c %U "./$home")"
-            suil_remove "$home"
-            """;
 
     private UserScripts() {}
 
@@ -92,7 +49,8 @@ final class UserScripts {
         }
         String home = user.home() == null ? "" : user.home();
         return "name=" + Sh.quote(user.name()) + " home=" + Sh.quote(home) + " make_home="
-                + (user.create().home() ? "yes" : "") + "\n" + ADD
+                + (user.create().home() ? "yes" : "") + "\n" + FolderScripts.STAGE
+                + Bundled.script(UserScripts.class, "user-add.sh")
                 + "if suil_has /etc/passwd; then\n  set -- " + Sh.words(change)
                 + "\n  [ $# -eq 0 ] || usermod \"$@\" -- \"$name\"\nelse\n  set -- " + Sh.words(add) + "\n"
                 + (user.group() == null ? "  if suil_has /etc/group; then set -- -g \"$name\" \"$@\"; fi\n" : "")
@@ -100,11 +58,12 @@ final class UserScripts {
     }
 
     static String remove(String name, boolean home) {
-        return "name=" + Sh.quote(name) + "\n" + """
-                entry=$(awk -F : -v name="$name" '$1 == name { print $3 ":" $6; exit }' /etc/passwd)
-                [ -n "$entry" ] || exit 0
-                userdel -- "$name"
-                """ + (home ? REMOVE_HOME : "");
+        return "name=" + Sh.quote(name) + "\n" + Bundled.script(UserScripts.class, "user-remove.sh")
+                + (home
+                        ? OtherUsers.ENTER
+                                + FolderScripts.REMOVE
+                                + Bundled.script(UserScripts.class, "user-remove-home.sh")
+                        : "");
     }
 
     private static void option(List<String> words, String option, @Nullable Object value) {

@@ -103,7 +103,7 @@ class RepositoryTypeTest {
     /** The path of the new file replaces every {@code %s}. */
     @Test
     void trySourcesScriptHasExactlyOnePlaceholder() {
-        assertThat(AptScripts.TRY_SOURCES.split("%s", -1)).hasSize(2);
+        assertThat(AptScripts.trySources().split("%s", -1)).hasSize(2);
     }
 
     @OnEveryNode

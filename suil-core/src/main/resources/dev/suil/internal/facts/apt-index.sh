@@ -1,0 +1,30 @@
+# Reads a current index without changing the host's own. See AptIndex.
+# shellcheck shell=sh
+# shellcheck disable=SC1007 # empty on purpose
+lists= use= fetched=
+trap '[ -z "$lists" ] || rm -rf "$lists"' EXIT
+trap 'exit 1' HUP INT TERM
+suil_with() {
+  program=$1
+  shift
+  [ -z "$use" ] || set -- -o Dir::State::lists="$use" -o Dir::Cache::pkgcache="$use/cache.bin" \
+    -o Dir::Cache::srcpkgcache= "$@"
+  "$program" -q "$@" </dev/null 2>/dev/null
+}
+suil_index() {
+  use=
+  suil_is_old "$1" || return 0
+  [ -n "$fetched" ] || suil_fetch
+  use=$lists
+  return "$fetched"
+}
+suil_fetch() {
+  # shellcheck disable=SC2015 # either failure counts
+  lists=$(mktemp -d -p /var/tmp) && chmod 755 "$lists" || { fetched=1; return; }
+  # Only files that have changed are then downloaded.
+  cp -l /var/lib/apt/lists/*_* "$lists" 2>/dev/null
+  use=$lists
+  suil_with apt-get update -o Acquire::Retries=0 -o Acquire::http::Timeout=15 \
+    -o Acquire::https::Timeout=15 -o APT::Update::Error-Mode=any >/dev/null
+  fetched=$?
+}

@@ -1,0 +1,9 @@
+# Runs a command as another user. See OtherUsers.
+# shellcheck shell=sh
+suil_as() {
+  if command -v runuser >/dev/null 2>&1; then
+    runuser -s /bin/sh --session-command "$2" "$1"
+  else
+    su -s /bin/sh -c "$2" "$1"
+  fi
+}

@@ -1,0 +1,70 @@
+# Functions that print the state, digest and content of files. $content_limit is the size of the largest file to print,
+# and $left counts down the bytes that remain for diffs.
+# shellcheck shell=sh
+LC_ALL=C; export LC_ALL
+suil_line() { base64 | tr -d '\n'; }
+suil_refused() { printf '%s %s\n' "$1" "$(printf %s "$2" | suil_line)"; }
+suil_ways() {
+  k=0
+  for folder do
+    why=$(suil_enter "$folder" 2>&1) || [ $? != 3 ] || suil_refused "refused $k" "$why"
+    k=$((k + 1))
+  done
+}
+suil_content() {
+  folder=${1%/*}
+  suil_enter "${folder:-/}"
+  suil_open "${1##*/}"
+  suil_line <&9
+}
+suil_stat() { stat -c '%f:%u:%g:%s:%U:%G' "$@" 2>/dev/null; }
+suil_states() {
+  k=0; there=
+  for f do
+    shift
+    if [ -e "$f" ] || [ -L "$f" ]; then set -- "$@" "$f"; there="$there $k"; fi
+    k=$((k + 1))
+  done
+  echo "there$there"
+  [ $# -gt 0 ] || return 0
+  # A path that vanished since then leaves a gap, so the answers are given once more, one by one.
+  suil_stat "$@" || {
+    echo again
+    for f do
+      suil_stat "$f" || { if [ -e "$f" ] || [ -L "$f" ]; then exit 1; fi; echo gone; }
+    done
+  }
+  for f do
+    [ ! -L "$f" ] || echo "link $(readlink "$f" | suil_line)"
+  done
+}
+suil_sums() { for f do sha256sum < "$f" || exit 1; done; }
+suil_digests() {
+  sum=$1; shift
+  k=0; there=
+  for f do
+    shift
+    if [ -f "$f" ] && [ ! -L "$f" ]; then set -- "$@" "$f"; there="$there $k"; fi
+    k=$((k + 1))
+  done
+  echo "files$there"
+  [ $# -gt 0 ] || return 0
+  sums=$($sum "$@") || exit 1
+  for k in $there; do
+    read -r sum
+    sum=${sum%% *}
+    echo "$sum"
+    # shellcheck disable=SC2154 # set earlier: $content_limit
+    if ! suil_known "$k:$sum" && size=$(wc -c < "$1") && [ "$size" -le "$content_limit" ]; then
+      if text=$(suil_content "$1" 2>&1); then
+        echo "content $text"
+        left=$((left - size))
+      elif [ $? = 3 ]; then
+        suil_refused refused "$text"
+      fi
+    fi
+    shift
+  done <<EOF
+$sums
+EOF
+}

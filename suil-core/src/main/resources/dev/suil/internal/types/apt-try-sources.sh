@@ -1,0 +1,18 @@
+# Fetches only the index of the sources file $new. See AptScripts.
+# shellcheck shell=sh
+folder=$(mktemp -d)
+# shellcheck disable=SC2154 # set earlier: $new
+cat "$new" >"$folder/${new##*/}"
+# apt refuses all work if two files contradict each other.
+if apt-get indextargets >/dev/null 2>&1; then
+  mkdir "$folder/all"
+  cp /etc/apt/sources.list.d/*.* "$folder/all" 2>/dev/null || :
+  cp "$folder/${new##*/}" "$folder/all"
+  apt-get indextargets -o Dir::Etc::sourceparts="$folder/all" >/dev/null
+fi
+# The other indexes must not look newer than they are.
+touch -d @0 "$folder/updated"
+! [ -e /var/lib/apt/lists/partial ] || touch -r /var/lib/apt/lists/partial "$folder/updated"
+suil_apt update -o Dir::Etc::sourcelist="$folder/${new##*/}" -o Dir::Etc::sourceparts=- \
+  -o APT::Get::List-Cleanup=0 -o APT::Update::Error-Mode=any
+touch -r "$folder/updated" /var/lib/apt/lists/partial

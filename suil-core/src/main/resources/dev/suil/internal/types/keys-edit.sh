@@ -1,0 +1,13 @@
+# Writes the keys of $old to $tmp, with the changes in $in. The first input line says whether the edit is exact. Each
+# later line starts with a sign that selects the action.
+# shellcheck shell=sh
+# shellcheck disable=SC2154 # set earlier: $in, $old, $tmp
+awk '
+  FNR == NR && NR == 1 { exact = /exact/; next }
+  FNR == NR && /^-/ { removed[substr($0, 2)]; next }
+  FNR == NR { line[++n] = substr($0, 2); added[line[n]]; next }
+  $0 in removed { next }
+  exact && !/^[ \t\r]*(#|$)/ && !($0 in added) { next }
+  { print; there[$0] }
+  END { for (i = 1; i <= n; i++) if (!(line[i] in there)) print line[i] }
+' "$in" "$old" >"$tmp"
