@@ -4,15 +4,21 @@ import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.cli.demo.Demo;
 import dev.suil.cli.demo.ExampleWorkspace;
 import dev.suil.cli.process.ProcessContext;
 import dev.suil.internal.workspace.FileTrees;
+import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.ssh.internal.record.FactsFolder;
+import dev.suil.ssh.internal.transport.mina.RehearsalHost;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +31,7 @@ final class Rehearsal {
 
     private Rehearsal() {}
 
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) throws IOException, GeneralSecurityException {
         Path scratch = Files.createTempDirectory("suil-rehearsal");
         try {
             Path workspace = ExampleWorkspace.copyTo(scratch.resolve("example"));
@@ -55,12 +61,26 @@ final class Rehearsal {
                     "completion words -- config --all n",
                     "validate",
                     "test",
-                    "apply --all",
-                    "demo")) {
+                    "apply --all")) {
                 int ignored = Main.run(List.of(line.split(" ")), quiet);
             }
+            PrintStream nowhere = new PrintStream(quiet.out(), false, StandardCharsets.UTF_8);
+            Path fresh = ExampleWorkspace.copyTo(scratch.resolve("demo"));
+            new Demo(fresh, arguments -> Main.run(arguments, quiet.in(fresh)), nowhere).run(scratch.resolve("host"));
+            logIn(scratch, quiet);
         } finally {
             FileTrees.delete(scratch);
+        }
+    }
+
+    /** Uses SSH, which the demo does not. The dry run fails after the login, because the host runs no command. */
+    private static void logIn(Path scratch, ProcessContext quiet) throws IOException, GeneralSecurityException {
+        Map<String, String> site = Map.of("folder", scratch.toString(), "notice", "");
+        try (RehearsalHost host = new RehearsalHost(scratch)) {
+            Files.writeString(
+                    quiet.directory().resolve("data/nodes/ssh.example.com.yaml"),
+                    YamlWriter.write(Map.of("role", "demo", "site", site, "deployment", host.deployment())));
+            int ignored = Main.run(List.of("apply", "--node", "ssh.example.com", "--dry-run"), quiet);
         }
     }
 

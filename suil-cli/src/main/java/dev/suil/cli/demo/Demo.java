@@ -2,20 +2,23 @@ package dev.suil.cli.demo;
 
 import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.yaml.YamlWriter;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /** The steps of the demo. They run real commands on the example workspace and print each one. */
 public final class Demo {
 
+    /** The variable that names the folder in which a host keeps its state and its lock. */
+    static final String STATE = "SUIL_NODE_STATE";
+
     private static final String NODE = "demo.example.com";
     private static final Path NODE_FILE = Path.of("data", "nodes", NODE + ".yaml");
     private static final String WRITTEN_ROOT = "/tmp/suil-demo";
+    private static final String ROLE = "role: demo\n";
+    private static final String LOCAL = "deployment: {connector: local}\n";
     private static final String NOTICE = "This host is a folder.";
     private static final String OTHER_NOTICE = "This host is still a folder.";
 
@@ -39,19 +42,25 @@ public final class Demo {
     }
 
     /**
-     * Connects the example's node to a real host.
+     * Runs all steps in order. Stops at the first step that fails, and returns its exit code.
      *
-     * @param deployment the connection settings for the host
-     * @param root the folder on the host that contains all the demo's files
+     * @param root a new folder for all files that the demo applies
      */
-    public void reach(Map<String, String> deployment, Path root) throws IOException {
-        String text = "\n" + YamlWriter.write(Map.of("deployment", deployment));
-        replaceInNodeFile(WRITTEN_ROOT, root.toString());
-        Files.writeString(workspace.resolve(NODE_FILE), Files.readString(workspace.resolve(NODE_FILE)) + text);
+    public int run(Path root) throws IOException {
+        if (System.getenv(STATE) == null) {
+            throw new IllegalStateException("without " + STATE + ", the demo would change this machine");
+        }
+        replaceInNodeFile(WRITTEN_ROOT, Files.createDirectory(root).toString());
+        replaceInNodeFile(ROLE, ROLE + LOCAL);
+        try {
+            return allSteps();
+        } finally {
+            // An apply in a workspace that was kept must not write this machine's own state.
+            replaceInNodeFile(LOCAL, "");
+        }
     }
 
-    /** Runs all steps in order. Stops at the first step that fails, and returns its exit code. */
-    public int run() throws IOException {
+    private int allSteps() throws IOException {
         int exitCode = steps(
                 new Step(
                         Messages.text("Demo.renderStep"),
