@@ -28,6 +28,14 @@
     <dependency>
       <groupId>dev.suil</groupId>
       <artifactId>suil-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Compiled from its sources into suil-cli.jar, see below. So its own jar is not shipped. -->
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>${picocli.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -131,6 +139,18 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>libraries</id>
+            <!-- Records the libraries in the program, for the test of the third-party notices. -->
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>list</goal>
+            </goals>
+            <configuration>
+              <excludeGroupIds>dev.suil</excludeGroupIds>
+              <outputFile>${project.build.directory}/libraries.txt</outputFile>
             </configuration>
           </execution>
         </executions>
@@ -308,6 +328,15 @@
                     <data>
                       <src>${project.basedir}/../LICENSE</src>
                       <dst>/usr/share/doc/suil/copyright</dst>
+                      <type>file</type>
+                      <mapper>
+                        <type>perm</type>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <src>${project.basedir}/THIRD-PARTY-NOTICES</src>
+                      <dst>/usr/share/doc/suil/THIRD-PARTY-NOTICES</dst>
                       <type>file</type>
                       <mapper>
                         <type>perm</type>

@@ -40,6 +40,11 @@
       <outputDirectory>.</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
+    <file>
+      <source>THIRD-PARTY-NOTICES</source>
+      <outputDirectory>.</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
   <fileSets>
     <fileSet>
