@@ -1,5 +1,8 @@
 package dev.suil;
 
+import dev.suil.internal.text.Messages;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -99,9 +102,13 @@ public record Run(
      * Selects only nodes with these names. Names of nodes that are not in the run are ignored, but it is an error if no
      * node is left.
      *
-     * @param nodes at least one
+     * @throws SuilException if {@code nodes} is empty
      */
     public Run only(Collection<String> nodes) {
+        if (nodes.isEmpty()) {
+            throw new SuilException(List.of(Problem.of(ProblemCode.SELECTOR_NOTHING, null, Messages.text("Run.noNodes"))
+                    .withHint(Messages.text("Run.noNodesHint"))));
+        }
         return new Run(kind, name, limits, List.copyOf(nodes), phase, shard, scope, overrides, where, phases);
     }
 

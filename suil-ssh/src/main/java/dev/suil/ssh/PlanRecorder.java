@@ -1,7 +1,10 @@
 package dev.suil.ssh;
 
 import dev.suil.Directory;
+import dev.suil.PhaseRule;
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.text.Messages;
+import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +26,8 @@ public final class PlanRecorder implements RunListener {
     private final Map<String, List<RunEvent>> events = new HashMap<>();
     private final Map<String, PlannedNode> nodes = new LinkedHashMap<>();
     private @Nullable Directory directory;
+    private boolean dryRun;
+    private boolean complete;
 
     /** @param settings the settings of the dry run */
     public PlanRecorder(Path workspace, RunSettings settings, RunListener inner) {
@@ -35,6 +40,9 @@ public final class PlanRecorder implements RunListener {
     public void on(RunEvent event) {
         if (event instanceof RunEvent.RunStarted e) {
             directory = e.directory();
+            dryRun = e.dryRun();
+        } else if (event instanceof RunEvent.RunEnded e) {
+            complete = !e.result().interrupted() && !e.result().nodes().containsValue(NodeResult.NOT_REACHED);
         } else if (event instanceof RunEvent.RunResolved e) {
             directory = e.directory();
         } else if (event instanceof RunEvent.CommandPlanned e) {
@@ -66,8 +74,26 @@ public final class PlanRecorder implements RunListener {
         return PlannedNode.of(event.node(), phase, result, event.message(), planned);
     }
 
-    /** The plan. Call this after the run has ended. */
+    /**
+     * The plan, to save or apply. Call this after the dry run has ended.
+     *
+     * @throws IllegalStateException if the run was not a dry run, did not run to its end, or has
+     *     {@linkplain dev.suil.Run#set overrides}, which can be secret
+     */
     public SavedPlan plan() {
+        if (directory == null || !dryRun || !complete) {
+            throw new IllegalStateException(Messages.text("PlanRecorder.incomplete"));
+        } else if (!directory.run().overrides().isEmpty()) {
+            throw new IllegalStateException(Messages.text("PlanRecorder.overrides"));
+        }
+        return preview();
+    }
+
+    /**
+     * What the run has planned so far, only to show it. Do not save it: like the run's events, it contains the values
+     * of overrides.
+     */
+    public SavedPlan preview() {
         Directory whole = Objects.requireNonNull(directory, "the run has not started");
         Optional<WorkspaceCommit> commit = WorkspaceCommit.of(workspace);
         return new SavedPlan(
@@ -79,6 +105,22 @@ public final class PlanRecorder implements RunListener {
                 settings.handlersLater() ? "later" : "now",
                 whole.nodes().stream()
                         .flatMap(node -> Optional.ofNullable(nodes.get(node.name())).stream())
+                        .toList(),
+                whole.phases().stream()
+                        .filter(phase -> !phase.nodes().isEmpty())
+                        .map(phase -> planned(phase, whole.run().phases()))
                         .toList());
+    }
+
+    /** A dry run may read many hosts at once, which is no reason to change that many at once. */
+    private PlannedPhase planned(Directory.Phase phase, List<PhaseRule> custom) {
+        for (PhaseRule rule : custom) {
+            if (rule.name().equals(phase.name())) {
+                int parallel = rule.parallel().of(phase.nodes().size());
+                return new PlannedPhase(phase.name(), parallel, phase.maxFailures(), true);
+            }
+        }
+        return new PlannedPhase(
+                phase.name(), settings.parallel() > 0 ? null : phase.parallel(), phase.maxFailures(), false);
     }
 }

@@ -2,6 +2,7 @@ package dev.suil.ssh;
 
 import dev.suil.Directory;
 import dev.suil.Node;
+import dev.suil.OpenWorkspace;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
@@ -85,9 +86,21 @@ public final class RunSettings {
         return with(copy -> copy.keepGoing = on);
     }
 
-    /** Applies only these modules; empty for all. */
+    /**
+     * Applies only these modules.
+     *
+     * @throws IllegalArgumentException if {@code names} is empty
+     */
     public RunSettings withModules(Set<String> names) {
+        if (names.isEmpty()) {
+            throw new IllegalArgumentException(Messages.text("RunSettings.noModules"));
+        }
         return with(copy -> copy.modules = Set.copyOf(names));
+    }
+
+    /** Applies all modules, which is the default. */
+    public RunSettings withAllModules() {
+        return with(copy -> copy.modules = Set.of());
     }
 
     /** Decrypts secrets with these age identities ({@code AGE-SECRET-KEY-1...}). */
@@ -95,24 +108,32 @@ public final class RunSettings {
         return with(copy -> copy.ageKeys = List.copyOf(keys));
     }
 
-    /** Uses this sudo password on hosts that have none in their data. */
+    /** Uses this sudo password on hosts that have none in their data; null or blank for none. */
     public RunSettings withSudoPassword(@Nullable String password) {
-        return with(copy -> copy.sudoPassword = password);
+        return with(copy -> copy.sudoPassword = password == null || password.isBlank() ? null : password);
     }
 
     /** Sets the maximum number of hosts that run in parallel in a phase; 0 uses the phase's own limit. */
     public RunSettings withParallel(int hosts) {
-        return with(copy -> copy.parallel = hosts);
+        return with(copy -> copy.parallel = notNegative("withParallel", hosts));
     }
 
-    /** Sets the timeout for operations that do not have their own. */
+    /**
+     * Sets the timeout for operations that do not have their own.
+     *
+     * @throws IllegalArgumentException if it is less than 1 or more than {@link Integer#MAX_VALUE} seconds
+     */
     public RunSettings withTimeout(Duration limit) {
+        if (limit.toSeconds() < 1 || limit.toSeconds() > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException(
+                    Messages.text("RunSettings.invalidTimeout", Integer.MAX_VALUE, limit.toSeconds()));
+        }
         return with(copy -> copy.timeout = limit);
     }
 
     /**
      * Applies this reviewed plan; null for none. If a host's changes would differ from the plan, the host fails and is
-     * left unchanged.
+     * left unchanged. If the order, the phases or the options differ, no host is changed.
      */
     public RunSettings withPlan(@Nullable SavedPlan reviewed) {
         return with(copy -> copy.plan = reviewed);
@@ -120,7 +141,14 @@ public final class RunSettings {
 
     /** Keeps records for only this many runs, plus each node's last successful run; 0 keeps all records. */
     public RunSettings withKeep(int runs) {
-        return with(copy -> copy.keep = runs);
+        return with(copy -> copy.keep = notNegative("withKeep", runs));
+    }
+
+    private static int notNegative(String setting, int number) {
+        if (number < 0) {
+            throw new IllegalArgumentException(Messages.text("RunSettings.negative", setting, number));
+        }
+        return number;
     }
 
     /** Connects to the hosts with this connector; null for SSH or a local shell, as configured in the node's data. */
@@ -189,36 +217,43 @@ public final class RunSettings {
     }
 
     /**
-     * Checks the settings against the nodes in a run. Reports modules that no node has, and nodes in the reviewed plan
-     * that are not in the run. Modules are not checked while a node's OS is unknown, because the OS layers may add
+     * Checks the settings against the nodes in a run. Reports modules that no node has, and how the run differs
+     * from the reviewed plan. Modules are not checked while a node's OS is unknown, because the OS layers may add
      * modules.
      */
     public List<Problem> problems(Directory directory) {
         List<Problem> problems = new ArrayList<>();
         if (plan != null) {
-            plan.nodes().stream()
-                    .filter(node -> directory.node(node.name()).isEmpty() && node.message() == null)
-                    .map(node -> Problem.of(
-                                    ProblemCode.PLAN_CHANGED,
-                                    null,
-                                    Messages.text("RunSettings.plannedNodeMissing", node.name()))
-                            .withHint(Messages.text("RunSettings.newPlanHint")))
-                    .forEach(problems::add);
+            problems.addAll(new PlanDifferences(plan, this, directory).problems());
         }
-        Set<String> known = new LinkedHashSet<>();
-        directory.nodes().forEach(node -> known.addAll(node.moduleNames()));
         if (directory.nodes().stream().noneMatch(Node::provisional)) {
-            modules.stream()
-                    .filter(module -> !known.contains(module))
-                    .sorted()
-                    .map(module -> Problem.of(
-                                    ProblemCode.SELECTOR_NOTHING,
-                                    null,
-                                    Messages.text("RunSettings.moduleNotInRun", module))
-                            .withHint(Suggest.hint(module, known)))
-                    .forEach(problems::add);
+            Set<String> known = new LinkedHashSet<>();
+            directory.nodes().forEach(node -> known.addAll(node.moduleNames()));
+            problems.addAll(unknownModules(known));
         }
         return problems;
+    }
+
+    /**
+     * Like {@link #problems(Directory)}, but also finds misspelt modules while a node's OS is unknown: an OS can only
+     * add modules that are in the workspace.
+     */
+    public List<Problem> problems(OpenWorkspace workspace, Directory directory) {
+        List<Problem> problems = new ArrayList<>(problems(directory));
+        if (!modules.isEmpty() && directory.nodes().stream().anyMatch(Node::provisional)) {
+            problems.addAll(unknownModules(workspace.moduleNames()));
+        }
+        return problems;
+    }
+
+    private List<Problem> unknownModules(Set<String> known) {
+        return modules.stream()
+                .filter(module -> !known.contains(module))
+                .sorted()
+                .map(module -> Problem.of(
+                                ProblemCode.SELECTOR_NOTHING, null, Messages.text("RunSettings.moduleNotInRun", module))
+                        .withHint(Suggest.hint(module, known)))
+                .toList();
     }
 
     /** Leaves out settings that may be secret. */

@@ -1,5 +1,6 @@
 package dev.suil.ssh;
 
+import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.RecordJson;
@@ -10,8 +11,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * secrets. A {@link PlanRecorder} creates it:
  *
  * <pre>{@code
- * PlanRecorder recorder = new PlanRecorder(workspace, settings, listener);
+ * OpenWorkspace workspace = Suil.open(Path.of("/srv/infra"));
+ * PlanRecorder recorder = new PlanRecorder(workspace.root(), settings, listener);
  * SuilRun.of(workspace, run, settings.withDryRun(true)).apply(recorder);
  * SavedPlan plan = recorder.plan();
  * SuilRun.of(workspace, plan.applied(), plan.settings(settings)).apply(listener);
@@ -32,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param force whether every operation is repeated
  * @param handlers {@code now} or {@code later}
  * @param nodes the plan for each node, in run order
+ * @param phases the phases that have nodes, in order; empty if the plan does not state their limits
  */
 public record SavedPlan(
         Map<String, Object> run,
@@ -40,11 +45,25 @@ public record SavedPlan(
         List<String> modules,
         boolean force,
         String handlers,
-        List<PlannedNode> nodes) {
+        List<PlannedNode> nodes,
+        List<PlannedPhase> phases) {
 
     public SavedPlan {
         modules = List.copyOf(modules);
         nodes = List.copyOf(nodes);
+        phases = phases == null ? List.of() : List.copyOf(phases); // a plan file may omit this field
+    }
+
+    /** Creates a plan that fixes the order of its nodes, but not the limits of their phases. */
+    public SavedPlan(
+            Map<String, Object> run,
+            @Nullable String commit,
+            boolean dirty,
+            List<String> modules,
+            boolean force,
+            String handlers,
+            List<PlannedNode> nodes) {
+        this(run, commit, dirty, modules, force, handlers, nodes, List.of());
     }
 
     /**
@@ -54,8 +73,10 @@ public record SavedPlan(
      */
     public static SavedPlan read(byte[] json) throws IOException {
         SavedPlan plan = RecordReader.read(json, SavedPlan.class);
-        if (RunJson.read(plan.run).isEmpty()) {
+        if (plan == null || plan.run == null || RunJson.read(plan.run).isEmpty()) {
             throw new IOException(Messages.text("SavedPlan.noRun"));
+        } else if (!"now".equals(plan.handlers) && !"later".equals(plan.handlers)) {
+            throw new IOException(Messages.text("SavedPlan.invalidHandlers"));
         }
         return plan;
     }
@@ -70,19 +91,43 @@ public record SavedPlan(
         return RunJson.read(run).orElseThrow();
     }
 
-    /** The run that applies the plan. It selects only the nodes that could be planned. */
+    /**
+     * The run that applies the plan. It selects only the nodes that could be planned, in the reviewed phases. If a
+     * program's phases have {@linkplain PhaseRule#around commands}, pass them to {@link Run#phases} again.
+     */
     public Run applied() {
-        return selected()
-                .only(nodes.stream()
-                        .filter(node -> node.message() == null)
-                        .map(PlannedNode::name)
+        List<String> planned = nodes.stream()
+                .filter(node -> node.message() == null)
+                .map(PlannedNode::name)
+                .toList();
+        Run ordered = selected()
+                .phases(phases.stream()
+                        .filter(PlannedPhase::custom)
+                        .map(this::rule)
                         .toList());
+        // The nodes of a shard must not be split again.
+        return planned.isEmpty()
+                ? ordered.phase(null).where(node -> false)
+                : ordered.shard(null).only(planned);
+    }
+
+    /** The last phase has no condition, because nodes outside the plan need a phase too. */
+    private PhaseRule rule(PlannedPhase phase) {
+        Set<String> members = nodes.stream()
+                .filter(node -> phase.name().equals(node.phase()))
+                .map(PlannedNode::name)
+                .collect(Collectors.toSet());
+        PhaseRule rule = phase.equals(phases.get(phases.size() - 1))
+                ? PhaseRule.rest(phase.name())
+                : PhaseRule.of(phase.name(), node -> members.contains(node.name()));
+        PhaseRule.Amount parallel = new PhaseRule.Amount(Objects.requireNonNullElse(phase.parallel(), 1), false);
+        return new PhaseRule(rule.name(), rule.when(), parallel, phase.failures(), null, null, rule.origin());
     }
 
     /** Returns a copy of {@code others} that is set up to apply this plan. */
     public RunSettings settings(RunSettings others) {
-        return others.withPlan(this)
-                .withModules(Set.copyOf(modules))
+        return (modules.isEmpty() ? others.withAllModules() : others.withModules(Set.copyOf(modules)))
+                .withPlan(this)
                 .withForce(force)
                 .withHandlersLater(handlers.equals("later"));
     }

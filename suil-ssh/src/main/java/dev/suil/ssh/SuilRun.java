@@ -33,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #stop} and {@link #stopNow} end a run early. If the thread that waits for the result is interrupted, as
  * with {@code future.cancel(true)}, this is the same as {@link #stop}: the result is still returned, after the last
  * event, and the thread stays interrupted.
+ *
+ * <p>A method that cannot honour a setting throws an {@link IllegalArgumentException} before it connects. Only
+ * {@link #apply} takes a plan. {@link #exec}, {@link #read} and {@link #history} cannot be limited to modules.
+ * {@link #exec} and {@link #read} refuse a dry run, because suil cannot know what a script changes.
  */
 public final class SuilRun {
 
@@ -68,6 +72,7 @@ public final class SuilRun {
 
     /** Reads and caches every node's OS and facts. Changes nothing on the nodes. */
     public RunResult facts(RunListener listener) {
+        refusePlan("facts");
         return finish(() -> engine(listener, true).run());
     }
 
@@ -80,6 +85,10 @@ public final class SuilRun {
      * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult exec(String script, @Nullable String user, RunListener listener) {
+        refuseForScript("exec");
+        if (user != null && !user.matches("[A-Za-z0-9_][A-Za-z0-9_.@-]*")) {
+            throw new IllegalArgumentException(Messages.text("SuilRun.invalidUser", user));
+        }
         Operation command = Operation.of(Messages.text("SuilRun.commandTitle"), "set +e\n" + script);
         return finish(() -> eachHost(listener).exec(user == null ? command : command.as(user)));
     }
@@ -93,6 +102,7 @@ public final class SuilRun {
      * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult read(String script, BiConsumer<String, Bytes> outputs, RunListener listener) {
+        refuseForScript("read");
         return finish(() -> eachHost(listener).read(script, outputs));
     }
 
@@ -104,21 +114,25 @@ public final class SuilRun {
      * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult history(Instant since, BiConsumer<String, List<LogEntry>> logs, RunListener listener) {
+        refusePlan("history");
+        refuse("history", "withModules", !settings.modules().isEmpty());
         return finish(() -> eachHost(listener).history(since, logs));
     }
 
     /**
-     * Reads the pending handlers on every host, and continues after failures.
+     * Reads the pending handlers of the selected modules on every host, and continues after failures.
      *
      * @param pending receives the handlers of each host that has any; one call at a time
      * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult handlers(BiConsumer<String, List<HandlerRef>> pending, RunListener listener) {
+        refusePlan("handlers");
         return finish(() -> eachHost(listener).handlers(pending));
     }
 
     /**
-     * Discards pending handlers on every host, and continues after failures.
+     * Discards pending handlers of the selected modules on every host, and continues after failures. A dry run only
+     * reports them.
      *
      * @param which {@code module/handler}, or only the handler's name; null for all handlers
      * @param dropped receives the discarded handlers of each host that had any; one call at a time
@@ -126,6 +140,8 @@ public final class SuilRun {
      */
     public RunResult dropHandlers(
             @Nullable String which, BiConsumer<String, List<HandlerRef>> dropped, RunListener listener) {
+        refusePlan("dropHandlers");
+        refuse("dropHandlers", "withHandlersLater", settings.handlersLater());
         return finish(() -> eachHost(listener).dropHandlers(which, dropped));
     }
 
@@ -174,6 +190,22 @@ public final class SuilRun {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    private void refuseForScript(String method) {
+        refusePlan(method);
+        refuse(method, "withDryRun", settings.dryRun());
+        refuse(method, "withModules", !settings.modules().isEmpty());
+    }
+
+    private void refusePlan(String method) {
+        refuse(method, "withPlan", settings.plan() != null);
+    }
+
+    private static void refuse(String method, String setting, boolean isSet) {
+        if (isSet) {
+            throw new IllegalArgumentException(Messages.text("SuilRun.refusedSetting", method, setting));
         }
     }
 

@@ -32,7 +32,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** {@code suil apply}: shows a run, shows what it would change, or applies it. */
@@ -87,9 +86,10 @@ final class ApplyCommand implements Subcommand {
                 .withForce(invocation.has(FORCE))
                 .withHandlersLater(handlersLater(invocation))
                 .withKeepGoing(invocation.has(KEEP_GOING))
-                .withKeep(HostCommands.number(invocation, KEEP))
-                .withModules(Set.copyOf(invocation.options(MODULE)));
-        RunSettings settings = plan.map(saved -> saved.settings(given)).orElse(given);
+                .withKeep(HostCommands.number(invocation, KEEP));
+        Set<String> modules = Set.copyOf(invocation.options(MODULE));
+        RunSettings settings = plan.map(saved -> saved.settings(given))
+                .orElse(modules.isEmpty() ? given : given.withModules(modules));
         Diffs diffs = diffs(invocation);
         boolean markdown = PlanOptions.markdown(invocation, dryRun || plan.isPresent());
         Optional<Path> out = PlanOptions.out(invocation, dryRun);
@@ -119,7 +119,7 @@ final class ApplyCommand implements Subcommand {
             throw new CommandException(ExitCode.INTERRUPTED, Messages.text("ApplyCommand.interrupted"), null);
         }
         if (markdown) {
-            invocation.out().print(PlanMarkdown.of(recorder.plan(), diffs));
+            invocation.out().print(PlanMarkdown.of(recorder.preview(), diffs));
         }
         out.ifPresent(file -> PlanOptions.save(recorder.plan(), file));
         return result;
@@ -152,25 +152,11 @@ final class ApplyCommand implements Subcommand {
         return when.equals("later");
     }
 
-    /**
-     * Catches misspelt module names even while the OS is unknown. An OS can only add modules that are in the workspace.
-     */
-    private static void requireModules(OpenWorkspace workspace, Set<String> modules) {
-        for (String module : new TreeSet<>(modules)) {
-            Set<String> known = workspace.moduleNames();
-            if (!known.contains(module)) {
-                throw CommandException.usage(
-                        Messages.text("TestCommand.noModule", module), Suggest.hint(module, known));
-            }
-        }
-    }
-
     private static int show(Run run, RunSettings settings, Invocation invocation) {
         OpenWorkspace workspace = invocation.open();
         Directory resolved = CheckedRuns.check(workspace, workspace.resolveForReading(run, KeyPath.ROOT));
         SuilException.throwIfAny(resolved.problems());
-        SuilException.throwIfAny(settings.problems(resolved));
-        requireModules(workspace, settings.modules());
+        SuilException.throwIfAny(settings.problems(workspace, resolved));
         if (!invocation.json()) {
             invocation.warn(resolved.warnings());
         }

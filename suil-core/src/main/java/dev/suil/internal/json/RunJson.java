@@ -44,6 +44,9 @@ public final class RunJson {
 
     /** Reads the fields that {@link #of} returns; empty if they are not valid. */
     public static Optional<Run> read(Map<String, Object> map) {
+        if (!map.entrySet().stream().allMatch(field -> isValid(field.getKey(), field.getValue()))) {
+            return Optional.empty();
+        }
         Run run;
         if (map.get("role") instanceof String role) {
             run = Run.role(role);
@@ -57,23 +60,33 @@ public final class RunJson {
         for (String limit : texts(map.get("limit"))) {
             run = run.limit(limit);
         }
-        run = run.only(texts(map.get("only")));
+        if (map.containsKey("only")) {
+            run = run.only(texts(map.get("only")));
+        }
         if (map.get("phase") instanceof String phase) {
             run = run.phase(phase);
         }
         if (map.get("shard") instanceof String text) {
-            Optional<Shard> shard = Shard.parse(text);
-            if (shard.isPresent()) {
-                run = run.shard(shard.get());
-            }
+            run = run.shard(Shard.parse(text).orElseThrow());
         }
         if (map.get("scope") instanceof String word) {
-            run = Run.Scope.parse(word).map(run::scope).orElse(run);
+            run = run.scope(Run.Scope.parse(word).orElseThrow());
         }
         for (String assignment : texts(map.get("set"))) {
             run = run.set(assignment);
         }
         return Optional.of(run);
+    }
+
+    /** Skipping a damaged field would select more nodes. */
+    private static boolean isValid(String key, @Nullable Object value) {
+        return switch (key) {
+            case "limit", "only", "set" -> !texts(value).isEmpty();
+            case "role", "node", "phase" -> value instanceof String;
+            case "shard" -> Shard.parse(String.valueOf(value)).isPresent();
+            case "scope" -> Run.Scope.parse(String.valueOf(value)).isPresent();
+            default -> true;
+        };
     }
 
     private static List<String> texts(@Nullable Object value) {

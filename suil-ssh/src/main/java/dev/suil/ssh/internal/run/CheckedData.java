@@ -112,7 +112,7 @@ final class CheckedData {
 
     /** Collects all errors. {@code found} contains only those from the first step that failed. */
     private SuilException together(SuilException found) {
-        if (found.problems().stream().allMatch(problem -> problem.code() == ProblemCode.SELECTOR_NOTHING)) {
+        if (isOnlySelection(found.problems())) {
             return found;
         }
         ProblemCollector all = new ProblemCollector();
@@ -123,11 +123,15 @@ final class CheckedData {
         return new SuilException(all.list());
     }
 
+    private static boolean isOnlySelection(List<Problem> problems) {
+        return problems.stream().allMatch(problem -> problem.code() == ProblemCode.SELECTOR_NOTHING);
+    }
+
     /** Resolves a facts-only run. Data errors are reported in the result but do not stop facts from being read. */
     private Directory forFacts() {
         Directory directory = inputs.reachable(run);
         report(inputs.problems(run));
-        if (directory.nodes().isEmpty()) {
+        if (directory.nodes().isEmpty() || isOnlySelection(found())) {
             SuilException.throwIfAny(found());
         }
         modules.putAll(inputs.loadCorrect(modules(directory)));
@@ -189,7 +193,7 @@ final class CheckedData {
     private void check(Directory directory, Map<String, Map<String, Object>> hosts) {
         FactsFolder facts = new FactsFolder(workspace);
         ProblemCollector problems = new ProblemCollector();
-        problems.addAll(settings.problems(directory));
+        problems.addAll(inputs.problems(settings, directory));
         List<Secrets.Use> uses = new ArrayList<>();
         for (Node node : directory.nodes()) {
             uses.addAll(ConnectionSecrets.of(inputs.deployment(node)));

@@ -22,9 +22,9 @@ import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
-import dev.suil.ssh.internal.remote.HostFiles;
 import dev.suil.ssh.internal.remote.Outcome;
 import dev.suil.ssh.internal.remote.Reading;
+import dev.suil.ssh.internal.remote.StateFiles;
 import dev.suil.ssh.internal.transport.Transport;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +32,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -125,7 +126,7 @@ public final class EachHost {
         return visit((host, link, safe) -> {
             // Timestamps have fractional seconds before the Z, so drop the Z to compare them as strings.
             String from = since.truncatedTo(ChronoUnit.SECONDS).toString().replace("Z", "");
-            List<LogEntry> log = HostFiles.log(link.connection(), link.elevation(), from, settings.timeout()).stream()
+            List<LogEntry> log = StateFiles.log(link.connection(), link.elevation(), from, settings.timeout()).stream()
                     .flatMap(line -> LogEntry.parse(line).stream())
                     .map(safe::all)
                     .toList();
@@ -154,17 +155,20 @@ public final class EachHost {
                     .filter(handler ->
                             which == null || which.equals(handler.toString()) || which.equals(handler.name()))
                     .toList();
-            if (!drop.isEmpty()) {
+            if (!drop.isEmpty() && !settings.dryRun()) {
                 try (ApplyChannel channel = ApplyChannel.open(link.connection(), link.elevation(), operator.holder())) {
                     channel.forget(drop);
                 }
-                report(host, safe.all(drop), dropped);
             }
+            report(host, safe.all(drop), dropped);
         });
     }
 
     private List<HandlerRef> pending(NodeLink link) throws TransportException {
-        return HostFiles.pendingHandlers(link.connection(), link.elevation(), settings.timeout());
+        Set<String> modules = settings.modules();
+        return StateFiles.pendingHandlers(link.connection(), link.elevation(), settings.timeout()).stream()
+                .filter(handler -> modules.isEmpty() || modules.contains(handler.module()))
+                .toList();
     }
 
     private void report(String host, List<HandlerRef> handlers, BiConsumer<String, List<HandlerRef>> caller) {
@@ -174,6 +178,7 @@ public final class EachHost {
     }
 
     private RunResult visit(Visit visit) {
+        SuilException.throwIfAny(inputs.problems(settings, directory));
         Identities identities = Identities.of(settings.ageKeys());
         List<Problem> problems = Secrets.check(
                 directory.nodes().stream()
@@ -182,7 +187,7 @@ public final class EachHost {
                 identities);
         SuilException.throwIfAny(problems);
         long start = System.nanoTime();
-        listener.on(new RunEvent.RunStarted(directory, false));
+        listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
         directory.nodes().forEach(node -> results.put(node.name(), NodeResult.NOT_REACHED));
         try (Transport transport = Connectors.of(settings)) {
             int parallel = settings.parallel() > 0 ? settings.parallel() : AT_ONCE;

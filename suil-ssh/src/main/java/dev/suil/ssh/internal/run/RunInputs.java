@@ -19,9 +19,12 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.ssh.RunSettings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the inputs for a run. Every method throws a {@link dev.suil.SuilException} if the workspace's data is
@@ -61,6 +64,11 @@ public interface RunInputs {
     /** All errors in the run's data and modules that can be found without a host. */
     List<Problem> problems(Run run);
 
+    /** Checks the settings against the nodes of the run. */
+    default List<Problem> problems(RunSettings settings, Directory directory) {
+        return settings.problems(directory);
+    }
+
     /** Returns the connection settings for {@code node}. */
     Deployment deployment(Node node);
 
@@ -79,12 +87,24 @@ public interface RunInputs {
 
         @Override
         public Directory provisional(Run run, Map<String, OsFacts> probed) {
-            return hosts(opened.resolveProvisionally(run, probed));
+            return hosts(selected(opened.resolveProvisionally(run, probed)));
         }
 
         @Override
         public Directory reachable(Run run) {
-            return hosts(opened.resolveForReading(run, KeyPath.of("deployment")));
+            return hosts(selected(opened.resolveForReading(run, KeyPath.of("deployment"))));
+        }
+
+        /** Evaluates the run's condition for nodes with an unknown OS too, as {@link #resolve} does. */
+        private static Directory selected(Directory all) {
+            @Nullable Predicate<? super Node> where = all.run().where();
+            if (where == null) {
+                return all;
+            }
+            List<Node> nodes = all.nodes().stream()
+                    .filter(node -> !node.provisional() || where.test(node))
+                    .toList();
+            return ResolvedRun.of(all).with(nodes, all.problems());
         }
 
         /** Filters out data-only nodes. */
@@ -128,6 +148,11 @@ public interface RunInputs {
             return ModuleChecks.load(opened, directory.nodes(), true)
                     .check(directory)
                     .problems();
+        }
+
+        @Override
+        public List<Problem> problems(RunSettings settings, Directory directory) {
+            return settings.problems(opened, directory);
         }
 
         @Override

@@ -3,21 +3,36 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.suil.Directory;
+import dev.suil.PhaseCommand;
+import dev.suil.PhaseRule;
 import dev.suil.Run;
+import dev.suil.Shard;
 import dev.suil.SuilException;
+import dev.suil.data.Origin;
 import dev.suil.ssh.PlanRecorder;
+import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult;
+import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.SuilRun;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A plan is saved by a dry run, and applied exactly as it was reviewed. */
 final class ReviewedPlanTest extends WorkspaceFixture {
+
+    private static final PhaseRule CANARY =
+            PhaseRule.of("canary", node -> node.name().equals("b"));
 
     private String mark;
 
@@ -110,9 +125,128 @@ final class ReviewedPlanTest extends WorkspaceFixture {
         assertThat(apply(plan).nodes()).containsOnlyKeys("b");
     }
 
+    @Test
+    void phasesOfAProgramAreKept() throws IOException {
+        SavedPlan plan = plan(Run.all().phases(List.of(CANARY, PhaseRule.rest("others").inParallel(3))));
+
+        assertThat(apply(plan).ok()).isTrue();
+        assertThat(of(RunEvent.RunStarted.class).get(0).directory().phases())
+                .containsExactly(
+                        new Directory.Phase("canary", 1, 0, List.of("b")),
+                        new Directory.Phase("others", 3, 0, List.of("a")));
+    }
+
+    @Test
+    void commandsOfAProgramsPhasesMustBePassedAgain() throws IOException {
+        PhaseCommand drain = new PhaseCommand(node -> node.name().equals("b"), "true", Origin.file("test"));
+        List<PhaseRule> phases = List.of(CANARY, PhaseRule.rest("others").around(drain, null));
+        SavedPlan plan = plan(Run.all().phases(phases));
+
+        refused(plan.applied(), plan.settings(settings), "the phase 'others' has no 'before' command");
+        assertThat(SuilRun.of(open(), plan.applied().phases(phases), plan.settings(settings))
+                        .apply(events::add)
+                        .ok())
+                .isTrue();
+    }
+
+    @Test
+    void phasesChangedAfterReviewAreRefused() throws IOException {
+        String canary = "{name: canary, when: \"node.name == 'b'\"}";
+        write("data/nodes/c.yaml", "role: web");
+        write("data/common.yaml", "phases: [" + canary + ", {name: main}]");
+        SavedPlan plan = plan();
+
+        write("data/common.yaml", "phases: [{name: main}]");
+        refused(plan.applied(), plan.settings(settings), "'b' is in the phase 'main', but the plan has it in 'canary'");
+        write("data/common.yaml", "phases: [{name: main}, " + canary + "]");
+        refused(plan.applied(), plan.settings(settings), "'a' would run before 'b'");
+        write("data/common.yaml", "phases: [" + canary + ", {name: main, parallel: 2}]");
+        refused(plan.applied(), plan.settings(settings), "'parallel' of the phase 'main' is 2");
+        write("data/common.yaml", "phases: [" + canary + ", {name: main, max_failures: 1}]");
+        refused(plan.applied(), plan.settings(settings), "'max_failures' of the phase 'main' is 1");
+    }
+
+    @Test
+    void optionsThatWereNotReviewedAreRefused() throws IOException {
+        SavedPlan plan = plan();
+
+        refused(plan.applied(), plan.settings(settings).withHandlersLater(true), "'handlers'");
+        refused(plan.applied(), plan.settings(settings).withForce(true), "'force'");
+        refused(plan.applied(), plan.settings(settings).withModules(Set.of("web")), "'modules'");
+        refused(plan.applied().set("deployment.confirm=no"), plan.settings(settings), "'set'");
+    }
+
+    @Test
+    void planOfAShardIsAppliedToItsNodes() throws IOException {
+        dryRun(Run.all());
+
+        assertThat(apply(plan(Run.all().shard(new Shard(2, 2)))).nodes()).containsOnlyKeys("b");
+        assertThat(apply(plan(Run.all().shard(new Shard(9, 9)))).ok()).isTrue();
+        assertThat(root.resolve("a")).doesNotExist();
+    }
+
+    @Test
+    void planWithoutNodesIsRefused() throws IOException {
+        nodes.unreachable.addAll(List.of("a", "b"));
+        SavedPlan plan = plan();
+
+        refused(plan.applied(), plan.settings(settings), "the plan has no node to apply");
+    }
+
+    @Test
+    void overridesAreNotSaved() {
+        assertThatThrownBy(() -> plan(Run.all().set("web.port=plainpw99")))
+                .hasMessageContaining("a plan is not encrypted")
+                .hasMessageNotContaining("plainpw99");
+    }
+
+    @Test
+    void onlyAWholeDryRunGivesAPlan() {
+        SuilRun stopped = SuilRun.of(open(), Run.all(), settings.withDryRun(true));
+        PlanRecorder partial = new PlanRecorder(workspace, settings, event -> stopped.stop());
+        stopped.apply(partial);
+        PlanRecorder applied = new PlanRecorder(workspace, settings, events::add);
+        SuilRun.of(open(), Run.node("a"), settings).apply(applied);
+
+        assertThatThrownBy(partial::plan).hasMessageContaining("a dry run that ran to its end");
+        assertThatThrownBy(applied::plan).hasMessageContaining("a dry run that ran to its end");
+    }
+
+    @Test
+    void planWithoutPhasesIsApplied() throws IOException {
+        ByteArrayOutputStream json = new ByteArrayOutputStream();
+        plan().write(json);
+        String older = json.toString(StandardCharsets.UTF_8).replaceFirst(",\\s*\"phases\"[^\\]]*]", "");
+
+        assertThat(older).doesNotContain("\"phases\"");
+        assertThat(apply(SavedPlan.read(older.getBytes(StandardCharsets.UTF_8))).ok())
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'only': []", "'only': 'a'", "'limit': 7", "'shard': '3/2'", "'phase': 1", "'scope': 'x'"})
+    void damagedSelectionIsNotReadAsAllNodes(String field) {
+        String json = "{'run': {'all': true, " + field + "}, 'modules': [], 'handlers': 'now', 'nodes': []}";
+
+        assertThatThrownBy(() -> SavedPlan.read(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
+                .isInstanceOf(IOException.class);
+    }
+
+    private void refused(Run run, RunSettings with, String message) {
+        nodes.reset();
+        assertThatThrownBy(() -> SuilRun.of(open(), run, with).apply(events::add))
+                .isInstanceOf(SuilException.class)
+                .hasMessageContaining(message);
+        assertThat(nodes.connections).hasValue(0);
+    }
+
     private SavedPlan plan() throws IOException {
+        return plan(Run.role("web"));
+    }
+
+    private SavedPlan plan(Run run) throws IOException {
         PlanRecorder recorder = new PlanRecorder(workspace, settings, events::add);
-        SuilRun.of(open(), Run.role("web"), settings.withDryRun(true)).apply(recorder);
+        SuilRun.of(open(), run, settings.withDryRun(true)).apply(recorder);
         ByteArrayOutputStream json = new ByteArrayOutputStream();
         recorder.plan().write(json);
         return SavedPlan.read(json.toByteArray());

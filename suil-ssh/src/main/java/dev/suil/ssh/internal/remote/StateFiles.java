@@ -12,15 +12,15 @@ import java.time.Duration;
 import java.util.List;
 
 /** Reads the apply log and the pending handlers from {@code /var/lib/suil} on a host. */
-public final class HostFiles {
+public final class StateFiles {
 
-    private HostFiles() {}
+    private StateFiles() {}
 
     /** Returns the apply log lines written at or after {@code since}, oldest first. */
     public static List<String> log(Connection connection, Elevation elevation, String since, Duration limit)
             throws TransportException {
-        String script = "since=" + Sh.quote(since) + "\n" + Bundled.text(HostFiles.class, "history.sh");
-        return lines(connection, elevation, new Section(Messages.text("HostFiles.log"), script), limit);
+        String script = "since=" + Sh.quote(since) + "\n" + Bundled.text(StateFiles.class, "history.sh");
+        return lines(connection, elevation, new Section(Messages.text("StateFiles.log"), script), limit);
     }
 
     public static List<HandlerRef> pendingHandlers(Connection connection, Elevation elevation, Duration limit)

@@ -1,0 +1,154 @@
+package dev.suil.ssh.internal.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.suil.Run;
+import dev.suil.SuilException;
+import dev.suil.plan.HandlerRef;
+import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.SuilRun;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A program cannot do more than it selected, and no setting is ignored. */
+final class RunGuardsTest extends WorkspaceFixture {
+
+    @BeforeEach
+    void twoNodes() throws IOException {
+        write("data/common.yaml", "deployment: {}");
+        write("data/roles/web.yaml", "modules: [one, two]");
+        write("data/nodes/a.yaml", "role: web");
+        write("data/nodes/b.yaml", "role: web");
+        for (String module : List.of("one", "two")) {
+            write(
+                    "modules/" + module + "/module.yaml",
+                    "resources:",
+                    "  - {file: " + root + "/" + module + ", content: x, notify: wake}",
+                    "handlers:",
+                    "  wake: {command: 'true " + module + "'}");
+        }
+    }
+
+    @Test
+    void emptyListOfNodesIsRefused() {
+        assertThatThrownBy(() -> Run.all().only(List.of())).hasMessageContaining("the list of nodes is empty");
+    }
+
+    @Test
+    void emptySetOfModulesIsRefused() {
+        assertThatThrownBy(() -> settings.withModules(Set.of())).hasMessageContaining("the set of modules is empty");
+    }
+
+    @Test
+    void emptyNamesSelectNothing() {
+        Run all = Run.all();
+        for (Run run : List.of(Run.role(""), Run.node(""), all.limit(""), all.limit("!"), all.phase(""))) {
+            assertThatThrownBy(() -> apply(run)).isInstanceOf(SuilException.class);
+            assertThatThrownBy(() -> SuilRun.of(open(), run, settings).facts(events::add))
+                    .isInstanceOf(SuilException.class);
+            assertThatThrownBy(() -> SuilRun.of(open(), run, settings).exec("true", null, events::add))
+                    .isInstanceOf(SuilException.class);
+        }
+        assertThat(nodes.connections).hasValue(0);
+    }
+
+    @Test
+    void conditionHoldsWhileTheOsIsUnknown() {
+        Run run = Run.all().where(node -> node.name().equals("b"));
+
+        assertThat(SuilRun.of(open(), run, settings)
+                        .exec("true", null, events::add)
+                        .nodes())
+                .containsOnlyKeys("b");
+        assertThat(SuilRun.of(open(), run, settings).facts(events::add).nodes()).containsOnlyKeys("b");
+    }
+
+    @Test
+    void scriptsAreRefusedInADryRun() {
+        String script = "touch " + root + "/dry";
+        RunSettings dry = settings.withDryRun(true);
+
+        assertThatThrownBy(() -> on(dry).exec(script, null, events::add)).hasMessageContaining("withDryRun");
+        assertThatThrownBy(() -> on(dry).read(script, (node, out) -> {}, events::add))
+                .hasMessageContaining("withDryRun");
+        assertThat(root.resolve("dry")).doesNotExist();
+    }
+
+    @Test
+    void dryRunDropsNoHandler() {
+        on(settings.withHandlersLater(true)).apply(events::add);
+
+        assertThat(dropped(settings.withDryRun(true))).containsExactly("one/wake", "two/wake");
+        assertThat(dropped(settings)).containsExactly("one/wake", "two/wake");
+    }
+
+    @Test
+    void onlyHandlersOfTheSelectedModulesAreDropped() {
+        on(settings.withHandlersLater(true)).apply(events::add);
+
+        assertThat(dropped(settings.withModules(Set.of("two")))).containsExactly("two/wake");
+        assertThat(dropped(settings)).containsExactly("one/wake");
+    }
+
+    @Test
+    void settingsThatAMethodCannotHonourAreRefused() {
+        RunSettings planned =
+                settings.withPlan(new SavedPlan(Map.of("all", true), null, false, List.of(), false, "now", List.of()));
+        RunSettings one = settings.withModules(Set.of("one"));
+
+        assertThatThrownBy(() -> on(planned).exec("true", null, events::add)).hasMessageContaining("withPlan");
+        assertThatThrownBy(() -> on(planned).facts(events::add)).hasMessageContaining("withPlan");
+        assertThatThrownBy(() -> dropped(planned)).hasMessageContaining("withPlan");
+        assertThatThrownBy(() -> dropped(settings.withHandlersLater(true))).hasMessageContaining("withHandlersLater");
+        assertThatThrownBy(() -> on(one).exec("true", null, events::add)).hasMessageContaining("withModules");
+        assertThatThrownBy(() -> on(one).history(Instant.EPOCH, (node, log) -> {}, events::add))
+                .hasMessageContaining("withModules");
+        assertThat(nodes.connections).hasValue(0);
+    }
+
+    @Test
+    void valuesOutOfRangeAreRefused() {
+        for (Duration limit : List.of(Duration.ofSeconds(-1), Duration.ZERO, Duration.ofSeconds(Long.MAX_VALUE))) {
+            assertThatThrownBy(() -> settings.withTimeout(limit)).isInstanceOf(IllegalArgumentException.class);
+        }
+        assertThatThrownBy(() -> settings.withParallel(-1)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> settings.withKeep(-1)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void invalidUserIsRefused() {
+        assertThatThrownBy(() -> on(settings).exec("true", "", events::add)).hasMessageContaining("user name");
+    }
+
+    @Test
+    void misspeltModuleIsFoundBeforeTheOsIsRead() {
+        assertThatThrownBy(() -> on(settings.withModules(Set.of("twoo"))).apply(events::add))
+                .hasMessageContaining("did you mean 'two'");
+        assertThat(nodes.connections).hasValue(0);
+    }
+
+    @Test
+    void hintAboutKeysNamesTheSetting() {
+        assertThatThrownBy(() -> on(settings.withAgeKeys(List.of("wrong"))).apply(events::add))
+                .hasMessageContaining("withAgeKeys");
+    }
+
+    private SuilRun on(RunSettings with) {
+        return SuilRun.of(open(), Run.node("a"), with);
+    }
+
+    private List<String> dropped(RunSettings with) {
+        List<HandlerRef> dropped = new ArrayList<>();
+        on(with).dropHandlers(null, (node, handlers) -> dropped.addAll(handlers), events::add);
+        return dropped.stream().map(HandlerRef::toString).toList();
+    }
+}
