@@ -79,7 +79,9 @@ public enum ProblemCode {
     COMMAND_USAGE,
     /** A command failed for a reason unrelated to the data. */
     COMMAND_FAILED,
-    COMMAND_INTERRUPTED;
+    COMMAND_INTERRUPTED,
+    FORMAT_NEWER,
+    MODULE_UPGRADE;
 
     /** The code as it appears in messages and JSON, such as {@code merge.type-mismatch}. */
     public String id() {

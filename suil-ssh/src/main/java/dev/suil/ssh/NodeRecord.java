@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param remaining what still differed after the apply
  * @param lookups for each lookup path, the nodes that supplied the host's current values; null if the host was not
  *     reached
+ * @param secrets the resources that may have left a secret on the host; null if unknown
  */
 public record NodeRecord(
         String node,
@@ -38,10 +39,53 @@ public record NodeRecord(
         List<String> problems,
         Map<String, List<String>> resources,
         Map<String, String> digests,
-        @Nullable Map<String, Set<String>> lookups) {
+        @Nullable Map<String, Set<String>> lookups,
+        @Nullable List<String> secrets) {
 
     public NodeRecord {
         planned = planned == null ? List.of() : planned; // missing in older records
+    }
+
+    /** Creates a record that does not say which resources have secrets. */
+    public NodeRecord(
+            String node,
+            String role,
+            String phase,
+            String result,
+            @Nullable String message,
+            @Nullable String hint,
+            String started,
+            long took,
+            @Nullable Map<String, String> os,
+            List<String> seen,
+            List<Step> steps,
+            List<Planned> planned,
+            List<Operation> operations,
+            List<Remaining> remaining,
+            List<String> problems,
+            Map<String, List<String>> resources,
+            Map<String, String> digests,
+            @Nullable Map<String, Set<String>> lookups) {
+        this(
+                node,
+                role,
+                phase,
+                result,
+                message,
+                hint,
+                started,
+                took,
+                os,
+                seen,
+                steps,
+                planned,
+                operations,
+                remaining,
+                problems,
+                resources,
+                digests,
+                lookups,
+                null);
     }
 
     /** The results that mean a node matches its configuration. */

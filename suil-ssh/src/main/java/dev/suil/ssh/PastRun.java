@@ -26,7 +26,7 @@ public record PastRun(String name, List<Path> folders, RunRecord record) {
     /** Reads the run in {@code folder}; empty if there is none, or if it cannot be read. */
     static Optional<PastRun> read(Path folder) {
         try {
-            RunRecord record = RecordReader.read(Files.readAllBytes(folder.resolve("run.json")), RunRecord.class);
+            RunRecord record = RecordReader.read(folder.resolve("run.json"), RunRecord.class);
             return Optional.of(new PastRun(
                     folder.getFileName().toString(), List.of(folder), record.withNodes(results(folder, record))));
         } catch (IOException | IllegalArgumentException | NullPointerException e) {
@@ -70,7 +70,7 @@ public record PastRun(String name, List<Path> folders, RunRecord record) {
         Path file = folder.resolve(node).resolve("record.json");
         try {
             return Files.isRegularFile(file)
-                    ? Optional.of(RecordReader.read(Files.readAllBytes(file), NodeRecord.class))
+                    ? Optional.of(RecordReader.read(file, NodeRecord.class))
                     : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();

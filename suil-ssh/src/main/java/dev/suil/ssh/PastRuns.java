@@ -25,7 +25,11 @@ public final class PastRuns {
         this.runs = List.copyOf(runs);
     }
 
-    /** Reads the runs that exist now. Folders without a readable run are ignored. */
+    /**
+     * Reads the runs that exist now. Folders without a readable run are ignored.
+     *
+     * @throws dev.suil.SuilException if a run has a newer format than this version reads
+     */
     public static PastRuns of(Path workspace) {
         List<PastRun> single = RunFolders.newestFirst(workspace).stream()
                 .flatMap(folder -> PastRun.read(folder).stream())

@@ -34,7 +34,7 @@ final class ReleasedFilesTest {
     Path folder;
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FIRST")
+    @EnumSource
     void commandsPrintEveryValueThatTheReleasePrinted(Release release) throws IOException {
         SuilCommand suil = SuilCommand.in(release.file("workspace").toAbsolutePath(), folder);
         try (Stream<Path> files = Files.list(release.file("output"))) {
@@ -46,7 +46,7 @@ final class ReleasedFilesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FIRST")
+    @EnumSource
     void recordsAndFactsOpenWhole(Release release) throws IOException {
         List<PastRun> runs = PastRuns.of(release.file("workspace")).list();
 
@@ -79,7 +79,7 @@ final class ReleasedFilesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FIRST")
+    @EnumSource
     void secretThatLeavesAFileIsNotShown(Release release) throws IOException {
         try (UpgradedSite site = new UpgradedSite(release, folder)) {
             site.edit("data/nodes/web.yaml", "password: .*", "password: none");

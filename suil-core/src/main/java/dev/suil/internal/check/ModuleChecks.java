@@ -26,6 +26,7 @@ import dev.suil.resource.NodeContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,13 @@ public final class ModuleChecks {
     /** Whether a module declares a NixOS system. */
     boolean hasNix() {
         return modules.values().stream().anyMatch(module -> module.usedTypes().contains(NixosType.NAME));
+    }
+
+    List<Problem> warnings() {
+        return modules.values().stream()
+                .sorted(Comparator.comparing(LoadedModule::name))
+                .flatMap(module -> module.warnings().stream())
+                .toList();
     }
 
     /** The modules that have code, including those with problems. */

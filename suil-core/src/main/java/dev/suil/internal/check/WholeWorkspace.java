@@ -55,6 +55,7 @@ public final class WholeWorkspace {
                     .ifPresent(warnings::addAll);
         }
         warnings.addAll(directory.warnings());
+        warnings.addAll(modules.warnings());
         return new Checked(
                 directory.nodes().size(),
                 modules.withCode().size(),

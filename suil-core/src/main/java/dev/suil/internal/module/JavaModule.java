@@ -53,6 +53,11 @@ record JavaModule(
     }
 
     @Override
+    public List<Problem> warnings() {
+        return ModuleContent.joinedLines(folder);
+    }
+
+    @Override
     public List<Problem> check(Mapping configuration) {
         return rules.problems(configuration);
     }

@@ -59,6 +59,11 @@ public interface LoadedModule {
         return Set.of();
     }
 
+    /** Warnings about the module's templates. Each call reads all of them. */
+    default List<Problem> warnings() {
+        return List.of();
+    }
+
     /** The host facts that the module uses by name: maps, lists, strings, numbers, booleans and null. */
     default Map<String, @Nullable Object> facts(Mapping configuration, NodeContext node) {
         return Map.of();

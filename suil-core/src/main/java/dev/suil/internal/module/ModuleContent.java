@@ -2,6 +2,7 @@ package dev.suil.internal.module;
 
 import dev.suil.data.Origin;
 import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.template.JoinedLines;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Variables;
@@ -16,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,25 @@ record ModuleContent(ModuleFolder folder, Templates templates, Variables variabl
                 return Optional.empty();
             }
         });
+    }
+
+    /** Finds the tags that join two lines, in the templates and in {@code module.yaml}. */
+    static List<Problem> joinedLines(ModuleFolder folder) {
+        List<Problem> found = new ArrayList<>();
+        try {
+            for (String path : folder.code()) {
+                boolean yaml = path.equals(ModuleYaml.FILE);
+                if (yaml || path.startsWith("templates/")) {
+                    folder.read("", path)
+                            .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                            .flatMap(text -> JoinedLines.find(folder.place(path).file(), text, yaml))
+                            .ifPresent(found::add);
+                }
+            }
+        } catch (IOException e) {
+            // Loading the module has read the same files, and reports the error.
+        }
+        return found;
     }
 
     @Override

@@ -64,6 +64,11 @@ record YamlModule(
     }
 
     @Override
+    public List<Problem> warnings() {
+        return ModuleContent.joinedLines(folder);
+    }
+
+    @Override
     public List<Problem> check(Mapping configuration) {
         List<Problem> problems = new ArrayList<>(rules.problems(configuration));
         problems.addAll(unknownNames(configuration));

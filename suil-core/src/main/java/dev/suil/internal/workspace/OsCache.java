@@ -7,6 +7,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.problem.Problems;
+import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.problem.Problem;
@@ -39,12 +40,31 @@ public final class OsCache {
             return null;
         }
         Entries<Value> entries = mapping.entries();
+        @Nullable Problem newer = newerFormat(entries, node);
+        if (newer != null) {
+            problems.add(newer);
+            return null;
+        }
         String family = value(entries, "family", node, problems);
         String release = value(entries, "release", node, problems);
         String distribution = value(entries, "distribution", node, problems);
         String codename = value(entries, "codename", node, problems);
         String arch = value(entries, "arch", node, problems);
         return family == null || release == null ? null : new OsFacts(family, release, distribution, codename, arch);
+    }
+
+    /** The problem if the node's facts have a newer format; otherwise null. This file states it for all of them. */
+    public static @Nullable Problem newerFormat(Entries<Value> entries, String node) {
+        if (!(entries.get("format") instanceof Scalar number)) {
+            return null;
+        }
+        @Nullable String version = entries.get("suil") instanceof Scalar scalar ? scalar.text() : null;
+        try {
+            StoredFormat format = new StoredFormat(Long.parseLong(number.text()), version);
+            return format.isNewer() ? format.refusal(file(node)).withNode(node) : null;
+        } catch (NumberFormatException e) {
+            return null; // another program wrote the file, and uses this key for something else
+        }
     }
 
     private static @Nullable String value(Entries<Value> entries, String key, String node, Problems problems) {

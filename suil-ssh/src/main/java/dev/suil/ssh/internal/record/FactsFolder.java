@@ -1,15 +1,19 @@
 package dev.suil.ssh.internal.record;
 
 import dev.suil.OsFacts;
+import dev.suil.SuilException;
 import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.template.PlainValues;
+import dev.suil.internal.workspace.OsCache;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.internal.yaml.YamlWriter;
+import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +39,16 @@ public final class FactsFolder {
         this.folder = workspace.resolve("facts");
     }
 
+    /** @throws SuilException if the node's facts have a newer format */
     public void writeOs(String node, OsFacts os) throws IOException {
-        PrivateFiles.write(folder.resolve(node).resolve("suil.yaml"), YamlWriter.write(os.asMap()));
+        Optional<Problem> newer = read(node, "suil.yaml").map(old -> OsCache.newerFormat(old.entries(), node));
+        if (newer.isPresent()) {
+            throw new SuilException(List.of(newer.get()));
+        }
+        Map<String, Object> values = new LinkedHashMap<>(os.asMap());
+        values.put("format", StoredFormat.NUMBER);
+        values.put("suil", StoredFormat.VERSION);
+        PrivateFiles.write(folder.resolve(node).resolve("suil.yaml"), YamlWriter.write(values));
     }
 
     public void writeHost(String node, Map<String, Object> host) throws IOException {

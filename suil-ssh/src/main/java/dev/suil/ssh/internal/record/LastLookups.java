@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.record;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import dev.suil.internal.problem.StoredFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,9 @@ public final class LastLookups {
         record.nextToken();
         for (String name = record.nextFieldName(); name != null; name = record.nextFieldName()) {
             record.nextToken();
-            if (name.equals("lookups")) {
+            if (name.equals("format") && record.getValueAsLong() > StoredFormat.NUMBER) {
+                return Map.of(); // the same check runs again with the state on the host
+            } else if (name.equals("lookups")) {
                 return lookups(record);
             }
             record.skipChildren();
@@ -64,8 +66,8 @@ public final class LastLookups {
         for (String path = record.nextFieldName(); path != null; path = record.nextFieldName()) {
             record.nextToken();
             Set<String> nodes = new HashSet<>();
-            while (record.nextToken() != JsonToken.END_ARRAY) {
-                nodes.add(record.getText());
+            for (String node = record.nextTextValue(); node != null; node = record.nextTextValue()) {
+                nodes.add(node);
             }
             lookups.put(path, nodes);
         }

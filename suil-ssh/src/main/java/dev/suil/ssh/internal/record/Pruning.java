@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.record;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.ssh.NodeRecord;
 import java.io.IOException;
@@ -19,7 +20,8 @@ public final class Pruning {
     private Pruning() {}
 
     /**
-     * Deletes old runs. Keeps the {@code keep} newest runs, each node's last successful run, and runs in progress.
+     * Deletes old runs. Keeps the {@code keep} newest runs, each node's last successful run, runs in progress, and runs
+     * in a newer format.
      *
      * @return the number of runs deleted
      */
@@ -29,6 +31,10 @@ public final class Pruning {
         int removed = 0;
         sweep(workspace);
         for (int i = 0; i < folders.size(); i++) {
+            Path run = folders.get(i).resolve("run.json");
+            if (Files.isRegularFile(run) && StoredFormat.of(Files.readAllBytes(run)).isNewer()) {
+                continue;
+            }
             // Runs are sorted newest first, so the first success found for a node is its most recent one.
             boolean success = spared.addAll(successes(folders.get(i)));
             if (i >= keep && !success && remove(workspace, folders.get(i))) {

@@ -4,6 +4,7 @@ import dev.suil.Shard;
 import dev.suil.data.Mapping;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.ssh.NodeRecord;
@@ -91,7 +92,13 @@ public final class RunFolder implements AutoCloseable {
 
     private static String text(Record record) throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        JsonOutput.document(text, json -> RecordJson.write(record, json));
+        JsonOutput.document(text, json -> {
+            json.writeStartObject();
+            json.writeNumberField("format", StoredFormat.NUMBER);
+            json.writeStringField("suil", StoredFormat.VERSION);
+            RecordJson.fields(record, json);
+            json.writeEndObject();
+        });
         return text.toString(StandardCharsets.UTF_8);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.text.Messages;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -161,6 +162,8 @@ public record HostMemory(
      * @param lookups for each lookup path, the index of its set in {@code nodes}
      */
     public record Stored(
+            int format,
+            String suil,
             Map<String, String> digests,
             Map<String, Set<String>> resources,
             Set<String> secrets,
@@ -176,6 +179,14 @@ public record HostMemory(
             nodes.putIfAbsent(set, nodes.size());
             positions.put(path, nodes.get(set));
         });
-        return RecordJson.line(new Stored(digests, resources, secrets, nodes.keySet(), positions, after));
+        return RecordJson.line(new Stored(
+                StoredFormat.NUMBER,
+                StoredFormat.VERSION,
+                digests,
+                resources,
+                secrets,
+                nodes.keySet(),
+                positions,
+                after));
     }
 }

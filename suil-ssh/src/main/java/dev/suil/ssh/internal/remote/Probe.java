@@ -4,6 +4,7 @@ import dev.suil.OsFacts;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
+import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.HandlerRef;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The basic information that every run reads from a node first.
  *
  * @param memory the state from earlier applies; {@link HostMemory#NONE} if it is missing or corrupt
+ * @param format the format of that state; {@link #NO_STATE} if it is missing or corrupt
  * @param damage a message for the user if that state is corrupt; otherwise null
  * @param unconfirmed whether the last apply is unconfirmed. If so, the host has undone it, or will do so unless another
  *     apply starts
@@ -26,16 +28,42 @@ import org.jspecify.annotations.Nullable;
 public record Probe(
         Machine machine,
         HostMemory memory,
+        long format,
         @Nullable String damage,
         boolean unconfirmed,
         @Nullable String undone) {
 
+    public static final long NO_STATE = -1;
+
     /** The sections to read. {@link #parse} expects the answers in the same order. */
     public static List<Section> sections() {
         List<Section> sections = new ArrayList<>(Machine.sections());
-        sections.add(new Section(Messages.text("Probe.state"), Bundled.text(Probe.class, "memory.sh")));
+        sections.add(state());
         sections.add(lastApply());
         return sections;
+    }
+
+    static Section state() {
+        return new Section(Messages.text("Probe.state"), Bundled.text(Probe.class, "memory.sh"));
+    }
+
+    /**
+     * Returns the format in an answer to {@link #state}. It is the format of all of suil's files on the host.
+     *
+     * @throws dev.suil.SuilException if it is newer than the one that suil writes
+     */
+    static long checkFormat(byte[] state) {
+        if (state.length == 0) {
+            return NO_STATE;
+        }
+        StoredFormat stored = StoredFormat.of(state);
+        stored.check("/var/lib/suil/state.json");
+        return stored.format();
+    }
+
+    /** Returns a copy with the state that the run records give. Only format 0 kept the list of resources there. */
+    public Probe withRecorded(HostMemory recorded) {
+        return new Probe(machine, recorded, recorded.resources().isEmpty() ? NO_STATE : 0, damage, unconfirmed, undone);
     }
 
     /** Returns the section that checks whether the host has undone, or will undo, an unconfirmed apply. */
@@ -57,19 +85,22 @@ public record Probe(
     /**
      * Parses the answers to {@link #sections}. More answers may follow them.
      *
-     * @throws dev.suil.SuilException if the OS name is invalid
+     * @throws dev.suil.SuilException if the OS name is invalid, or the state has a newer format
      */
     public static Probe parse(List<Answer> answers) {
         HostMemory memory = HostMemory.NONE;
         @Nullable String damage = null;
         byte[] state = answers.get(3).output().toArray();
+        long format = checkFormat(state);
         try {
             memory = state.length == 0 ? HostMemory.NONE : HostMemory.parse(state);
         } catch (IOException e) {
+            format = NO_STATE;
             damage = Messages.text("Probe.damagedState");
         }
         Answer last = answers.get(4);
-        return new Probe(Machine.parse(answers), memory, damage, !last.text().isEmpty(), undone(last));
+        return new Probe(
+                Machine.parse(answers), memory, format, damage, !last.text().isEmpty(), undone(last));
     }
 
     public OsFacts os() {

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.remote;
 
+import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.text.Bundled;
@@ -25,17 +26,18 @@ public final class StateFiles {
 
     public static List<HandlerRef> pendingHandlers(Connection connection, Elevation elevation, Duration limit)
             throws TransportException {
-        List<Section> section = List.of(Machine.pendingHandlers());
-        return List.copyOf(Machine.handlers(
-                Reading.read(connection, elevation, section, limit).get(0)));
+        return List.copyOf(Machine.handlers(read(connection, elevation, Machine.pendingHandlers(), limit)));
     }
 
     private static List<String> lines(Connection connection, Elevation elevation, Section section, Duration limit)
             throws TransportException {
-        return Reading.read(connection, elevation, List.of(section), limit)
-                .get(0)
-                .text()
-                .lines()
-                .toList();
+        return read(connection, elevation, section, limit).text().lines().toList();
+    }
+
+    private static Answer read(Connection connection, Elevation elevation, Section section, Duration limit)
+            throws TransportException {
+        List<Answer> answers = Reading.read(connection, elevation, List.of(section, Probe.state()), limit);
+        Probe.checkFormat(answers.get(1).output().toArray());
+        return answers.get(0);
     }
 }

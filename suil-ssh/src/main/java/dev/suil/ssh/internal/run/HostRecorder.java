@@ -4,6 +4,7 @@ import dev.suil.internal.json.RunJson;
 import dev.suil.internal.lookup.Lookups.NodeLookup;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.types.RunHandlers;
 import dev.suil.plan.NodePlan;
@@ -37,6 +38,9 @@ final class HostRecorder {
     private final Instant started;
     private HostMemory memory;
 
+    /** An older format is replaced by the next apply that writes to the host anyway. */
+    private boolean olderFormat;
+
     /**
      * @param started when the apply on this host started
      * @param memory the state currently stored on the host
@@ -47,6 +51,7 @@ final class HostRecorder {
         this.context = context;
         this.state = state;
         this.memory = memory;
+        this.olderFormat = state.probe != null && state.probe.format() < StoredFormat.NUMBER;
     }
 
     /** Call this before the first change, so that even an interrupted apply is recorded. */
@@ -103,9 +108,11 @@ final class HostRecorder {
 
     private void write(HostMemory changed, ApplyChannel channel) throws TransportException, ApplyRefusedException {
         HostMemory fresh = changed.withAfter(state.afterPending);
-        if (!fresh.equals(memory)) {
+        if (olderFormat || !fresh.equals(memory)) {
             channel.remember(fresh);
             memory = fresh;
+            olderFormat = false;
+            state.secrets = fresh.secrets();
             state.lookups = fresh.lookups();
         }
     }

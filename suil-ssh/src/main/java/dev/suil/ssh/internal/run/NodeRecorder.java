@@ -118,7 +118,8 @@ final class NodeRecorder {
                 problems.stream().map(problem -> safe.of(problem.toString())).toList(),
                 resources,
                 digests(),
-                state.lookups);
+                state.lookups,
+                state.secrets == null ? null : safe.all(List.copyOf(state.secrets)));
     }
 
     private Map<String, String> digests() {

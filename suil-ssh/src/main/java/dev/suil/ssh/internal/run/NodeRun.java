@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.run;
 
 import dev.suil.Node;
 import dev.suil.SuilException;
+import dev.suil.internal.check.UpgradeWarnings;
 import dev.suil.internal.plan.PlanDigests;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.text.Messages;
@@ -15,6 +16,7 @@ import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.record.NodeLock;
+import dev.suil.ssh.internal.record.RecordedMemory;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Probe;
@@ -135,7 +137,11 @@ final class NodeRun {
         FactReader factReader = new FactReader(link, context.settings().timeout());
         Set<Fact<?, ?>> expected = modules.expected();
         state.probe = timeline.step(Step.PROBE, () -> factReader.probe(expected));
+        if (state.probe.format() == Probe.NO_STATE) {
+            state.probe = state.probe.withRecorded(RecordedMemory.of(context.workspace(), name));
+        }
         Probe probe = state.probe;
+        state.secrets = probe.memory().secrets();
         state.lookups = probe.memory().lookups();
         if (probe.damage() != null) {
             context.listener().on(new RunEvent.Notice(name, probe.damage()));
@@ -156,6 +162,10 @@ final class NodeRun {
         }
         NodePlan whole = timeline.step(Step.QUEUE, () -> modules.plan(facts, probe.pending()));
         NodePlan plan = context.settings().handlersLater() ? whole.withoutHandlers() : whole;
+        if (probe.format() == 0 || !plan.isEmpty()) {
+            UpgradeWarnings.of(context.declarer().touched(state.node), state.desired, facts, probe.format() == 0)
+                    .forEach(warning -> context.listener().on(new RunEvent.Notice(name, warning.toString())));
+        }
         PlanReview review = new PlanReview(context, state.node, safe);
         AroundChange around = new AroundChange(
                 review.context(), commandHosts, state, probe.memory().after());

@@ -33,6 +33,10 @@ final class NodeState {
     @Nullable
     Map<String, Set<String>> lookups;
 
+    /** The resources that may have left a secret on the host; null until the host is read. */
+    @Nullable
+    Set<String> secrets;
+
     int changed;
 
     /** Whether the phase's {@code after} command must run once the node matches its configuration. */

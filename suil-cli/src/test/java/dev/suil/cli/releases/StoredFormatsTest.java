@@ -1,0 +1,118 @@
+package dev.suil.cli.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.cli.SuilCommand;
+import dev.suil.internal.problem.StoredFormat;
+import dev.suil.ssh.PastRuns;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Stored files state their format, and suil leaves newer ones alone. */
+final class StoredFormatsTest {
+
+    /** The other keys come first, and have shapes that today's suil cannot read. */
+    private static final String NEWER =
+            "{\"digests\": 1, \"nodes\": 2, \"lookups\": 3, \"format\": 99, \"suil\": \"7.1.0\"}";
+
+    private static final String STATE = "host/var/lib/suil/state.json";
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void filesStateTheFormatAndTheVersion() throws IOException {
+        try (UpgradedSite site = new UpgradedSite(Release.SECOND, folder)) {
+            site.apply("--dry-run --out ../plan.json");
+            site.apply("--confirm");
+
+            Path run = PastRuns.of(site.workspace).list().get(0).folders().get(0);
+            assertThat(List.of(
+                            folder.resolve(STATE),
+                            folder.resolve("plan.json"),
+                            run.resolve("run.json"),
+                            run.resolve("web/record.json")))
+                    .allSatisfy(file ->
+                            assertThat(StoredFormat.of(Files.readAllBytes(file))).isEqualTo(StoredFormat.CURRENT));
+            assertThat(site.workspace.resolve("facts/web/suil.yaml"))
+                    .content()
+                    .contains("format: " + StoredFormat.NUMBER, StoredFormat.VERSION);
+            assertThat(site.run("--version")).containsPattern(" " + Pattern.quote(StoredFormat.VERSION) + "\\s");
+        }
+    }
+
+    @Test
+    void convergedHostKeepsItsOlderState() throws IOException {
+        try (UpgradedSite site = new UpgradedSite(Release.SECOND, folder)) {
+            site.apply("--confirm");
+            Path state = folder.resolve(STATE);
+            String older = Files.readString(state).replaceFirst("\"format\":\\d+,\"suil\":\"[^\"]*\",", "");
+            Files.writeString(state, older);
+            int execs = site.node.execs();
+
+            site.apply("--confirm");
+
+            assertThat(site.node.execs()).isEqualTo(execs + 1);
+            assertThat(state).content().isEqualTo(older).doesNotContain("\"format\"");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        STATE + ", apply --role web --scope workspace --confirm",
+        STATE + ", handlers --role web --drop site/count",
+        STATE + ", history --role web",
+        "workspace/facts/web/suil.yaml, apply --role web --scope workspace --confirm",
+        "workspace/facts/web/suil.yaml, facts --role web --scope workspace",
+        "workspace/.runs/20200101T000000Z/run.json, runs",
+        "workspace/.runs/20200101T000000Z/run.json, apply --failed-of last --confirm",
+        "plan.json, apply --plan ../plan.json --confirm"
+    })
+    void newerFormatIsRefused(String name, String command) throws IOException {
+        try (UpgradedSite site = new UpgradedSite(Release.SECOND, folder)) {
+            Path file = folder.resolve(name);
+            UpgradedSite.write(file, NEWER);
+
+            SuilCommand.Result result = site.suil.line("suil " + command);
+
+            assertThat(result.all()).contains(file.getFileName().toString(), "format 99", "suil 7.1.0");
+            assertThat(result.exit()).isNotZero();
+            assertThat(file).hasContent(NEWER);
+            assertThat(site.host.resolve("var/lib/suil/owed")).hasContent("site/count");
+        }
+    }
+
+    @Test
+    void newerRecordsAreNotPruned() throws IOException {
+        try (UpgradedSite site = new UpgradedSite(Release.SECOND, folder)) {
+            Path run = site.workspace.resolve(".runs/20200101T000000Z/run.json");
+            UpgradedSite.write(run, NEWER);
+
+            site.apply("--confirm --keep 1");
+
+            assertThat(run).hasContent(NEWER);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void recordsProtectSecretsIfTheStateIsLost(boolean onlyTodaysRecord) throws IOException {
+        try (UpgradedSite site = new UpgradedSite(Release.SECOND, folder)) {
+            if (onlyTodaysRecord) {
+                site.apply("--confirm --keep 1");
+            }
+            Files.delete(folder.resolve(STATE));
+            site.edit("data/nodes/web.yaml", "(?s)port: .*", "port: 81\n  password: none\n");
+
+            assertThat(site.apply("--dry-run")).contains("-web:80").doesNotContain("old-Secret-123");
+        }
+    }
+}
