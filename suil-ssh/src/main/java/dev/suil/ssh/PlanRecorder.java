@@ -3,6 +3,7 @@ package dev.suil.ssh;
 import dev.suil.Directory;
 import dev.suil.PhaseRule;
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
@@ -109,7 +110,9 @@ public final class PlanRecorder implements RunListener {
                 whole.phases().stream()
                         .filter(phase -> !phase.nodes().isEmpty())
                         .map(phase -> planned(phase, whole.run().phases()))
-                        .toList());
+                        .toList(),
+                StoredFormat.NUMBER,
+                StoredFormat.VERSION);
     }
 
     /** A dry run may read many hosts at once, which is no reason to change that many at once. */

@@ -5,6 +5,7 @@ import dev.suil.Run;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.internal.record.RecordReader;
 import java.io.IOException;
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param handlers {@code now} or {@code later}
  * @param nodes the plan for each node, in run order
  * @param phases the phases that have nodes, in order; empty if the plan does not state their limits
+ * @param format the format of the plan; 1 if its file does not state it
+ * @param suil the version of suil that made the plan; null in format 1
  */
 public record SavedPlan(
         Map<String, Object> run,
@@ -46,9 +49,12 @@ public record SavedPlan(
         boolean force,
         String handlers,
         List<PlannedNode> nodes,
-        List<PlannedPhase> phases) {
+        List<PlannedPhase> phases,
+        int format,
+        @Nullable String suil) {
 
     public SavedPlan {
+        format = Math.max(format, 1);
         modules = List.copyOf(modules);
         nodes = List.copyOf(nodes);
         phases = phases == null ? List.of() : List.copyOf(phases); // a plan file may omit this field
@@ -63,15 +69,19 @@ public record SavedPlan(
             boolean force,
             String handlers,
             List<PlannedNode> nodes) {
-        this(run, commit, dirty, modules, force, handlers, nodes, List.of());
+        this(run, commit, dirty, modules, force, handlers, nodes, List.of(), StoredFormat.NUMBER, StoredFormat.VERSION);
     }
 
     /**
      * Reads a plan that {@link #write} wrote.
      *
-     * @throws IOException if {@code json} is not a plan
+     * @throws IOException if {@code json} is not a plan, or has a newer format than this version reads
      */
     public static SavedPlan read(byte[] json) throws IOException {
+        StoredFormat stored = StoredFormat.of(json);
+        if (stored.isNewer()) {
+            throw new IOException(stored.refusal(Messages.text("SavedPlan.plan")).message());
+        }
         SavedPlan plan = RecordReader.read(json, SavedPlan.class);
         if (plan == null || plan.run == null || RunJson.read(plan.run).isEmpty()) {
             throw new IOException(Messages.text("SavedPlan.noRun"));

@@ -14,8 +14,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Digests of what the operations of a plan do. They distinguish plans that look the same, such as two versions of a
@@ -50,6 +52,13 @@ public final class PlanDigests {
             digests.clear();
         }
         return digests;
+    }
+
+    /** Whether {@code digest} belongs to suil's own script for {@code handler}, and not to a module's command. */
+    public static boolean isOfBuiltInHandler(String handler, String digest) {
+        return Stream.of(BuiltInHandlers.find(handler), BuiltInHandlers.findPending(handler))
+                .flatMap(Optional::stream)
+                .anyMatch(operation -> digest(List.of(operation)).equals(digest));
     }
 
     private static String digest(List<Operation> operations) {

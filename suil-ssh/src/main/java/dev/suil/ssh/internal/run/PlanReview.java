@@ -1,10 +1,12 @@
 package dev.suil.ssh.internal.run;
 
 import dev.suil.Node;
+import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.internal.record.OlderPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,22 +47,27 @@ final class PlanReview {
         if (plan == null && !context.settings().dryRun()) {
             return;
         }
-        context().listener().on(new RunEvent.NodePlanned(node.name(), digests.get()));
+        Map<String, String> current = digests.get();
+        context().listener().on(new RunEvent.NodePlanned(node.name(), current));
         if (plan == null) {
             return;
         }
         PlannedNode now = PlannedNode.of(node.name(), node.phase(), "", null, reported);
         List<String> differences = plan.node(node.name())
+                .map(reviewed -> plan.format() == 1 ? OlderPlan.updated(reviewed, current) : reviewed)
                 .map(reviewed -> reviewed.differences(now))
                 .orElse(List.of(Messages.text("PlanReview.nodeNotInPlan")));
         if (!differences.isEmpty()) {
             int more = differences.size() - SHOWN;
+            String hint = Messages.text("PlanReview.newPlanHint");
             throw new NodeFailure(
                     Messages.text(
                             "PlanReview.nodeNoLongerMatches",
                             String.join("; ", differences.subList(0, Math.min(SHOWN, differences.size()))),
                             more > 0 ? Messages.text("PlanReview.more", more) : ""),
-                    Messages.text("PlanReview.newPlanHint"));
+                    StoredFormat.VERSION.equals(plan.suil())
+                            ? hint
+                            : Messages.text("PlanReview.otherVersionHint", hint));
         }
     }
 }
