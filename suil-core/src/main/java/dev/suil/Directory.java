@@ -59,4 +59,11 @@ public interface Directory {
      * @throws IllegalArgumentException if this {@code Directory} does not contain the node
      */
     Node probed(String name, OsFacts os);
+
+    /** @deprecated use {@link #probed(String, OsFacts)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    default Node probed(String name, dev.suil.workspace.OsFacts os) {
+        return probed(name, os.current());
+    }
 }

@@ -12,6 +12,7 @@ import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -119,6 +120,18 @@ public interface OpenWorkspace {
      * @throws CancelledException if this thread is interrupted
      */
     Directory resolve(Run run, Map<String, OsFacts> probed);
+
+    /**
+     * @param none leave this out; it only separates the two overloads
+     * @deprecated use {@link #resolve(Run, Map)}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    default Directory resolve(Run run, Map<String, dev.suil.workspace.OsFacts> probed, Void... none) {
+        Map<String, OsFacts> current = new HashMap<>();
+        probed.forEach((node, os) -> current.put(node, os.current()));
+        return resolve(run, current);
+    }
 
     /**
      * Resolves all nodes in a run that have no problems, for a program that only reads data. {@link Directory#problems}

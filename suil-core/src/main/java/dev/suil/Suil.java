@@ -42,6 +42,17 @@ public final class Suil {
     }
 
     /**
+     * @param none leave this out; it only separates the two overloads
+     * @deprecated use {@link #open(Path, Path, List)}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public static OpenWorkspace open(
+            Path workspace, Path cache, List<dev.suil.workspace.LayerSource> sources, Void... none) {
+        return open(workspace, cache, List.<LayerSource>copyOf(sources));
+    }
+
+    /**
      * Opens a workspace with layers from other sources. It is an error if two sources, or a source and a file, provide
      * the same layer.
      *

@@ -128,6 +128,7 @@ final class ArchitectureTest {
     static void topLevelClassesHaveUniqueNames(JavaClasses classes) {
         assertThat(classes.stream()
                         .filter(JavaClass::isTopLevelClass)
+                        .filter(type -> !type.isAnnotatedWith(Deprecated.class))
                         .map(JavaClass::getSimpleName)
                         .filter(name -> !name.equals("package-info")))
                 .doesNotHaveDuplicates();

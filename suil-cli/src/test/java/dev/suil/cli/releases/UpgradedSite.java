@@ -29,6 +29,7 @@ final class UpgradedSite implements AutoCloseable {
         node = EmbeddedNode.builder()
                 .root(host)
                 .environment("HOST", host.toString())
+                .environment("PATH", host.resolve("bin") + ":/usr/sbin:/usr/bin:/sbin:/bin")
                 .start();
         edit(
                 "data/common.yaml",

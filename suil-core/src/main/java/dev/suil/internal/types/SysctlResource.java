@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.facts.FileState;
 import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.facts.Sysctls;
 import dev.suil.internal.text.Messages;
@@ -53,6 +54,7 @@ public record SysctlResource(String path, @Nullable String value, String file) i
     @Override
     public Set<Fact<?, ?>> reads() {
         Set<Fact<?, ?>> reads = new HashSet<>(line().reads());
+        reads.add(FilesSource.attributes(oldFile()));
         if (value != null) {
             reads.add(Sysctls.of(path));
         }
@@ -76,6 +78,23 @@ public record SysctlResource(String path, @Nullable String value, String file) i
 
     @Override
     public Plan plan(Facts facts, boolean force) {
+        Plan setting = setting(facts, force);
+        Fact<?, FileState> old = FilesSource.attributes(oldFile());
+        if (file.equals(oldFile()) || !facts.has(old) || facts.get(old).type() != FileState.Type.FILE) {
+            return setting;
+        }
+        return new Parts(facts, force)
+                .add("", setting)
+                .add(oldFile(), FileResource.absent(oldFile()))
+                .plan();
+    }
+
+    /** The file that suil 0.1 wrote for this setting. If it stayed, the next boot could set the old value. */
+    private String oldFile() {
+        return "/etc/sysctl.d/99-zz-suil-" + path.replace('/', '.') + ".conf";
+    }
+
+    private Plan setting(Facts facts, boolean force) {
         if (!force && isAsDeclared(facts)) {
             return Plan.nothing();
         }
