@@ -1,3 +1,6 @@
+before_example: |
+  ln -s /bin/true /usr/bin/vim.basic
+  update-alternatives --install /usr/bin/editor editor /usr/bin/vim.basic 30
 steps:
   - before: |
       cd /srv/types/alternative

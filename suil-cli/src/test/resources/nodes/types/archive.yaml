@@ -1,3 +1,6 @@
+before_example: |
+  printf '[Service]\nExecStart=/usr/bin/sleep infinity\n' >/etc/systemd/system/prometheus.service
+  systemctl daemon-reload
 steps:
   - before: |
       cd /srv/types/archive

@@ -1,3 +1,6 @@
+before_example: |
+  useradd --create-home ci
+  mkdir -p /etc/ssh/authorized_keys
 steps:
   - before: |
       useradd --create-home keeper

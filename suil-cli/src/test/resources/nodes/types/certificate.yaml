@@ -1,3 +1,5 @@
+before_example: |
+  openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=a -days 30 -keyout /etc/ssl/private/a -out /etc/ssl/site.pem
 steps:
   - resources:
       - certificate: /srv/types/certificate/site.pem

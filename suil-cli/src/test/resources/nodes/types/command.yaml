@@ -1,3 +1,6 @@
+before_example: |
+  printf '#!/bin/sh\ntouch /var/lib/index\n' >/usr/bin/build-index
+  chmod +x /usr/bin/build-index
 steps:
   - resources:
       - command: [touch, "/srv/types/command/a file"]

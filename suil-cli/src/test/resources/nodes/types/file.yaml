@@ -1,3 +1,6 @@
+before_example: |
+  mkdir -p /opt/app
+  printf '[Service]\nExecStart=/usr/bin/sleep infinity\n' >/opt/app/app.service
 steps:
   - before: |
       cd /srv/types/file

@@ -1,3 +1,5 @@
+before_example: |
+  apt-get install -y -q nftables
 steps:
   - before: apt-get install -y -q nftables >/dev/null
     resources:

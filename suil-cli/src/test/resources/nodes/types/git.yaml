@@ -1,3 +1,9 @@
+before_example: |
+  git init -q -b main /srv/origin
+  cd /srv/origin
+  git commit -q --allow-empty -m one
+  git tag v1.4.2
+  git commit -q --allow-empty -m two
 steps:
   - before: |
       command -v git >/dev/null || apt-get -q -y install git >/dev/null

@@ -1,3 +1,5 @@
+before_example: |
+  echo Welcome >/var/www/html/health
 steps:
   - before: |
       apt-get install -y -q curl >/dev/null

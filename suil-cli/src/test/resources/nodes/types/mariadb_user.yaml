@@ -1,3 +1,5 @@
+before_example: |
+  apt-get install -y -q mariadb-server
 steps:
   - resources:
       - package: mariadb-server

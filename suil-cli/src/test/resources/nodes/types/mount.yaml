@@ -1,3 +1,5 @@
+before_example: |
+  mkdir -p /mnt/old
 # A container cannot use swap, so only the entry is tested.
 steps:
   - before: |

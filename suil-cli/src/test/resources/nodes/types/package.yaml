@@ -1,3 +1,5 @@
+before_example: |
+  dpkg --purge curl
 steps:
   - before: |
       cd /srv/types/package

@@ -1,3 +1,6 @@
+before_example: |
+  apt-get install -y -q postgresql
+  runuser -u postgres -- createdb shop
 steps:
   - resources:
       - package: postgresql

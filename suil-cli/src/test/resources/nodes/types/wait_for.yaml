@@ -1,3 +1,7 @@
+before_example: |
+  mkdir -p /run/app
+  touch /run/app/ready
+  ln -s /bin/true /usr/bin/etcdctl
 steps:
   - resources:
       - command: (sleep 1; touch /srv/types/wait_for/ready) >/dev/null 2>&1 &

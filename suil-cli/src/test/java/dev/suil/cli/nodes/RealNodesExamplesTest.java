@@ -3,6 +3,7 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.resource.Sh;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,15 +31,17 @@ final class RealNodesExamplesTest {
     private static final String HOST = "web-01.example.com";
     private static final Path PREPARED = Path.of("src/test/resources/nodes/examples");
     private static final Path PAGE = Path.of("../docs/reference/resources.md");
+    private static final String ENVIRONMENT = "DEBIAN_FRONTEND=noninteractive HOME=/root"
+            + " GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@b GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a@b";
 
+    private final Map<String, TypeSteps> types = TypeSteps.all();
     private final RealNodes nodes = RealNodes.orSkip(HOST);
     private final ExampleSite site;
     private final Map<String, String> instead = new LinkedHashMap<>();
 
     RealNodesExamplesTest(@TempDir Path scratch) throws Exception {
         nodes.reset(HOST);
-        nodes.copy(HOST, PREPARED.resolve("prepare.sh"), "/root/prepare.sh");
-        prepare("all");
+        prepare("apt-get update -q; apt-get install -y -q curl git locales nginx-light");
         String archive = archive(scratch);
         site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/roles/examples.yaml", "modules: [examples]\n")
@@ -77,8 +81,8 @@ final class RealNodesExamplesTest {
                 .formatHex(java.security.MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
     }
 
-    private void prepare(String type) {
-        nodes.shell(HOST, "sh /root/prepare.sh " + type + " 2>&1");
+    private void prepare(String script) {
+        nodes.shell(HOST, ENVIRONMENT + " " + Sh.words(List.of("sh", "-ec", script)) + " 2>&1");
     }
 
     static Stream<List<String>> examples() throws IOException {
@@ -93,7 +97,7 @@ final class RealNodesExamplesTest {
     @ParameterizedTest
     @MethodSource("examples")
     void exampleIsAppliedAndConverges(List<String> example) {
-        prepare(example.get(0));
+        prepare(Objects.requireNonNull(types.get(example.get(0))).beforeExample());
         String items = example.get(1);
         for (Map.Entry<String, String> other : instead.entrySet()) {
             items = items.replaceAll(other.getKey(), other.getValue());

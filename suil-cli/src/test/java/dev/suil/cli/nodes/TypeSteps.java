@@ -30,8 +30,9 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  * @param steps applied in order
  * @param fields the fields that the steps use
  * @param remains the lines of the first step's state that remain after an undo
+ * @param beforeExample a script that prepares a host for the type's example in the reference
  */
-record TypeSteps(List<Step> steps, Set<String> fields, List<String> remains) {
+record TypeSteps(List<Step> steps, Set<String> fields, List<String> remains, String beforeExample) {
 
     static final Path FILES = Path.of("src/test/resources/nodes/types");
 
@@ -61,7 +62,7 @@ record TypeSteps(List<Step> steps, Set<String> fields, List<String> remains) {
 
     private static TypeSteps of(String type, String text) {
         Map<String, Node> file = read(text);
-        assertThat(Set.of("steps", "remains")).containsAll(file.keySet());
+        assertThat(Set.of("steps", "remains", "before_example")).containsAll(file.keySet());
         List<Step> steps = new ArrayList<>();
         String resources = "";
         Set<String> fields = new TreeSet<>();
@@ -75,7 +76,7 @@ record TypeSteps(List<Step> steps, Set<String> fields, List<String> remains) {
             }
             steps.add(new Step(scalar(step, "before"), resources, scalar(step, "state"), scalar(step, "expected")));
         }
-        return new TypeSteps(steps, fields, scalar(file, "remains").lines().toList());
+        return new TypeSteps(steps, fields, scalar(file, "remains").lines().toList(), scalar(file, "before_example"));
     }
 
     /** The raw text of a block, with tags and quotes preserved. */

@@ -64,13 +64,20 @@ public final class RehearsalHost implements AutoCloseable {
     /** The {@code deployment} settings for this server. They use none of the user's own files. */
     public Map<String, String> deployment() {
         return Map.of(
-                "ssh_host", ADDRESS,
-                "ssh_port", String.valueOf(server.getPort()),
-                "ssh_key", key.toString(),
-                "ssh_known_hosts_file", knownHosts.toString(),
-                "ssh_config_file", "/dev/null",
-                "ssh_allow_agent", "false",
-                "ssh_look_for_keys", "false");
+                "ssh_host",
+                ADDRESS,
+                "ssh_port",
+                String.valueOf(server.getPort()),
+                "ssh_key",
+                key.toString(),
+                "ssh_known_hosts_file",
+                knownHosts.toString(),
+                "ssh_config_file",
+                "/dev/null",
+                "ssh_allow_agent",
+                "false",
+                "ssh_look_for_keys",
+                "false");
     }
 
     @Override
