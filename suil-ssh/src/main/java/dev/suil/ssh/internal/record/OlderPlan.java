@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OlderPlan {
 
-    private static final Pattern CORRECTED = Pattern.compile("(service|(postgresql|mariadb)_(database|user)) .*");
+    private static final Pattern CORRECTED =
+            Pattern.compile("(service|firewall|(postgresql|mariadb)_(database|user)) .*");
 
     private OlderPlan() {}
 
