@@ -36,7 +36,9 @@ public final class Undo {
 
     /** The script that saves state and undoes changes on the host. */
     public static String script() {
-        return FolderScripts.MAKE + FolderScripts.REMOVE + OtherUsers.FOLLOW + Bundled.text(Undo.class, "undo.sh");
+        return FolderScripts.MAKE + FolderScripts.REMOVE + OtherUsers.FOLLOW
+                + SystemdScripts.STATES
+                + Bundled.text(Undo.class, "undo.sh");
     }
 
     /** Returns the shell calls that back up anything that {@code resource} may change. Each call is one line. */

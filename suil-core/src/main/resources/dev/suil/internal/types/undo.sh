@@ -133,9 +133,24 @@ ssh_file() {
   [ -z "$home" ] || { file "${home%/}/.ssh"; file "${home%/}/${name#*/}"; }
 }
 
+# Saves a service under its own name. A socket and its service change each other's state, so both are saved.
 service() {
+  has_systemd || { one_service "$1"; return; }
+  set -- $(systemctl show -p Id,TriggeredBy -- "$1" | sed 's/^[^=]*=//')
+  one_service "$1"
+  for unit; do
+    for served in $(served_by "$unit"); do one_service "$unit"; one_service "$served"; done
+  done
+}
+# Prints the service to which a socket passes all its connections.
+served_by() {
+  case $1 in *.socket) [ "$(suil_property Accept "$1")" != no ] || suil_property Triggers "$1" ;; esac
+}
+one_service() {
   ! cut -d ' ' -f 1 "$undo/services" 2>/dev/null | grep -qxF -e "$1" || return 0
-  printf '%s %s\n' "$1" "$(service_state "$1")" >>"$undo/services"
+  was=$(service_state "$1")
+  case $was in inactive*) ! has_systemd || [ -z "$(suil_orphans "$1")" ] || was=${was#in} ;; esac
+  printf '%s %s\n' "$1" "$was" >>"$undo/services"
 }
 # Prints if a service runs, and if it starts at boot.
 service_state() {
@@ -331,28 +346,50 @@ stop_services() {
   [ -e "$undo/services" ] || return 0
   while read -r unit active enabled; do
     [ -n "$enabled" ] || ! has_systemd || systemctl disable -- "$unit" </dev/null
-    if [ "$active" = active ]; then continue
-    elif has_systemd; then systemctl $later stop -- "$unit"
+    if [ "$active" = active ]; then ! has_systemd || systemctl reset-failed -- "$unit"
+    elif has_systemd; then
+      # The service of a socket would keep its port.
+      served=$(systemctl -q is-active -- "$unit" && served_by "$unit")
+      systemctl $later stop -- "$unit" $served
     elif has rc-service; then rc-service "$unit" stop
     fi </dev/null
   done <"$undo/services"
 }
-put_services() {
-  [ -e "$undo/services" ] || return 0
+put_units() {
   while read -r unit active enabled; do
     set -- $(service_state "$unit")
-    if has_systemd; then
-      if [ "${2:-}" != "$enabled" ]; then
-        case $enabled in
-          enabled | disabled) systemctl unmask -- "$unit"; systemctl "${enabled%d}" -- "$unit" ;;
-          masked) systemctl mask -- "$unit" ;;
-        esac
-      fi
-      case $active in
-        active) [ "$1" = active ] || { systemctl reset-failed -- "$unit"; systemctl $later start -- "$unit"; } ;;
-        *) [ "$1" != active ] || systemctl $later stop -- "$unit" ;;
-      esac
-    elif has rc-service; then
+    [ "${2:-}" = "$enabled" ] || case $enabled in
+      enabled | disabled) systemctl unmask -- "$unit"; systemctl "${enabled%d}" -- "$unit" ;;
+      masked) systemctl mask -- "$unit" ;;
+    esac </dev/null || left "service $unit"
+  done <"$undo/services"
+  # Sockets come first, because starting one stops its service.
+  { grep '\.socket ' "$undo/services"; grep -v '\.socket ' "$undo/services"; } | while read -r unit active enabled; do
+    set -- $(service_state "$unit")
+    case $active in
+      "$1") ;;
+      active) start_unit "$unit" ;;
+      *) systemctl $later stop -- "$unit" ;;
+    esac </dev/null || left "service $unit"
+  done
+}
+start_unit() {
+  # A socket cannot start while its service runs.
+  [ -n "$later" ] || for served in $(served_by "$1"); do
+    suil_pause "$served"
+    suil_end_orphans "$served"
+    systemctl reset-failed -- "$served"
+  done
+  suil_end_orphans "$1"
+  systemctl reset-failed -- "$1"
+  systemctl $later start -- "$1"
+}
+put_services() {
+  [ -e "$undo/services" ] || return 0
+  ! has_systemd || { put_units; return; }
+  while read -r unit active enabled; do
+    set -- $(service_state "$unit")
+    if has rc-service; then
       case $enabled in
         "${2:-}") ;;
         enabled) rc-update -q add "$unit" default ;;

@@ -25,10 +25,11 @@ resources:
       Host *
           {{ client | lines("{key} {value}") | indent }}
 
-  # The socket would listen on a different port from the server.
+  # The socket would listen on a different port from the server. A server that it started keeps that port.
   - service: ssh.socket
     running: no
     enabled: no
+    notify: restart ssh
   - service: ssh
     running: yes
     enabled: yes
