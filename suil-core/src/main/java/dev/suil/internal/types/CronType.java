@@ -48,28 +48,22 @@ record CronType(
     @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
         Check.family(Messages.text("CronType.jobs"), node, "debian", "redhat", "suse", "arch");
-        return List.of(absent ? CronResource.absent(name) : CronResource.of(name, text()));
+        return List.of(absent ? CronResource.absent(name) : CronResource.of(name, text(node)));
     }
 
-    private String text() {
+    private String text(NodeContext node) {
         String line = command.orElseThrow(() -> new BadResource(Messages.text("CronType.jobNeedsCommand")));
         if (line.chars().anyMatch(c -> c == '\n' || c == '\0')) {
             throw new BadResource(Messages.text("CronType.multilineCommand"));
         }
-        StringBuilder text = new StringBuilder("# managed by suil\n");
-        environment.orElse(Map.of()).forEach((variable, value) -> {
-            if (!(variable + "=" + value).matches("[A-Za-z_][A-Za-z0-9_]*=.*")) {
-                throw new BadResource(Messages.text("CronType.invalidEnvironment"));
-            }
-            text.append(variable).append('=').append(value).append('\n');
-        });
+        CronSyntax syntax = new CronSyntax(environment.orElse(Map.of()), node.os().family().equals("debian"));
+        StringBuilder text = new StringBuilder("# managed by suil\n").append(syntax.variables());
         return text.append(disabled ? "# " : "")
                 .append(when())
                 .append(' ')
                 .append(Check.account(Messages.text("Check.user"), user.orElse("root")))
                 .append(' ')
-                // cron reads a % as a line break, unless a backslash precedes it.
-                .append(line.replaceAll("(?<!\\\\)%", "\\\\%"))
+                .append(syntax.command(line))
                 .append('\n')
                 .toString();
     }
