@@ -23,7 +23,9 @@ properties:
     description: "For `sftp`: the public key of the server, as in `/etc/ssh/ssh_host_ed25519_key.pub` there."
     type: string
   paths:
-    description: The files and folders to back up.
+    description: >-
+      The files and folders to back up. If a path is a link or goes through one, its target is backed up too, under its
+      real path. A path that leads nowhere fails the backup. Links inside a folder are not followed.
     type: array
     items: {type: string, pattern: "^/"}
   exclude:
