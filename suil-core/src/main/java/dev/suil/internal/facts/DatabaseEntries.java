@@ -27,7 +27,7 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
     public static final DatabaseEntries INSTANCE = new DatabaseEntries();
 
     /**
-     * {@code suil_ask PRODUCT PORT SQL} prints the rows, or a word if there is no server. {@code SHOW GRANTS} prints
+     * {@code suil_ask PRODUCT INSTANCE SQL} prints the rows, or a word without a server. {@code SHOW GRANTS} prints
      * the password hash after {@code TO}, so that part stays on the host.
      */
     private static final String ASK = DatabaseServer.CLIENTS + """
@@ -62,7 +62,7 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
             String about, DatabaseServer server, @Nullable String database, String query) {
         @Override
         public String toString() {
-            return about + (server.port().isEmpty() ? "" : " " + Messages.text("DatabaseServer.onPort", server.port()));
+            return about + server.suffix();
         }
     }
 
@@ -142,7 +142,7 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
     public String script(List<Question> keys) {
         StringBuilder script = new StringBuilder(ASK);
         byServer(keys).forEach((server, questions) -> {
-            StringBuilder sql = new StringBuilder("SELECT 'answers';\n");
+            StringBuilder sql = new StringBuilder("SELECT 'answers';\n").append(server.localOnly());
             for (Question question : questions) {
                 String print = server.print(question.query());
                 sql.append(question.database() == null ? print : server.ifExists(question.database(), print))

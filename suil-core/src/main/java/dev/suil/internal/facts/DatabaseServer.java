@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
@@ -12,28 +13,23 @@ import java.util.List;
  * input, because it can contain password hashes.
  *
  * @param product {@code postgresql} or {@code mariadb}
- * @param port selects one of several servers; empty for the client's default
+ * @param instance a port, or a Debian cluster such as {@code 15/main}; empty for the default server of the host
  */
-public record DatabaseServer(String product, String port) {
+public record DatabaseServer(String product, String instance) {
 
     public static final DatabaseServer MARIADB = new DatabaseServer("mariadb", "");
 
-    /** {@code suil_postgresql PORT} and {@code suil_mariadb} run the SQL on standard input until a statement fails. */
-    static final String CLIENTS = OtherUsers.AS + """
-            suil_postgresql() {
-              cd /
-              set -- "PGOPTIONS='-c standard_conforming_strings=on -c lc_messages=C' psql -XqAtw ${1:+-p $1} -v ON_ERROR_STOP=1 -d postgres"
-              if [ "$(id -un)" = postgres ]; then sh -c "$1"; else suil_as postgres "$1"; fi
-            }
-            suil_mariadb() {
-              client=$(command -v mariadb || command -v mysql)
-              set -- --batch --skip-column-names --binary-mode --default-character-set=utf8mb4
-              { said=$("$client" "$@" --init-command="SET SESSION sql_mode = ''" 2>&1 >&3) && status=0 || status=$?; } 3>&1
-              # The client also prints the statement that failed, with the hash of a password.
-              printf '%s\\n' "$said" | sed -n '/^ERROR/s/[*][0-9A-F]\\{40\\}/*.../g; /^ERROR/p' >&2
-              return $status
-            }
-            """;
+    /** {@code suil_postgresql INSTANCE} and {@code suil_mariadb} run the SQL on standard input until an error. */
+    static final String CLIENTS = OtherUsers.AS
+            + "suil_psql=" + Sh.quote(Bundled.script(DatabaseServer.class, "run-psql.sh"))
+            + "\nsuil_use_cluster=" + Sh.quote(shared("postgresql/templates/use-cluster.sh")) + "\n"
+            + shared("mariadb/templates/local-login.sh")
+            + Bundled.script(DatabaseServer.class, "database-clients.sh");
+
+    /** A script with which a ready module finds the same server for its own commands. */
+    private static String shared(String path) {
+        return Bundled.script(DatabaseServer.class, "/dev/suil/modules/" + path);
+    }
 
     private boolean isMariadb() {
         return product.equals(MARIADB.product);
@@ -73,15 +69,40 @@ public record DatabaseServer(String product, String port) {
                 .withInput(sql.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The product and the port, as shell words. */
+    /** The product and the instance, as shell words. */
     String words() {
-        return Sh.words(List.of(product, port));
+        return Sh.words(List.of(product, instance));
+    }
+
+    /** SQL that fails if the configuration of psql has led to a server on the network. */
+    String localOnly() {
+        return isMariadb() || !instance.isEmpty()
+                ? ""
+                : "SELECT " + literal("DO $$BEGIN RAISE " + literal(Messages.text("DatabaseServer.remote")) + "; END$$")
+                        + " WHERE inet_server_addr() IS NOT NULL \\gexec\n";
+    }
+
+    /** The name in a plan. {@code reported} is the port or socket that the server reports; empty if not known. */
+    public String shown(String reported) {
+        if (reported.isEmpty() || !instance.isEmpty()) {
+            return toString();
+        }
+        return isMariadb()
+                ? Messages.text("DatabaseServer.atSocket", this, reported)
+                : new DatabaseServer(product, reported).toString();
+    }
+
+    /** The words after a name that identify the instance, with a space before them. */
+    public String suffix() {
+        if (instance.isEmpty()) {
+            return "";
+        }
+        return " " + (instance.contains("/") ? instance : Messages.text("DatabaseServer.onPort", instance));
     }
 
     /** The name used in messages, such as {@code PostgreSQL on port 5433}. */
     @Override
     public String toString() {
-        return (isMariadb() ? "MariaDB" : "PostgreSQL")
-                + (port.isEmpty() ? "" : " " + Messages.text("DatabaseServer.onPort", port));
+        return (isMariadb() ? "MariaDB" : "PostgreSQL") + suffix();
     }
 }

@@ -76,7 +76,11 @@ final class DatabaseEdit {
         return Need.of(
                 fact,
                 entry -> entry.server() != Server.ANSWERS || entry.exists(),
-                Messages.text("DatabaseEdit.missing", thing));
+                Messages.text("DatabaseEdit.missing", thing))
+                // A port, a cluster and the default can all mean the same server.
+                .orBroughtBy(changed -> changed.key() instanceof Question other
+                        && other.about().equals(fact.key().about())
+                        && !other.server().equals(fact.key().server()));
     }
 
     /**
@@ -124,7 +128,9 @@ final class DatabaseEdit {
     /** The plan that removes the user or database if it exists. */
     Plan remove(String statement) {
         boolean exists = before.exists() || before.server() == Server.UNKNOWN;
-        step(exists, new Change.Attribute(what, presence(), Check.presence(false)), statement, Entry.ABSENT);
+        String server = fact.key().server().shown(before.get("server"));
+        String is = Messages.text("DatabaseEdit.inServer", presence(), server);
+        step(exists, new Change.Attribute(what, is, Check.presence(false)), statement, Entry.ABSENT);
         return plan("remove ", "", "");
     }
 

@@ -41,7 +41,8 @@ public record MariadbDatabaseType(
             UNION ALL SELECT 'collation', REPLACE(default_collation_name, 'utf8_', 'utf8mb3_')
               FROM information_schema.schemata WHERE BINARY schema_name = @name@
             UNION ALL (SELECT 'table', table_name FROM information_schema.tables
-              WHERE table_schema = @name@ AND BINARY table_schema = @name@ LIMIT 1)""";
+              WHERE table_schema = @name@ AND BINARY table_schema = @name@ LIMIT 1);
+            SELECT 'server', @@socket FROM information_schema.schemata WHERE BINARY schema_name = @name@""";
 
     public MariadbDatabaseType {
         DatabaseEdit.checkName(Messages.text("Check.database"), name, 64);

@@ -49,6 +49,7 @@ public record MariadbUserType(
             UNION ALL SELECT 'plugin', plugin FROM mysql.user WHERE User = @user@ AND Host = @host@
             UNION ALL SELECT 'digest', SHA2(authentication_string, 256) FROM mysql.user
               WHERE User = @user@ AND Host = @host@ AND authentication_string <> '';
+            SELECT 'server', @@socket FROM mysql.user WHERE User = @user@ AND Host = @host@;
             SET @suil = IF(EXISTS (SELECT * FROM mysql.user WHERE User = @user@ AND Host = @host@), @grants@, 'DO 0');
             PREPARE suil FROM @suil;
             EXECUTE suil""";

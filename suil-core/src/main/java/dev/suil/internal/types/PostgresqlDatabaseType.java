@@ -48,6 +48,7 @@ public record PostgresqlDatabaseType(
     private static final String QUERY = """
             WITH this AS (SELECT * FROM pg_database WHERE datname = current_database())
             SELECT 'name', datname::text FROM this
+            UNION ALL SELECT 'server', current_setting('port') FROM this
             UNION ALL SELECT 'owner', pg_get_userbyid(datdba)::text FROM this
             UNION ALL SELECT 'encoding', pg_encoding_to_char(encoding)::text FROM this
             UNION ALL SELECT 'locale', datcollate::text FROM this

@@ -58,6 +58,7 @@ public record PostgresqlUserType(
             WITH role AS (SELECT * FROM pg_authid WHERE rolname = %s)
             SELECT 'seed', system_identifier::text FROM pg_control_system()
             UNION ALL SELECT 'name', rolname FROM role
+            UNION ALL SELECT 'server', current_setting('port') FROM role
             UNION ALL SELECT 'digest', encode(sha256(convert_to(rolpassword, 'UTF8')), 'hex') FROM role WHERE rolpassword <> ''
             UNION ALL SELECT 'salt', split_part(rolpassword, '$', 2) FROM role WHERE rolpassword LIKE 'SCRAM-SHA-256$%%'
             UNION ALL SELECT 'attributes', word FROM role, LATERAL (VALUES

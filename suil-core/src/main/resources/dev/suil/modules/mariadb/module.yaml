@@ -1,7 +1,10 @@
 description: A MariaDB server with its databases and users
 facts:
   accounts:
-    command: mariadb -BNe "SELECT CONCAT(User, '@', Host) FROM mysql.user WHERE User IN ('{{ users | keys | join("', '") }}')"
+    command: |
+      {% include "local-login.sh" %}
+      suil_local_mariadb 'mysql mariadb-client' mariadb --no-defaults \
+        -BNe "SELECT CONCAT(User, '@', Host) FROM mysql.user WHERE User IN ('{{ users | keys | join("', '") }}')"
     output: lines
 vars:
   others: "{{ clients | without(['127.0.0.1', '::1']) }}"
@@ -10,6 +13,12 @@ vars:
   accounts: "{% for user in users %}{% for host in hosts %}{{ user.key }}@{{ host }} {% endfor %}{% endfor %}"
 resources:
   - package: mariadb-server
+  - file: /usr/local/sbin/mariadb-dump-local
+    content: |
+      #!/bin/sh
+      {% include "local-login.sh" %}
+      suil_local_mariadb 'mysqldump mariadb-dump' mariadb-dump "$@"
+    mode: "0755"
   - file: /etc/mysql/mariadb.conf.d/90-settings.cnf
     content: |
       # Changes made here by hand are undone by the next apply.

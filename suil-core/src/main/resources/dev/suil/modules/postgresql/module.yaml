@@ -5,6 +5,10 @@ vars:
   server: "postgresql@{{ version }}-main"
   others: "{{ clients | without(['127.0.0.1', '::1']) }}"
   locales: "{% for database in databases %}{{ database.value.locale }} {% endfor %}"
+  client: |
+    cluster={{ version }}/main
+    {% include "use-cluster.sh" %}
+    exec "$@"
 resources:
   # A database can use a locale only if the server has started after it.
   - when: locales | trim
@@ -18,6 +22,9 @@ resources:
     content: |
       initdb_options = '--data-checksums'
   - package: "{{ ['postgresql-' ~ version] | merge(packages) }}"
+  - file: /usr/local/bin/with-postgresql
+    content: "#!/bin/sh\n{{ client }}"
+    mode: "0755"
 
   - owner: postgres
     group: postgres
@@ -43,6 +50,7 @@ resources:
     each: users
     when: not item.privileges and not item.absent
     postgresql_user: "{{ key }}"
+    cluster: "{{ version }}/main"
     password: "{{ item.password }}"
     attributes: "{{ item.attributes }}"
     member_of: "{{ item.member_of }}"
@@ -52,6 +60,7 @@ resources:
     each: databases
     when: not users[item.owner].privileges
     postgresql_database: "{{ key }}"
+    cluster: "{{ version }}/main"
     owner: "{{ item.owner }}"
     locale: "{{ item.locale }}"
     extensions: "{{ item.extensions }}"
@@ -68,7 +77,7 @@ handlers:
   # The server itself knows which settings need a restart.
   reload or restart postgresql:
     command: |
-      ask() { runuser -u postgres -- psql --cluster {{ version }}/main -XAtc "$1"; }
+      ask() { runuser -u postgres -- sh -c {{ client | sh }} sh psql -XAtc "$1"; }
       wrong=$(ask "SELECT 'pg_hba.conf, line ' || line_number || ': ' || error FROM pg_hba_file_rules WHERE error <> ''")
       if [ "$wrong" ]; then echo "$wrong" >&2; exit 1; fi
       if restart=$(ask "SELECT error FROM pg_file_settings WHERE error <> ''") && [ ! "$restart" ]

@@ -461,7 +461,7 @@ class NeedsTest {
                 Optional.empty(),
                 Optional.ofNullable(memberOf).map(List::of),
                 Optional.empty(),
-                new PostgresqlPort(Optional.empty()),
+                new PostgresqlPort(Optional.empty(), Optional.empty()),
                 false);
     }
 
@@ -473,7 +473,7 @@ class NeedsTest {
                 none,
                 none,
                 Optional.empty(),
-                new PostgresqlPort(Optional.empty()),
+                new PostgresqlPort(Optional.empty(), Optional.empty()),
                 new DatabaseRemoval(false, false));
     }
 

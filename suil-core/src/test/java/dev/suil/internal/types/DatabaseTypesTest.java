@@ -189,7 +189,7 @@ class DatabaseTypesTest {
         assertThat(old.plan(facts, false)).isEqualTo(Plan.nothing());
         Facts later = facts.with(DatabaseEntries.unsettled(facts));
         assertThat(old.plan(later, false).changes())
-                .containsExactly(new Change.Attribute("user", "not known yet", "absent"));
+                .containsExactly(new Change.Attribute("user", "not known yet in MariaDB", "absent"));
     }
 
     private static Resource declare(String type, String name, Map<String, Object> fields) {

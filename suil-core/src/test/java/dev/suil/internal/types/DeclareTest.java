@@ -322,7 +322,7 @@ class DeclareTest {
                                 Optional.of(List.of("createdb")),
                                 Optional.empty(),
                                 Optional.of(Map.of("a", "CONNECT, TEMPORARY", "b", "read")),
-                                new PostgresqlPort(Optional.empty()),
+                                new PostgresqlPort(Optional.empty(), Optional.empty()),
                                 false))),
                 new Good(
                         "mariadb_user",

@@ -392,7 +392,7 @@ class PlanLawsTest {
     }
 
     private static Arbitrary<States.Case> databases() {
-        PostgresqlPort port = new PostgresqlPort(Optional.empty());
+        PostgresqlPort port = new PostgresqlPort(Optional.empty(), Optional.empty());
         Optional<Bytes> password = Optional.of(Bytes.of("s3cret"));
         Optional<String> none = Optional.empty();
         return States.ofEach(Arbitraries.<Resource>of(

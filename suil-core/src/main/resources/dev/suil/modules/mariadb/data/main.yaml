@@ -22,4 +22,4 @@ firewall:
 
 restic:
   dumps:
-    mariadb: mariadb-dump --all-databases --single-transaction --routines --events --flush-privileges
+    mariadb: /usr/local/sbin/mariadb-dump-local --all-databases --single-transaction --routines --events --flush-privileges

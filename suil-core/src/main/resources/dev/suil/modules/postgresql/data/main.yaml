@@ -21,4 +21,4 @@ firewall:
 
 restic:
   dumps:
-    postgresql: runuser -u postgres -- pg_dumpall --clean --if-exists
+    postgresql: runuser -u postgres -- /usr/local/bin/with-postgresql pg_dumpall --clean --if-exists
