@@ -28,7 +28,7 @@ public record DatabaseServer(String product, String instance) {
 
     /** A script with which a ready module finds the same server for its own commands. */
     private static String shared(String path) {
-        return Bundled.script(DatabaseServer.class, "/dev/suil/modules/" + path);
+        return Bundled.text(DatabaseServer.class, "/dev/suil/modules/" + path);
     }
 
     private boolean isMariadb() {

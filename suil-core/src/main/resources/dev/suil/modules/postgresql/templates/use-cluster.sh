@@ -1,5 +1,5 @@
 # Points PostgreSQL clients at the running Debian cluster $cluster. Also used by the PostgreSQL resource types.
-# shellcheck disable=SC2154
+# shellcheck disable=SC2154,SC2015
 # shellcheck shell=sh
 unset PGHOSTADDR PGSERVICE PGCLUSTER PGUSER PGDATABASE
 # The configuration may already have the next port, so the server's own record counts.
