@@ -10,6 +10,7 @@ import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.internal.run.EachHost;
 import dev.suil.ssh.internal.run.Interruption;
+import dev.suil.ssh.internal.run.NixosDelivery;
 import dev.suil.ssh.internal.run.RunEngine;
 import dev.suil.ssh.internal.run.RunInputs;
 import java.time.Instant;
@@ -67,7 +68,7 @@ public final class SuilRun {
      *     only nodes with an unknown OS may have been contacted
      */
     public RunResult apply(RunListener listener) {
-        return finish(() -> engine(listener, false).run());
+        return finish(() -> engine(listener, false).run(NixosDelivery::prepare));
     }
 
     /** Reads and caches every node's OS and facts. Changes nothing on the nodes. */

@@ -138,6 +138,20 @@ final class RealNodesFaultsTest {
     }
 
     @Test
+    void commandSurvivesStoppingTheServiceThatStartedIt() {
+        // Without pam_systemd, a session stays in the service of its SSH server.
+        nodes.shell(
+                HOST,
+                "sed -i /pam_systemd/d /etc/pam.d/common-session; systemctl stop ssh; mkdir -p /run/sshd;"
+                        + " systemd-run --unit=door --service-type=notify /usr/sbin/sshd -D");
+
+        noteAs("deploy").suil().run("exec", "--node", HOST, "systemctl stop door; systemctl start ssh; touch " + DONE);
+
+        RealNodes.await("the command to finish", () -> exists(DONE));
+        assertThat(nodes.shell(HOST, "systemctl is-active door || true")).isNotEqualTo("active");
+    }
+
+    @Test
     void hostThatCannotBeReachedFailsWithItsAddress() {
         ExampleSite site = noteAs("deploy");
         nodes.script("cut", HOST, "unreachable");

@@ -16,11 +16,11 @@ import dev.suil.internal.module.ModuleLoader;
 import dev.suil.internal.plan.DeclarationChecks;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.prepared.PreparedType;
 import dev.suil.internal.problem.ProblemCollector;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedRun;
-import dev.suil.internal.types.NixosType;
 import dev.suil.problem.Problem;
 import dev.suil.resource.NodeContext;
 import java.util.ArrayList;
@@ -81,9 +81,11 @@ public final class ModuleChecks {
         return node.modules().stream().map(NodeModule::code).toList();
     }
 
-    /** Whether a module declares a NixOS system. */
-    boolean hasNix() {
-        return modules.values().stream().anyMatch(module -> module.usedTypes().contains(NixosType.NAME));
+    /** Whether a module passes the data to another program. */
+    boolean hasPreparedType() {
+        return modules.values().stream()
+                .flatMap(module -> module.usedTypes().stream())
+                .anyMatch(PreparedType.class::isAssignableFrom);
     }
 
     List<Problem> warnings() {

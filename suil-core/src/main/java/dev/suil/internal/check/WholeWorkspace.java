@@ -44,7 +44,7 @@ public final class WholeWorkspace {
         ModuleChecks modules = ModuleChecks.of(workspace, names, true);
         problems.addAll(modules.check(directory).problems());
         attempt(() -> Exports.evaluate(ModuleSchemas.typed(workspace, directory), workspace.exports()));
-        boolean nix = modules.hasNix()
+        boolean nix = modules.hasPreparedType()
                 || workspace.exports().values().stream()
                         .anyMatch(export -> CommonFile.nixFile(export).isPresent());
         ProblemCollector warnings = new ProblemCollector();

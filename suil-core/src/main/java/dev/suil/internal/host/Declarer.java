@@ -11,8 +11,8 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.DeclarationChecks;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.prepared.PreparedResource;
 import dev.suil.internal.secret.Secrets;
-import dev.suil.internal.types.NixosResource;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
@@ -38,21 +38,21 @@ public final class Declarer {
     private final Map<String, LoadedModule> modules;
     private final Set<String> only;
     private final Consumer<List<Problem>> refuse;
-    private final UnaryOperator<NixosResource> building;
+    private final UnaryOperator<PreparedResource> building;
 
     /**
      * @param modules the module code, by name; some modules have none
      * @param only the modules to include; empty for all
      */
     public Declarer(Map<String, LoadedModule> modules, Set<String> only) {
-        this(modules, only, SuilException::throwIfAny, system -> system);
+        this(modules, only, SuilException::throwIfAny, resource -> resource);
     }
 
     private Declarer(
             Map<String, LoadedModule> modules,
             Set<String> only,
             Consumer<List<Problem>> refuse,
-            UnaryOperator<NixosResource> building) {
+            UnaryOperator<PreparedResource> building) {
         this.modules = modules;
         this.only = only;
         this.refuse = refuse;
@@ -64,16 +64,9 @@ public final class Declarer {
         return new Declarer(modules, only, report, building);
     }
 
-    /** Returns a copy that declares {@code built} in place of the same NixOS system that is not built yet. */
-    public Declarer with(NixosResource built) {
-        return new Declarer(
-                modules,
-                only,
-                refuse,
-                system -> system.fields().equals(built.fields())
-                                && system.source().equals(built.source())
-                        ? built
-                        : system);
+    /** Returns a copy that replaces each resource that is not built yet with the result of {@code built}. */
+    public Declarer with(UnaryOperator<PreparedResource> built) {
+        return new Declarer(modules, only, refuse, built);
     }
 
     /**
@@ -115,7 +108,7 @@ public final class Declarer {
     public List<Secrets.Use> secrets(Node node) {
         List<Secrets.Use> uses = new ArrayList<>();
         for (LoadedModule module : touched(node)) {
-            if (!module.isOnlyNix()) {
+            if (!module.isOnlyPrepared()) {
                 uses.addAll(Secrets.find(node.name(), config(node, module.name()), KeyPath.of(module.name())));
             }
         }
@@ -185,14 +178,14 @@ public final class Declarer {
         Mapping config = config(node, module.name());
 
         Declarations shown =
-                module.declare(config, Secret::digest, context, force).withSystem(building);
+                module.declare(config, Secret::digest, context, force).withPrepared(building);
         boolean touched = isTouched(module.name());
         boolean secrets = touched
-                && !module.isOnlyNix()
+                && !module.isOnlyPrepared()
                 && !Secrets.find(node.name(), config, KeyPath.ROOT).isEmpty();
         Declarations applied = secrets
                 ? module.declare(config, reveal == null ? Declarer::standIn : reveal, context, force)
-                        .withSystem(building)
+                        .withPrepared(building)
                 : shown;
         return Desired.of(module.name(), shown, applied).with(touched, force);
     }

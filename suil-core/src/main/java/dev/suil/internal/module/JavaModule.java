@@ -94,7 +94,7 @@ record JavaModule(
                     code.declare(bound, resources);
                     return resources.declarations();
                 })
-                .withSystem(system -> system.configured(configuration));
+                .withPrepared(resource -> resource.configured(configuration));
     }
 
     private <T> T ask(Mapping configuration, Function<Secret, String> reveal, NodeContext node, Question<T> question) {

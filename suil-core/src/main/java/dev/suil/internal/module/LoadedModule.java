@@ -3,7 +3,7 @@ package dev.suil.internal.module;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.plan.Declarations;
-import dev.suil.internal.types.NixosType;
+import dev.suil.internal.prepared.PreparedType;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
@@ -21,14 +21,15 @@ public interface LoadedModule {
     /** {@code sha256:...} of the module's code: everything in its folder except data, tests, Markdown and VCS files. */
     String digest();
 
-    /** The names of the resource types that the module uses; empty if they are unknown, as for a Java module. */
-    default Set<String> usedTypes() {
+    /** The resource types that the module uses; empty if they are unknown, as for a Java module. */
+    default Set<Class<?>> usedTypes() {
         return Set.of();
     }
 
-    /** Whether only Nix reads the configuration. Nix gets no secrets, and its lookups search the whole workspace. */
-    default boolean isOnlyNix() {
-        return usedTypes().equals(Set.of(NixosType.NAME));
+    /** Whether only the program behind a {@link PreparedType} reads the configuration. */
+    default boolean isOnlyPrepared() {
+        Set<Class<?>> types = usedTypes();
+        return !types.isEmpty() && types.stream().allMatch(PreparedType.class::isAssignableFrom);
     }
 
     /**

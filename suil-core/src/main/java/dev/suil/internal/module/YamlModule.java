@@ -19,6 +19,7 @@ import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Operation;
+import dev.suil.resource.ResourceType;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -47,16 +48,17 @@ record YamlModule(
     }
 
     @Override
-    public Set<String> usedTypes() {
-        Set<String> types = new HashSet<>(yaml.handlers().isEmpty() ? Set.of() : Set.of("command"));
+    public Set<Class<?>> usedTypes() {
+        // A handler counts as an ordinary type.
+        Set<Class<?>> types = new HashSet<>(yaml.handlers().isEmpty() ? Set.of() : Set.of(ResourceType.class));
         addTypes(yaml.items(), types);
         return types;
     }
 
-    private static void addTypes(List<YamlItem> items, Set<String> types) {
+    private static void addTypes(List<YamlItem> items, Set<Class<?>> types) {
         for (YamlItem item : items) {
             if (item instanceof YamlItem.Typed typed) {
-                types.add(typed.type().name());
+                types.add(typed.type().type());
             } else if (item instanceof YamlItem.Group group) {
                 addTypes(group.items(), types);
             }
@@ -161,7 +163,7 @@ record YamlModule(
         if (!all.isEmpty()) {
             throw new SuilException(ofNode(all, node));
         }
-        return new Declarations(resources, handlers).withSystem(system -> system.configured(configuration));
+        return new Declarations(resources, handlers).withPrepared(resource -> resource.configured(configuration));
     }
 
     /** Adds the node to problems. A repeated item can have the same problem several times; it is reported once. */

@@ -1,7 +1,6 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.facts.NixosHosts;
-import dev.suil.internal.types.NixosResource;
+import dev.suil.internal.prepared.PreparedResource;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Operation;
 import java.util.ArrayList;
@@ -23,23 +22,22 @@ public record Declarations(List<DeclaredResource> resources, Map<String, Operati
         resources = List.copyOf(resources);
         Map<String, Operation> all = new LinkedHashMap<>();
         for (DeclaredResource declared : resources) {
-            if (declared.resource() instanceof NixosResource system) {
-                all.put(NixosHosts.ACTIVATE, system.activation());
-                all.put(NixosHosts.CHECK, NixosResource.unitCheck());
+            if (declared.resource() instanceof PreparedResource prepared) {
+                all.putAll(prepared.handlers());
             }
         }
         handlers.forEach(all::putIfAbsent);
         handlers = Collections.unmodifiableMap(all);
     }
 
-    /** Returns a copy with {@code change} applied to the NixOS system resource, if there is one. */
-    public Declarations withSystem(UnaryOperator<NixosResource> change) {
+    /** Returns a copy with {@code change} applied to each {@link PreparedResource}. */
+    public Declarations withPrepared(UnaryOperator<PreparedResource> change) {
         List<DeclaredResource> all = new ArrayList<>();
         for (DeclaredResource declared : resources) {
-            if (declared.resource() instanceof NixosResource before) {
-                NixosResource system = change.apply(before);
-                all.add(new DeclaredResource(system, declared.notifies(), declared.optional(), declared.place()));
-                system.kernel().ifPresent(kernel -> all.add(new DeclaredResource(kernel, List.of(), declared.place())));
+            if (declared.resource() instanceof PreparedResource before) {
+                PreparedResource now = change.apply(before);
+                all.add(new DeclaredResource(now, declared.notifies(), declared.optional(), declared.place()));
+                now.followers().forEach(next -> all.add(new DeclaredResource(next, List.of(), declared.place())));
             } else {
                 all.add(declared);
             }

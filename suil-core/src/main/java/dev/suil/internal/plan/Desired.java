@@ -2,7 +2,9 @@ package dev.suil.internal.plan;
 
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
+import dev.suil.internal.prepared.PreparedResource;
 import dev.suil.internal.text.Messages;
+import dev.suil.plan.HandlerRef;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.DeclaredResource;
@@ -11,12 +13,14 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -139,6 +143,28 @@ public record Desired(
                 open,
                 touched,
                 force);
+    }
+
+    /** The resource that added {@code handler} to its module; empty for any other handler. */
+    public static Optional<PreparedResource> owner(Collection<Desired> modules, HandlerRef handler) {
+        for (Desired module : modules) {
+            if (module.module.equals(handler.module()) && module.handlers.containsKey(handler.name())) {
+                for (Item item : module.resources) {
+                    if (item.declared().resource() instanceof PreparedResource resource
+                            && resource.handlers().containsKey(handler.name())) {
+                        return Optional.of(resource);
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether {@code handler} is one of the {@link PreparedResource#checks}. */
+    public static boolean isCheck(Collection<Desired> modules, HandlerRef handler) {
+        return owner(modules, handler)
+                .filter(resource -> resource.checks().contains(handler.name()))
+                .isPresent();
     }
 
     /** The facts to read from the node, in this order. Only public data decides them. */

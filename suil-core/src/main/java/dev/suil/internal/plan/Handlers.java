@@ -1,7 +1,6 @@
 package dev.suil.internal.plan;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.facts.NixosHosts;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.HandlerRef;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.logging.Handler;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the handlers that resources notify. */
@@ -108,9 +108,8 @@ final class Handlers {
         for (int i = 0; i < slots.size(); i++) {
             sorted.set(slots.get(i), defined.get(i));
         }
-        List<String> last = List.of(BuiltInHandlers.REBOOT, NixosHosts.CHECK);
-        sorted.sort(
-                Comparator.comparing(planned -> last.indexOf(planned.handler().name())));
+        sorted.sort(Comparator.comparing(planned -> planned.handler().name().equals(BuiltInHandlers.REBOOT)));
+        sorted.sort(Comparator.comparing(planned -> Desired.isCheck(modules.values(), planned.handler())));
         return sorted;
     }
 

@@ -7,6 +7,7 @@ import dev.suil.data.Value;
 import dev.suil.internal.facts.BuiltSystem;
 import dev.suil.internal.facts.NixosHosts;
 import dev.suil.internal.facts.NixosHosts.Systems;
+import dev.suil.internal.prepared.PreparedResource;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.NixosType.Goal;
 import dev.suil.problem.Problem;
@@ -22,6 +23,7 @@ import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,7 +39,7 @@ import java.util.stream.IntStream;
  * @param staged whether handlers run later; then the operation itself selects the system for the next boot
  */
 public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSystem system, boolean staged)
-        implements Resource {
+        implements PreparedResource {
 
     /** Space for the Nix database and suil's state, in addition to the system's files. */
     private static final long RESERVE = 16L << 20;
@@ -56,6 +58,7 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
      * Returns this resource with the {@code goal} from its module's data, so that {@code --set} can override it for a
      * run.
      */
+    @Override
     public NixosResource configured(Mapping configuration) {
         Value value = configuration.entries().get("goal");
         if (value == null || value instanceof Scalar empty && empty.isNull()) {
@@ -68,6 +71,24 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
         }
         throw new SuilException(
                 List.of(Problem.of(ProblemCode.MODULE_CONFIG, value.origin(), Messages.text("NixosResource.badGoal"))));
+    }
+
+    @Override
+    public boolean isPrepared() {
+        return !system.equals(BuiltSystem.UNKNOWN);
+    }
+
+    @Override
+    public Map<String, Operation> handlers() {
+        Map<String, Operation> handlers = new LinkedHashMap<>();
+        handlers.put(NixosHosts.ACTIVATE, activation());
+        handlers.put(NixosHosts.CHECK, unitCheck());
+        return handlers;
+    }
+
+    @Override
+    public Set<String> checks() {
+        return Set.of(NixosHosts.CHECK);
     }
 
     public Fact<BuiltSystem, Systems> host() {
@@ -152,7 +173,7 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
      * The activation handler. Exit status 100 means that the boot loader has the system, and only a reboot can activate
      * it.
      */
-    public Operation activation() {
+    private Operation activation() {
         return Operation.of(
                 NixosHosts.ACTIVATE,
                 NixosHosts.BOOT + """
@@ -169,7 +190,7 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
      * The handler that runs after a reboot. It fails for the same reason as a switch would: one of the system's units
      * failed.
      */
-    public static Operation unitCheck() {
+    private static Operation unitCheck() {
         return Operation.of(NixosHosts.CHECK, """
                 systemctl is-system-running --wait >/dev/null || true
                 units=$(systemctl list-units --state=failed,auto-restart --plain --no-legend) failed=
@@ -184,10 +205,9 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
      * The resource that reboots the host when the kernel changes; empty if reboots are disabled or if the kernel is
      * unknown.
      */
-    public Optional<Resource> kernel() {
-        return fields.reboot().orElse(true) && !system.equals(BuiltSystem.UNKNOWN)
-                ? Optional.of(new Kernel(system))
-                : Optional.empty();
+    @Override
+    public List<Resource> followers() {
+        return fields.reboot().orElse(true) && isPrepared() ? List.of(new Kernel(system)) : List.of();
     }
 
     private static Change change(String what, String from, String to) {

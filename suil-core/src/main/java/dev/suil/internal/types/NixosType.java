@@ -1,12 +1,12 @@
 package dev.suil.internal.types;
 
 import dev.suil.internal.facts.BuiltSystem;
+import dev.suil.internal.prepared.PreparedType;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
-import dev.suil.resource.ResourceType;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public record NixosType(
 
         @Description("Whether the host first downloads what its own binary caches have. Default: yes.")
         Optional<Boolean> substitute)
-        implements ResourceType {
+        implements PreparedType {
 
     /** The key of this type. */
     public static final String NAME = "nixos";

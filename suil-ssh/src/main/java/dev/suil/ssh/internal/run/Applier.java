@@ -2,8 +2,8 @@ package dev.suil.ssh.internal.run;
 
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
-import dev.suil.internal.facts.NixosHosts;
 import dev.suil.internal.plan.BuiltInHandlers;
+import dev.suil.internal.plan.Desired;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.Undo;
 import dev.suil.plan.HandlerRef;
@@ -46,6 +46,7 @@ final class Applier implements AutoCloseable {
     private static final int WINDOW = 2;
 
     private final String node;
+    private final NodeState state;
     private final RunContext context;
     private final SafeText safe;
     private final Rebooter rebooter;
@@ -62,13 +63,14 @@ final class Applier implements AutoCloseable {
     private int number;
 
     Applier(
-            String node,
+            NodeState state,
             RunContext context,
             SafeText safe,
             ApplyChannel channel,
             Rebooter rebooter,
             Confirmation confirmation) {
-        this.node = node;
+        this.node = state.node.name();
+        this.state = state;
         this.context = context;
         this.safe = safe;
         this.channel = channel;
@@ -255,10 +257,12 @@ final class Applier implements AutoCloseable {
         List<Task> afterReboot = new ArrayList<>();
         @Nullable PlannedHandler reboot = null;
         for (PlannedHandler handler : module.due(done)) {
-            switch (handler.handler().name()) {
-                case BuiltInHandlers.REBOOT -> reboot = handler;
-                case NixosHosts.CHECK -> afterReboot.add(task(module, handler));
-                default -> tasks.add(task(module, handler));
+            if (handler.handler().name().equals(BuiltInHandlers.REBOOT)) {
+                reboot = handler;
+            } else if (Desired.isCheck(state.desired, handler.handler())) {
+                afterReboot.add(task(module, handler));
+            } else {
+                tasks.add(task(module, handler));
             }
         }
         if (failure == null && !givenUp.isEmpty()) {

@@ -21,7 +21,6 @@ import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.record.LastLookups;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -169,24 +168,12 @@ final class CheckedData {
             }
             Directory provisional = inputs.provisional(run, probed);
             if (provisional.nodes().stream().noneMatch(Node::provisional)
-                    && !onlyNixLookups(
+                    && !Narrowed.onlyPreparedLookups(
                             e, inputs.loadCorrect(modules(provisional)).values())) {
                 throw e;
             }
             return provisional;
         }
-    }
-
-    /**
-     * Whether all problems are empty lookups that only Nix reads. When resolved for Nix, lookups search the whole
-     * workspace.
-     */
-    static boolean onlyNixLookups(SuilException found, Collection<LoadedModule> modules) {
-        return found.problems().stream()
-                .allMatch(problem -> problem.code() == ProblemCode.LOOKUP_EMPTY
-                        && modules.stream()
-                                .anyMatch(module -> module.isOnlyNix()
-                                        && module.name().equals(Narrowed.module(String.valueOf(problem.path())))));
     }
 
     /** Runs all checks that need no connection, across all nodes. */

@@ -1,7 +1,6 @@
 package dev.suil.ssh.internal.run;
 
 import dev.suil.Node;
-import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.TransportException;
@@ -82,12 +81,7 @@ final class CommandHosts implements AutoCloseable {
     }
 
     private Host host(Node node) {
-        NodeLink link = new NodeLink(
-                context.transport(),
-                context.interruption(),
-                new Revealer(context.identities()),
-                context.settings().sudoPassword());
-        return new Host(context.inputs().deployment(node), link, new Semaphore(AT_ONCE));
+        return new Host(context.links().deployment(node), context.links().create(), new Semaphore(AT_ONCE));
     }
 
     @Override

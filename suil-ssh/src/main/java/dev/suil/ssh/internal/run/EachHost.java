@@ -6,7 +6,6 @@ import dev.suil.SuilException;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.secret.Identities;
-import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.HandlerRef;
@@ -190,10 +189,12 @@ public final class EachHost {
         listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
         directory.nodes().forEach(node -> results.put(node.name(), NodeResult.NOT_REACHED));
         try (Transport transport = Connectors.of(settings)) {
+            NodeLinks links =
+                    new NodeLinks(transport, interruption, identities, settings.sudoPassword(), inputs::deployment);
             int parallel = settings.parallel() > 0 ? settings.parallel() : AT_ONCE;
             Fleet.each(directory.nodes(), parallel, Integer.MAX_VALUE, node -> {
                 if (!interruption.asked()) {
-                    one(node, visit, transport, identities);
+                    one(node, visit, links);
                 }
                 return true;
             });
@@ -207,13 +208,13 @@ public final class EachHost {
         return new RunResult(directory.run(), results, interruption.asked(), List.of());
     }
 
-    private void one(Node node, Visit visit, Transport transport, Identities identities) {
+    private void one(Node node, Visit visit, NodeLinks links) {
         long start = System.nanoTime();
         listener.on(new RunEvent.NodeStarted(node.name()));
-        Revealer revealer = new Revealer(identities);
-        SafeText safe = new SafeText(List.of(revealer), settings.sudoPassword());
+        NodeLink link = links.create();
+        SafeText safe = new SafeText(List.of(link.revealer()), settings.sudoPassword());
         @Nullable NodeFailure failure = null;
-        try (NodeLink link = new NodeLink(transport, interruption, revealer, settings.sudoPassword())) {
+        try (link) {
             link.open(inputs.deployment(node));
             visit.host(node.name(), link, safe);
         } catch (NodeFailure | TransportException | ApplyRefusedException | RuntimeException | Error e) {

@@ -179,12 +179,12 @@ final class HostRecorder {
     }
 
     private LogEntry entry(String result, List<String> changed, List<String> handlers) {
-        Optional<WorkspaceCommit> commit = context.commit().get();
+        Optional<WorkspaceCommit> commit = context.source().commit().get();
         @Nullable String id = commit.map(WorkspaceCommit::id).orElse(null);
         return new LogEntry(
                 started.truncatedTo(ChronoUnit.MILLIS).toString(),
-                context.operator().name(),
-                context.operator().machine(),
+                context.source().operator().name(),
+                context.source().operator().machine(),
                 id,
                 commit.map(WorkspaceCommit::dirty).orElse(false),
                 selection(),
@@ -197,11 +197,11 @@ final class HostRecorder {
 
     /** The selection, without parts that may be long or secret: the list of nodes, and the values of {@code --set}. */
     private Map<String, Object> selection() {
-        Map<String, Object> selection = new LinkedHashMap<>(RunJson.of(context.run()));
+        Map<String, Object> selection = new LinkedHashMap<>(RunJson.of(context.source().run()));
         selection.remove("only");
         selection.computeIfPresent(
                 "set",
-                (name, value) -> context.run().overrides().stream()
+                (name, value) -> context.source().run().overrides().stream()
                         .map(assignment -> assignment.replaceFirst("(?s)=.*", ""))
                         .toList());
         return selection;

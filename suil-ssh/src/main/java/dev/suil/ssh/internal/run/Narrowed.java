@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.run;
 
 import dev.suil.Directory;
 import dev.suil.Node;
+import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
@@ -9,7 +10,9 @@ import dev.suil.internal.problem.ProblemCollector;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.internal.record.LastLookups;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -57,12 +60,21 @@ final class Narrowed {
      */
     List<Problem> problems(Node node, Map<String, Set<String>> before) {
         Set<String> modules = declarer.touched(node).stream()
-                .filter(module -> !module.isOnlyNix())
+                .filter(module -> !module.isOnlyPrepared())
                 .map(LoadedModule::name)
                 .collect(Collectors.toSet());
         Map<String, Set<String>> touched = new HashMap<>(before);
         touched.keySet().removeIf(path -> !modules.contains(module(path)));
         return touched.isEmpty() ? List.of() : ResolvedRun.of(directory).narrowed(node, touched);
+    }
+
+    /** Whether all problems are empty lookups that a build repeats, in the whole workspace. */
+    static boolean onlyPreparedLookups(SuilException found, Collection<LoadedModule> modules) {
+        return found.problems().stream()
+                .allMatch(problem -> problem.code() == ProblemCode.LOOKUP_EMPTY
+                        && modules.stream()
+                                .anyMatch(module -> module.isOnlyPrepared()
+                                        && module.name().equals(module(String.valueOf(problem.path())))));
     }
 
     /** The module whose configuration has a lookup at {@code path}. */

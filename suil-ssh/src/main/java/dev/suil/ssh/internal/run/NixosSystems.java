@@ -97,7 +97,7 @@ public final class NixosSystems {
     }
 
     private static boolean hasSystem(LoadedModule module) {
-        return module.usedTypes().contains(NixosType.NAME);
+        return module.usedTypes().contains(NixosType.class);
     }
 
     boolean isEmpty() {

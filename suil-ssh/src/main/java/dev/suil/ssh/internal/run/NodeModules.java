@@ -3,31 +3,26 @@ package dev.suil.ssh.internal.run;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
-import dev.suil.internal.facts.BuiltSystem;
 import dev.suil.internal.facts.HostFacts;
-import dev.suil.internal.facts.NixosHosts;
 import dev.suil.internal.host.Declarer;
-import dev.suil.internal.json.PublicTree;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.Planner;
+import dev.suil.internal.prepared.PreparedResource;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.NixosResource;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.NodePlan;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
-import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.Probe;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,21 +31,19 @@ import org.jspecify.annotations.Nullable;
 final class NodeModules {
 
     private final RunContext context;
-    private final Preparation prepared;
+    private final NodeStart prepared;
     private final NodeState state;
     private final Revealer revealer;
     private final String name;
-    private final Optional<NixosResource> system;
     private final Declarer declarer;
 
-    NodeModules(RunContext context, Preparation prepared, NodeState state, Revealer revealer) {
+    NodeModules(RunContext context, NodeStart prepared, NodeState state, Revealer revealer) {
         this.context = context;
         this.prepared = prepared;
         this.state = state;
         this.revealer = revealer;
         this.name = state.node.name();
-        this.system = Optional.ofNullable(prepared.systems().get(name));
-        this.declarer = system.map(context.declarer()::with).orElse(context.declarer());
+        this.declarer = context.declarer().with(prepared.build()::built);
     }
 
     /**
@@ -82,18 +75,18 @@ final class NodeModules {
     }
 
     private Map<String, Object> host(OsFacts os) {
-        @Nullable Map<String, Object> read = prepared.hosts().get(name);
+        @Nullable Map<String, Object> read = prepared.host();
         return HostFacts.orStandIn(
                 name, os, read != null ? read : context.facts().host(name));
     }
 
     List<Desired> configs(Probe probe, FactReader factReader) throws NodeFailure, TransportException {
         // Empty lookups were tolerated if other nodes could not be probed. At this point they are errors.
-        if (!probe.os().equals(state.node.os()) || !prepared.failures().isEmpty()) {
+        if (!probe.os().equals(state.node.os()) || prepared.anyFailed()) {
             try {
                 state.node = resolvedAgain(probe.os());
             } catch (SuilException e) {
-                if (!context.factsOnly() && !CheckedData.onlyNixLookups(e, declarer.touched(state.node))) {
+                if (!context.factsOnly() && !Narrowed.onlyPreparedLookups(e, declarer.touched(state.node))) {
                     throw e;
                 }
                 state.node = ResolvedNode.of(state.node).on(probe.os()); // data errors are reported by the run
@@ -140,7 +133,7 @@ final class NodeModules {
                     Messages.text(
                             "NodeModules.phaseChanged", os.family(), os.release(), state.node.phase(), node.phase()),
                     Messages.text("NodeModules.phaseChangedHint"));
-        } else if (system.isPresent() && !PublicTree.of(node.data()).equals(PublicTree.of(state.node.data()))) {
+        } else if (!prepared.build().fits(state.node, node)) {
             throw otherSystem();
         }
         return node;
@@ -156,54 +149,19 @@ final class NodeModules {
                 .collect(Collectors.toSet());
     }
 
-    /** Plans the node. A pending reboot for a kernel that is no longer wanted is discarded. */
     NodePlan plan(Facts facts, Set<HandlerRef> pending) {
-        boolean booted = system.filter(nixos -> facts.has(nixos.host())
-                        && facts.get(nixos.host())
-                                .booted()
-                                .equals(nixos.system().boot()))
-                .isPresent();
-        return Planner.plan(
-                booted ? state.desired.stream().map(NodeModules::withoutKernel).toList() : state.desired,
-                facts,
-                pending);
-    }
-
-    private static Desired withoutKernel(Desired module) {
-        List<Desired.Item> others = module.resources().stream()
-                .filter(item -> !(item.applied() instanceof NixosResource.Kernel))
-                .toList();
-        return new Desired(module.module(), others, module.handlers(), module.touched(), module.force());
+        return Planner.plan(prepared.build().toPlan(state.desired, facts), facts, pending);
     }
 
     /** The time after which the host undoes an apply that is not confirmed. */
     Duration confirm(Deployment deployment) {
-        return system.flatMap(nixos -> nixos.fields().confirm())
-                .map(Duration::ofSeconds)
-                .orElse(deployment.confirm());
-    }
-
-    /** Returns NixOS details that the plan omits: how much data must be copied, or that a reboot is pending. */
-    Optional<String> systemNotice(NodeResult result) {
-        @Nullable Facts facts = state.facts;
-        if (system.isEmpty() || facts == null || !facts.has(system.get().host())) {
-            return Optional.empty();
-        }
-        NixosHosts.Systems host = facts.get(system.get().host());
-        if (result == NodeResult.WOULD_CHANGE) {
-            long size = BuiltSystem.mebibytes(system.get().system().size(host.missing()));
-            return size == 0 ? Optional.empty() : Optional.of(Messages.text("NodeModules.wouldCopy", size));
-        }
-        return system.get().waitsForBoot(host)
-                ? Optional.of(Messages.text("NodeModules.waitsForBoot"))
-                : Optional.empty();
+        return prepared.build().confirm().orElse(deployment.confirm());
     }
 
     private static boolean hasUnbuiltSystem(Desired module) {
         return module.touched()
                 && module.resources().stream()
-                        .anyMatch(item -> item.applied() instanceof NixosResource nixos
-                                && nixos.system().equals(BuiltSystem.UNKNOWN));
+                        .anyMatch(item -> item.applied() instanceof PreparedResource built && !built.isPrepared());
     }
 
     private static NodeFailure otherSystem() {

@@ -33,7 +33,7 @@ final class NodeRecorder {
         this.safe = safe;
     }
 
-    void record(NodeResult result, @Nullable NodeFailure failure) throws IOException {
+    void record(@Nullable RunFolder folder, NodeResult result, @Nullable NodeFailure failure) throws IOException {
         String node = state.node.name();
         if (state.facts != null) {
             for (Desired module : state.desired) {
@@ -42,7 +42,6 @@ final class NodeRecorder {
                 }
             }
         }
-        @Nullable RunFolder folder = context.runFolder();
         if (folder != null) {
             folder.write(nodeRecord(result, failure), state.node.config());
         }

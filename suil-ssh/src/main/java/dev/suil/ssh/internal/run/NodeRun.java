@@ -17,11 +17,13 @@ import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.record.NodeLock;
 import dev.suil.ssh.internal.record.RecordedMemory;
+import dev.suil.ssh.internal.record.RunFolder;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Probe;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeRun {
 
     private final RunContext context;
-    private final Preparation prepared;
+    private final NodeStart prepared;
     private final CommandHosts commandHosts;
     private final String name;
     private final NodeState state;
@@ -39,14 +41,14 @@ final class NodeRun {
     private final SafeText safe;
     private final NodeModules modules;
 
-    NodeRun(RunContext context, Preparation prepared, CommandHosts commandHosts, Node node) {
+    NodeRun(RunContext context, NodeStart prepared, CommandHosts commandHosts, Node node) {
         this.commandHosts = commandHosts;
         this.prepared = prepared;
         this.name = node.name();
         this.state = new NodeState(node);
         this.timeline = new Timeline(name, context.listener());
-        this.revealer = new Revealer(context.identities());
-        @Nullable NodeLink open = prepared.links().get(name);
+        this.revealer = context.links().revealer();
+        @Nullable NodeLink open = prepared.link();
         this.safe = new SafeText(
                 open == null ? List.of(revealer) : List.of(revealer, open.revealer()),
                 context.settings().sudoPassword());
@@ -54,13 +56,18 @@ final class NodeRun {
         this.modules = new NodeModules(this.context, prepared, state, revealer);
     }
 
-    /** Runs the node. Its result is always reported and recorded. */
-    NodeResult run() {
+    /**
+     * Runs the node. Its result is always reported and recorded.
+     *
+     * @param folder the folder of the run's record; null if it is not recorded
+     */
+    NodeResult run(@Nullable RunFolder folder) {
         context.listener().on(new RunEvent.NodeStarted(name));
         NodeResult result;
         @Nullable NodeFailure failure = null;
-        try {
-            result = locked();
+        @Nullable NodeLink open = prepared.link();
+        try (NodeLink link = open != null ? open : context.links().create(revealer)) {
+            result = locked(link);
         } catch (NodeFailure | TransportException | IOException | RuntimeException | Error e) {
             // Even an Error fails only this host, for example if its responses exhaust the heap.
             failure = NodeFailure.of(e);
@@ -71,7 +78,7 @@ final class NodeRun {
                 NodeResult soFar = result;
                 @Nullable NodeFailure why = failure;
                 timeline.step(Step.RECORD, () -> {
-                    new NodeRecorder(context, state, timeline, safe).record(soFar, why);
+                    new NodeRecorder(context, state, timeline, safe).record(folder, soFar, why);
                     return soFar;
                 });
             } catch (NodeFailure | IOException | RuntimeException | Error e) {
@@ -100,37 +107,38 @@ final class NodeRun {
         return result;
     }
 
-    private NodeResult locked() throws NodeFailure, TransportException, IOException {
+    private NodeResult locked(NodeLink link) throws NodeFailure, TransportException, IOException {
         if (!context.applies()) {
-            return connected();
+            return connected(link);
         }
+        RunSource source = context.source();
         NodeLock lock = NodeLock.take(
-                        context.workspace(), name, context.operator().holder())
+                        source.workspace(), name, source.operator().holder())
                 .orElseThrow(() -> new NodeFailure(
-                        Messages.text("ApplyChannel.locked", NodeLock.holder(context.workspace(), name)),
+                        Messages.text("ApplyChannel.locked", NodeLock.holder(source.workspace(), name)),
                         Messages.text("ApplyChannel.lockedHint")));
         try {
-            return connected();
+            return connected(link);
         } finally {
             lock.close();
         }
     }
 
-    private NodeResult connected() throws NodeFailure, TransportException {
-        @Nullable NodeFailure before = prepared.failures().get(name);
+    private NodeResult connected(NodeLink link) throws NodeFailure, TransportException {
+        @Nullable NodeFailure before = prepared.failure();
         if (before != null) {
             throw before;
         }
-        try (NodeLink link = prepared.link(context, name, revealer)) {
-            Deployment deployment = context.inputs().deployment(state.node);
-            timeline.step(Step.CONNECT, () -> {
-                link.open(deployment);
-                return link;
-            });
-            NodeResult result = steps(link, deployment);
-            modules.systemNotice(result).ifPresent(text -> context.listener().on(new RunEvent.Notice(name, text)));
-            return result;
-        }
+        Deployment deployment = context.links().deployment(state.node);
+        timeline.step(Step.CONNECT, () -> {
+            link.open(deployment);
+            return link;
+        });
+        NodeResult result = steps(link, deployment);
+        Optional.ofNullable(state.facts)
+                .flatMap(facts -> prepared.build().notice(result, facts))
+                .ifPresent(text -> context.listener().on(new RunEvent.Notice(name, text)));
+        return result;
     }
 
     private NodeResult steps(NodeLink link, Deployment deployment) throws NodeFailure, TransportException {
@@ -138,7 +146,7 @@ final class NodeRun {
         Set<Fact<?, ?>> expected = modules.expected();
         state.probe = timeline.step(Step.PROBE, () -> factReader.probe(expected));
         if (state.probe.format() == Probe.NO_STATE) {
-            state.probe = state.probe.withRecorded(RecordedMemory.of(context.workspace(), name));
+            state.probe = state.probe.withRecorded(RecordedMemory.of(context.source().workspace(), name));
         }
         Probe probe = state.probe;
         state.secrets = probe.memory().secrets();
@@ -213,7 +221,7 @@ final class NodeRun {
     private ApplyChannel open(NodeLink link) throws NodeFailure, TransportException {
         return HostLock.take(
                 link,
-                context.operator(),
+                context.source().operator(),
                 context.interruption(),
                 message -> context.listener().on(new RunEvent.Notice(name, message)));
     }
@@ -228,7 +236,7 @@ final class NodeRun {
             throws NodeFailure, TransportException {
         Rebooter rebooter = new Rebooter(name, context, link, factReader, deployment);
         Confirmation confirmation = new Confirmation(context, link, safe, modules.confirm(deployment));
-        try (Applier applier = new Applier(name, context, safe, open(link), rebooter, confirmation)) {
+        try (Applier applier = new Applier(state, context, safe, open(link), rebooter, confirmation)) {
             if (plan.isEmpty()) {
                 after(around, recorder, applier);
                 return NodeResult.CHANGED;

@@ -74,7 +74,7 @@ final class Rebooter {
                     Messages.text("Rebooter.notBackHint"));
         }
         ApplyChannel fresh = ApplyChannel.open(
-                link.connection(), link.elevation(), context.operator().holder());
+                link.connection(), link.elevation(), context.source().operator().holder());
         fresh.forget(List.of(handler));
         return fresh;
     }

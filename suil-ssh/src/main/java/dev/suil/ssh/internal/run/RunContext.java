@@ -1,52 +1,39 @@
 package dev.suil.ssh.internal.run;
 
 import dev.suil.Directory;
-import dev.suil.Run;
 import dev.suil.internal.host.Declarer;
-import dev.suil.internal.secret.Identities;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunSettings;
-import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.record.FactsFolder;
-import dev.suil.ssh.internal.record.RunFolder;
 import dev.suil.ssh.internal.remote.Probe;
-import dev.suil.ssh.internal.transport.Transport;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The data that all nodes of a run share.
  *
  * @param directory the nodes and phases of the run
- * @param runFolder the folder of the run's record; null if it is not recorded
  * @param factsOnly whether the run only reads facts
- * @param operator the user who started the run
- * @param commit the workspace's Git commit; the first call runs git
  * @param stopped whether the run has stopped starting nodes
  */
-record RunContext(
-        Path workspace,
-        RunInputs inputs,
-        Run run,
+public record RunContext(
+        RunSource source,
         RunSettings settings,
+        boolean factsOnly,
+        Directory directory,
+        Declarer declarer,
+        NodeLinks links,
         RunListener listener,
         Interruption interruption,
-        Transport transport,
-        Identities identities,
-        Declarer declarer,
-        FactsFolder facts,
-        Directory directory,
-        @Nullable RunFolder runFolder,
-        boolean factsOnly,
-        Operator operator,
-        Supplier<Optional<WorkspaceCommit>> commit,
         AtomicBoolean stopped) {
+
+    /** The workspace's cache of facts. */
+    FactsFolder facts() {
+        return new FactsFolder(source.workspace());
+    }
 
     /** Whether the run changes nodes. */
     boolean applies() {
@@ -60,15 +47,15 @@ record RunContext(
     /** Caches the results of a probe. */
     void cache(String node, Probe probe) throws NodeFailure {
         cache(() -> {
-            facts.writeOs(node, probe.os());
-            facts.writeHost(node, probe.host());
+            facts().writeOs(node, probe.os());
+            facts().writeHost(node, probe.host());
         });
     }
 
     /** Caches each module's named facts, so that the next run knows what to read before it connects. */
     void cache(String node, Map<String, Map<String, @Nullable Object>> named) throws NodeFailure {
-        if (!named.equals(facts.named(node))) {
-            cache(() -> facts.writeNamed(node, named));
+        if (!named.equals(facts().named(node))) {
+            cache(() -> facts().writeNamed(node, named));
         }
     }
 
@@ -88,32 +75,12 @@ record RunContext(
 
     /** Returns a copy with a different listener. */
     RunContext with(RunListener other) {
-        return with(other, runFolder);
+        return new RunContext(source, settings, factsOnly, directory, declarer, links, other, interruption, stopped);
     }
 
-    /** Returns a copy that records the run in {@code folder}, or records nothing if {@code folder} is null. */
-    RunContext in(@Nullable RunFolder folder) {
-        return with(listener, folder);
-    }
-
-    private RunContext with(RunListener otherListener, @Nullable RunFolder otherFolder) {
-        return new RunContext(
-                workspace,
-                inputs,
-                run,
-                settings,
-                otherListener,
-                interruption,
-                transport,
-                identities,
-                declarer,
-                facts,
-                directory,
-                otherFolder,
-                factsOnly,
-                operator,
-                commit,
-                stopped);
+    /** Returns a copy for the nodes as they were resolved with their actual OS. */
+    RunContext resolved(Directory known) {
+        return new RunContext(source, settings, factsOnly, known, declarer, links, listener, interruption, stopped);
     }
 
     /** Prevents more nodes from starting. Running nodes are allowed to finish. */

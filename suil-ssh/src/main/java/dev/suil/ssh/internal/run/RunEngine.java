@@ -6,7 +6,6 @@ import dev.suil.Node;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
-import dev.suil.internal.host.Declarer;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
@@ -17,8 +16,6 @@ import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
-import dev.suil.ssh.internal.nix.NixProgram;
-import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.record.Pruning;
 import dev.suil.ssh.internal.record.RunFolder;
 import dev.suil.ssh.internal.transport.Transport;
@@ -69,27 +66,38 @@ public final class RunEngine {
     /**
      * Runs the nodes.
      *
+     * @param preparers build the resources that need it, before the first phase
      * @throws CancelledException if the run was stopped before its nodes were known
      * @throws SuilException if the workspace's data is invalid. Any connections made by then were only used to detect
      *     an unknown OS
      */
-    public RunResult run() {
+    public RunResult run(Preparer... preparers) {
         HostLock.started(operator);
         try {
-            return checkedAndRun();
+            return checkedAndRun(List.of(preparers));
         } finally {
             HostLock.ended(operator);
         }
     }
 
-    private RunResult checkedAndRun() {
+    private RunResult checkedAndRun(List<Preparer> preparers) {
         Identities identities = Identities.of(settings.ageKeys());
         CheckedData data = new CheckedData(workspace, inputs, run, settings, identities, factsOnly);
         Directory directory = interruption.compute(data::beforeConnecting);
         RunLog log = new RunLog(run, operator.holder(), started, directory);
         listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
         try (Transport transport = Connectors.of(settings)) {
-            connected(directory, data, identities, transport, log);
+            RunContext context = new RunContext(
+                    new RunSource(workspace, data.touching(directory), operator, this::commit),
+                    settings,
+                    factsOnly,
+                    directory,
+                    data.declarer(),
+                    new NodeLinks(transport, interruption, identities, settings.sudoPassword(), inputs::deployment),
+                    listener,
+                    interruption,
+                    new AtomicBoolean());
+            connected(context, data, log, preparers);
         } catch (SuilException e) {
             data.report(e.problems());
             throw e;
@@ -100,9 +108,9 @@ public final class RunEngine {
         return log.result(interruption.asked(), data.found());
     }
 
-    private void connected(Directory first, CheckedData data, Identities identities, Transport transport, RunLog log) {
-        Run touching = data.touching(first);
-        RunContext context = context(touching, first, data.declarer(), identities, transport);
+    private void connected(RunContext unprobed, CheckedData data, RunLog log, List<Preparer> preparers) {
+        RunContext context = unprobed;
+        Directory first = unprobed.directory();
         List<Node> unknown = first.nodes().stream().filter(Node::provisional).toList();
         try (Preparation prepared = Preparation.nothing()) {
             try {
@@ -111,35 +119,17 @@ public final class RunEngine {
                     Directory directory = interruption.compute(() -> data.with(prepared, first));
                     log.resolved(directory);
                     listener.on(new RunEvent.RunResolved(directory));
-                    context = context(touching, directory, data.declarer(), identities, transport);
+                    context = context.resolved(directory);
                 }
                 if (!factsOnly) {
-                    systems(context, prepared);
+                    for (Preparer preparer : preparers) {
+                        preparer.prepare(context, () -> inputs.whole(run, prepared.os()), prepared);
+                    }
                 }
             } catch (CancelledException e) {
                 // No node starts, but the run is recorded.
             }
             phases(context, log, prepared);
-        }
-    }
-
-    /** Builds the run's NixOS systems. An apply also copies them to their hosts. */
-    private void systems(RunContext context, Preparation prepared) {
-        NixosSystems systems = new NixosSystems(
-                context.directory(),
-                context.declarer(),
-                context.facts(),
-                line -> listener.on(new RunEvent.Notice(null, line)));
-        if (systems.isEmpty()) {
-            return;
-        }
-        try (NixProgram nix = new NixProgram(interruption::asked)) {
-            prepared.systems()
-                    .putAll(interruption.compute(
-                            () -> systems.build(nix, inputs.whole(run, prepared.os()), settings.handlersLater())));
-            if (context.applies()) {
-                prepared.copy(context, nix);
-            }
         }
     }
 
@@ -149,14 +139,13 @@ public final class RunEngine {
         prepared.probe(context, unknown);
     }
 
-    private void phases(RunContext whole, RunLog log, Preparation prepared) {
-        Directory directory = whole.directory();
+    private void phases(RunContext context, RunLog log, Preparation prepared) {
+        Directory directory = context.directory();
         directory
                 .warnings()
                 .forEach(
                         warning -> listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.warning", warning))));
-        try (@Nullable RunFolder folder = whole.applies() ? folder() : null) {
-            RunContext context = whole.in(folder);
+        try (@Nullable RunFolder folder = context.applies() ? folder() : null) {
             begin(log, folder);
             try (CommandHosts commandHosts = new CommandHosts(context)) {
                 toRun(context, prepared).forEach(phase -> phase(phase, context, log, prepared, commandHosts));
@@ -167,7 +156,7 @@ public final class RunEngine {
     }
 
     /**
-     * Returns the phases to run. If too many NixOS systems failed to copy, the run would stop halfway, so the phases
+     * Returns the phases to run. If too many builds failed to copy, the run would stop halfway, so the phases
      * only report the failed nodes.
      */
     private List<Directory.Phase> toRun(RunContext context, Preparation prepared) {
@@ -198,7 +187,7 @@ public final class RunEngine {
             }
             NodeResult result = context.directory()
                     .node(name)
-                    .map(node -> new NodeRun(context, prepared, commandHosts, node).run())
+                    .map(node -> new NodeRun(context, prepared.take(name), commandHosts, node).run(log.folder()))
                     .orElse(NodeResult.FAILED);
             log.ended(name, result);
             if (result == NodeResult.FAILED && failures.incrementAndGet() > phase.maxFailures() && limited) {
@@ -246,27 +235,6 @@ public final class RunEngine {
                         Origin.file(".runs"),
                         Messages.text("RunEngine.cannotRecord", cause.getMessage()))
                 .withHint(Messages.text("RunEngine.cannotRecordHint"))));
-    }
-
-    private RunContext context(
-            Run touching, Directory directory, Declarer declarer, Identities identities, Transport transport) {
-        return new RunContext(
-                workspace,
-                inputs,
-                touching,
-                settings,
-                listener,
-                interruption,
-                transport,
-                identities,
-                declarer,
-                new FactsFolder(workspace),
-                directory,
-                null,
-                factsOnly,
-                operator,
-                this::commit,
-                new AtomicBoolean());
     }
 
     /** Returns the workspace's commit. Only the first call runs git. */

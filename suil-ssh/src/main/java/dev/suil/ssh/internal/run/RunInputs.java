@@ -52,7 +52,7 @@ public interface RunInputs {
     /** The nodes in the run that suil can connect to, even if their other data is invalid. */
     Directory reachable(Run run);
 
-    /** Returns all nodes in the workspace, with the run's overrides. Nix receives them regardless of the selection. */
+    /** Returns all nodes in the workspace, with the run's overrides. A build gets them for any selection. */
     Directory whole(Run run, Map<String, OsFacts> probed);
 
     /**

@@ -67,6 +67,11 @@ final class RunLog {
         write(Instant.now(), interrupted, commit == null ? null : commit.orElse(null));
     }
 
+    /** Where the nodes are recorded; null if they are not. */
+    synchronized @Nullable RunFolder folder() {
+        return folder;
+    }
+
     /** The record folder; null if there is none. */
     synchronized @Nullable Path path() {
         return folder == null ? null : folder.path();

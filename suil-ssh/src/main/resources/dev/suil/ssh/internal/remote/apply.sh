@@ -22,10 +22,21 @@ has() { command -v "$1" >/dev/null 2>&1; }
 # Sends a line to suil. If the connection is closed, the shell ends, so that nothing more is changed.
 say() { printf '\n%s %s\n' "$m" "$*" || exit 1; }
 
+# Whether this shell belongs to a service that an operation may stop. sshd leaves its sessions running when it stops.
+in_service() {
+  while IFS= read -r line; do
+    case $line in
+      */ssh.service | */sshd.service | */ssh@*.service | */sshd@*.service) ;;
+      0::*.service | *:name=systemd:*.service) return 0 ;;
+    esac
+  done </proc/self/cgroup
+  return 1
+}
+
 # logind may be configured to kill all processes of a lost connection. Then this shell moves out of their control group.
-# It also does so on NixOS, where a switch can stop the service that started it.
+# It also does so if a service started it.
 leave_session() {
-  [ -e /etc/NIXOS ] ||
+  in_service ||
     [ "$(busctl get-property org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager KillUserProcesses)" = 'b true' ] ||
     return 0
   busctl call org.freedesktop.systemd1 /org/freedesktop/systemd1 org.freedesktop.systemd1.Manager \
