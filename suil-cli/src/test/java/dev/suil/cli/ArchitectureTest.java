@@ -24,6 +24,8 @@ import org.jspecify.annotations.NullMarked;
 @AnalyzeClasses(packages = "dev.suil", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
 
+    private static final String NIXOS = "dev\\.suil\\.internal\\..*\\.(Nixos|BuiltSystem).*";
+
     /** Classes in java.net that only name a location or load classes. They do not connect to anything by themselves. */
     private static final Set<String> NAMES_OF_PLACES = Set.of(
             "URI",
@@ -55,6 +57,26 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule onlyArbitrariesNeedJqwik = onlyIn("net.jqwik..", "dev.suil.testkit.arbitraries..");
+
+    @ArchTest
+    static final ArchRule onlyTheNixPackageKnowsTheNixosType = noClasses()
+            .that()
+            .resideOutsideOfPackages("dev.suil.internal.types..", "dev.suil.ssh.internal.nix")
+            .and()
+            .haveNameNotMatching(NIXOS)
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(NIXOS);
+
+    @ArchTest
+    static final ArchRule onlySuilRunConnectsNixToTheEngine = noClasses()
+            .that()
+            .resideInAPackage("dev.suil.ssh.internal..")
+            .and()
+            .resideOutsideOfPackage("dev.suil.ssh.internal.nix")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.suil.ssh.internal.nix");
 
     @ArchTest
     static final ArchRule coreOpensNoConnection = noClasses()

@@ -3,7 +3,7 @@ package dev.suil.ssh;
 import dev.suil.Directory;
 import dev.suil.data.Origin;
 import dev.suil.resource.ResourceId;
-import dev.suil.ssh.internal.run.Reason;
+import dev.suil.ssh.internal.node.Reason;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -17,6 +17,7 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.internal.node.Narrowed;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.record.LastLookups;
 import java.nio.file.Path;

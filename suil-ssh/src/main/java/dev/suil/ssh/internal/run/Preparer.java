@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.run;
 import dev.suil.Directory;
 import dev.suil.SuilException;
 import dev.suil.internal.prepared.PreparedResource;
+import dev.suil.ssh.internal.node.RunContext;
 import java.util.function.Supplier;
 
 /** Builds one kind of {@link PreparedResource} before the first phase. */

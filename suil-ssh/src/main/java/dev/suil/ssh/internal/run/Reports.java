@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.run;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
+import dev.suil.ssh.internal.node.Interruption;
 import java.lang.System.Logger.Level;
 
 /**

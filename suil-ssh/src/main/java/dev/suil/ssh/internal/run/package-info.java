@@ -1,7 +1,4 @@
-/**
- * Runs nodes. {@link dev.suil.ssh.internal.run.RunEngine} runs the phases in order. Each node goes through the steps
- * from connecting to writing its record, and always ends with a result.
- */
+/** Runs a fleet. {@link dev.suil.ssh.internal.run.RunEngine} checks the data and runs the phases in order. */
 @NullMarked
 package dev.suil.ssh.internal.run;
 

@@ -10,6 +10,7 @@ import dev.suil.ssh.RunEvent.NodeEnded;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.internal.node.Interruption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

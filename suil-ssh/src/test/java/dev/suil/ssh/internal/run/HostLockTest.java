@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.Notice;
+import dev.suil.ssh.internal.node.HostLock;
+import dev.suil.ssh.internal.node.Operator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

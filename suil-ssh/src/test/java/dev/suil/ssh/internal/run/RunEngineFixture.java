@@ -13,6 +13,7 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeEnded;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.internal.node.Interruption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

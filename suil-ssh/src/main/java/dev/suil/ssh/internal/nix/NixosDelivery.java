@@ -1,0 +1,144 @@
+package dev.suil.ssh.internal.nix;
+
+import dev.suil.Directory;
+import dev.suil.Node;
+import dev.suil.internal.facts.BuiltSystem;
+import dev.suil.internal.facts.NixosHosts;
+import dev.suil.internal.json.PublicTree;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.prepared.PreparedResource;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.NixosResource;
+import dev.suil.resource.Facts;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.nix.NixProgram.NixException;
+import dev.suil.ssh.internal.node.FactReader;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeLink;
+import dev.suil.ssh.internal.node.PreparedBuild;
+import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.remote.RootShell;
+import dev.suil.ssh.internal.run.Preparation;
+import dev.suil.ssh.internal.run.Preparer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Takes the NixOS system that was built for a node through the run. */
+public final class NixosDelivery implements PreparedBuild {
+
+    private final NixosResource resource;
+
+    private NixosDelivery(NixosResource resource) {
+        this.resource = resource;
+    }
+
+    /** The {@link Preparer} for NixOS. Builds the run's systems. An apply also copies them to their hosts. */
+    public static void prepare(RunContext context, Supplier<Directory> whole, Preparation prepared) {
+        NixosSystems systems = new NixosSystems(
+                context.directory(),
+                context.declarer(),
+                context.facts(),
+                line -> context.listener().on(new RunEvent.Notice(null, line)));
+        if (systems.isEmpty()) {
+            return;
+        }
+        try (NixProgram nix = new NixProgram(context.interruption()::asked)) {
+            boolean later = context.settings().handlersLater();
+            Map<String, NixosDelivery> built = new HashMap<>();
+            context.interruption()
+                    .compute(() -> systems.build(nix, whole.get(), later))
+                    .forEach((node, system) -> built.put(node, new NixosDelivery(system)));
+            prepared.builds().putAll(built);
+            if (context.applies()) {
+                prepared.copy(
+                        context,
+                        built.keySet(),
+                        (node, link) -> Objects.requireNonNull(built.get(node)).copy(context, nix, node, link));
+            }
+        }
+    }
+
+    private void copy(RunContext context, NixProgram nix, String node, NodeLink link)
+            throws NodeFailure, TransportException {
+        Duration limit = context.settings().timeout();
+        NixosHosts.Systems host =
+                new FactReader(link, limit).facts(resource.reads()).get(resource.host());
+        Optional<String> obstacle = resource.obstacle(host);
+        if (obstacle.isPresent()) {
+            throw new NodeFailure(obstacle.get(), Messages.text("NixosDelivery.nothingCopied"));
+        } else if (host.profile().equals(resource.system().path())) {
+            return;
+        }
+        Consumer<String> notice = message -> context.listener().on(new RunEvent.Notice(node, message));
+        if (!host.missing().isEmpty()) {
+            notice.accept(Messages.text(
+                    "NixosDelivery.copying",
+                    BuiltSystem.mebibytes(resource.system().size(host.missing()))));
+        }
+        try (RootShell shell = RootShell.open(link.connection(), link.elevation(), RootShell.Input.STREAM)) {
+            new NixCopy(nix, shell, notice).copy(resource, host.missing(), limit);
+        } catch (NixException | TransportException e) {
+            throw new NodeFailure(
+                    Messages.text("NixosDelivery.copyFailed", e.getMessage()),
+                    Messages.text("NixosDelivery.copyAgain"));
+        }
+    }
+
+    @Override
+    public PreparedResource built(PreparedResource declared) {
+        return declared instanceof NixosResource system
+                        && system.fields().equals(resource.fields())
+                        && system.source().equals(resource.source())
+                ? resource
+                : declared;
+    }
+
+    @Override
+    public boolean fits(Node before, Node now) {
+        return PublicTree.of(now.data()).equals(PublicTree.of(before.data()));
+    }
+
+    /** A pending reboot for a kernel that is no longer wanted is discarded. */
+    @Override
+    public List<Desired> toPlan(List<Desired> desired, Facts facts) {
+        boolean booted = facts.has(resource.host())
+                && facts.get(resource.host()).booted().equals(resource.system().boot());
+        return booted ? desired.stream().map(NixosDelivery::withoutKernel).toList() : desired;
+    }
+
+    private static Desired withoutKernel(Desired module) {
+        List<Desired.Item> others = module.resources().stream()
+                .filter(item -> !(item.applied() instanceof NixosResource.Kernel))
+                .toList();
+        return new Desired(module.module(), others, module.handlers(), module.touched(), module.force());
+    }
+
+    @Override
+    public Optional<Duration> confirm() {
+        return resource.fields().confirm().map(Duration::ofSeconds);
+    }
+
+    /** Returns how much data must be copied, or that a reboot is pending. */
+    @Override
+    public Optional<String> notice(NodeResult result, Facts facts) {
+        if (!facts.has(resource.host())) {
+            return Optional.empty();
+        }
+        NixosHosts.Systems host = facts.get(resource.host());
+        if (result == NodeResult.WOULD_CHANGE) {
+            long size = BuiltSystem.mebibytes(resource.system().size(host.missing()));
+            return size == 0 ? Optional.empty() : Optional.of(Messages.text("NixosDelivery.wouldCopy", size));
+        }
+        return resource.waitsForBoot(host)
+                ? Optional.of(Messages.text("NixosDelivery.waitsForBoot"))
+                : Optional.empty();
+    }
+}

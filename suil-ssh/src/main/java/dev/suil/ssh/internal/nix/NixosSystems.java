@@ -1,0 +1,228 @@
+package dev.suil.ssh.internal.nix;
+
+import dev.suil.Directory;
+import dev.suil.Node;
+import dev.suil.OpenWorkspace;
+import dev.suil.OsFacts;
+import dev.suil.Run;
+import dev.suil.SuilException;
+import dev.suil.data.KeyPath;
+import dev.suil.data.Origin;
+import dev.suil.internal.facts.HostFacts;
+import dev.suil.internal.host.Declarer;
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.tests.TestResult;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.problem.Harmless;
+import dev.suil.internal.problem.ProblemCollector;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.NixosResource;
+import dev.suil.internal.types.NixosType;
+import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.resource.NodeContext;
+import dev.suil.ssh.internal.nix.NixEvaluation.Evaluated;
+import dev.suil.ssh.internal.nix.NixProgram.NixException;
+import dev.suil.ssh.internal.record.FactsFolder;
+import dev.suil.ssh.internal.run.Fleet;
+import dev.suil.ssh.internal.run.RunInputs;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The NixOS systems that the nodes of a run declare. Nix evaluates and builds them on this machine. */
+public final class NixosSystems {
+
+    /**
+     * A placeholder OS for a node that was never reached. Its system is evaluated too, so that all errors are reported
+     * together.
+     */
+    private static final OsFacts UNKNOWN = new OsFacts("unknown", "unknown", null, null, null);
+
+    private static final int NAMED = 10;
+
+    private record Wanted(Node node, String module, Origin place, NixosResource resource) {}
+
+    private final List<Wanted> wanted = new ArrayList<>();
+    private final Consumer<String> progress;
+
+    /** Problems that prevent modules from declaring their NixOS system. A run detects these in its own checks. */
+    private final ProblemCollector undeclared = new ProblemCollector();
+
+    NixosSystems(Directory directory, Declarer declarer, FactsFolder facts, Consumer<String> progress) {
+        this.progress = progress;
+        for (Node node : directory.nodes()) {
+            if (declarer.touched(node).stream()
+                            .anyMatch(module ->
+                                    hasSystem(module) || module.usedTypes().isEmpty())
+                    && DeploymentReader.hasHost(node)) {
+                find(node, declarer.assuming(facts.named(node.name())), facts);
+            }
+        }
+    }
+
+    private void find(Node node, Declarer declarer, FactsFolder facts) {
+        OsFacts os = Objects.requireNonNullElse(node.os(), UNKNOWN);
+        NodeContext context = new NodeContext(
+                        node.name(), node.role(), os, HostFacts.orStandIn(node.name(), os, facts.host(node.name())))
+                .labelled(node.labels());
+        List<Problem> problems = new ArrayList<>();
+        List<Desired> declared = declarer.reporting(problems::addAll).declare(node, context, null, false);
+        List<String> names = declared.stream().map(Desired::module).toList();
+        if (declarer.touched(node).stream().anyMatch(module -> hasSystem(module) && !names.contains(module.name()))) {
+            undeclared.addAll(problems);
+        }
+        for (Desired module : declared) {
+            for (Desired.Item item : module.resources()) {
+                if (module.touched() && item.declared().resource() instanceof NixosResource resource) {
+                    Origin place = Objects.requireNonNullElse(item.declared().place(), Origin.file(module.module()));
+                    wanted.add(new Wanted(node, module.module(), place, resource));
+                    return;
+                }
+            }
+        }
+    }
+
+    private static boolean hasSystem(LoadedModule module) {
+        return module.usedTypes().contains(NixosType.class);
+    }
+
+    boolean isEmpty() {
+        return wanted.isEmpty();
+    }
+
+    /**
+     * Evaluates and builds all systems, and returns them by node.
+     *
+     * @param whole all nodes in the workspace
+     * @throws SuilException with the problems of all nodes
+     */
+    Map<String, NixosResource> build(NixProgram nix, Directory whole, boolean handlersLater) {
+        Map<Wanted, Evaluated> evaluated = evaluate(nix, whole, false);
+        NixBuild build = new NixBuild(nix);
+        Map<String, List<String>> failed = build.build(
+                evaluated.values().stream().map(Evaluated::derivation).collect(Collectors.toSet()), progress);
+        Map<String, NixosResource> built = new HashMap<>();
+        List<Problem> problems = new ArrayList<>();
+        evaluated.forEach((one, system) -> {
+            List<String> errors = failed.getOrDefault(system.derivation(), List.of());
+            errors.forEach(error -> problems.add(notBuilt(one, error)));
+            try {
+                if (errors.isEmpty()) {
+                    built.put(one.node().name(), one.resource().built(build.system(system.path()), handlersLater));
+                }
+            } catch (NixException e) {
+                problems.add(notBuilt(one, e.errors()));
+            }
+        });
+        refuse(problems);
+        return built;
+    }
+
+    private static Problem notBuilt(Wanted one, String error) {
+        // Newer versions of Nix can print their steps before the cause.
+        String cause = error.startsWith("error:\n") ? error.substring(error.lastIndexOf("error:")) : error;
+        String[] lines = cause.replace("\n       ", "\n  ").split("\n *", 2);
+        return Problem.of(ProblemCode.NIXOS_BUILD, one.place(), Messages.text("NixosSystems.buildFailed", lines[0]))
+                .withNode(one.node().name())
+                .withHint(lines.length == 2 ? lines[1] : null);
+    }
+
+    /**
+     * Builds the tests for the run's NixOS systems without connecting to any host.
+     *
+     * @param modules the modules to test
+     * @throws SuilException if a system or a test cannot be evaluated
+     */
+    public static List<TestResult> test(
+            OpenWorkspace workspace, Run run, Set<String> modules, Consumer<String> progress) {
+        RunInputs inputs = RunInputs.of(workspace);
+        Directory directory = workspace.resolveForReading(run.scope(Run.Scope.WORKSPACE), KeyPath.ROOT);
+        Set<String> code = new LinkedHashSet<>(modules);
+        directory
+                .nodes()
+                .forEach(node -> node.modules().stream()
+                        .filter(module -> modules.contains(module.name()))
+                        .forEach(module -> code.add(module.code())));
+        Map<String, LoadedModule> loaded = inputs.loadCorrect(code);
+        if (!workspace.nodeNames().isEmpty() && loaded.values().stream().anyMatch(NixosSystems::hasSystem)) {
+            SuilException.throwIfAny(directory.problems());
+        }
+        NixosSystems systems =
+                new NixosSystems(directory, new Declarer(loaded, modules), new FactsFolder(workspace.root()), progress);
+        SuilException.throwIfAny(systems.undeclared.list());
+        if (systems.isEmpty()) {
+            return List.of();
+        }
+        try (NixProgram nix = new NixProgram(() -> false)) {
+            Map<Wanted, Evaluated> evaluated = systems.evaluate(nix, inputs.whole(run, Map.of()), true);
+            Set<String> tests = new TreeSet<>();
+            evaluated.values().forEach(system -> tests.addAll(system.tests().values()));
+            Map<String, List<String>> failed = new NixBuild(nix).build(tests, progress);
+            List<TestResult> results = new ArrayList<>();
+            evaluated.forEach((one, system) -> system.tests()
+                    .forEach((name, test) -> results.add(new TestResult(
+                            one.module(),
+                            one.node().name() + ": " + name,
+                            one.place(),
+                            "",
+                            failed.getOrDefault(test, List.of()).stream()
+                                    .map(Harmless::of)
+                                    .toList()))));
+            return results;
+        }
+    }
+
+    private Map<Wanted, Evaluated> evaluate(NixProgram nix, Directory whole, boolean tests) {
+        NixEvaluation evaluation = new NixEvaluation(nix, whole);
+        Map<Wanted, Evaluated> evaluated = new ConcurrentSkipListMap<>(
+                Comparator.comparing((Wanted one) -> one.node().name()));
+        Map<String, Problem> problems = new ConcurrentSkipListMap<>();
+        Fleet.each(wanted, NixEvaluation.workers(), one -> {
+            String node = one.node().name();
+            progress.accept(Messages.text("NixosSystems.evaluating", node));
+            try {
+                evaluated.put(one, evaluation.system(node, one.resource(), tests));
+            } catch (NixException e) {
+                Problem problem = NixEvaluation.problem(one.place(), e.errors()).withNode(node);
+                problems.put(
+                        node,
+                        one.node().provisional() ? plus(problem, Messages.text("NixosSystems.unknownOs")) : problem);
+            }
+            return true;
+        });
+        refuse(problems.values());
+        return evaluated;
+    }
+
+    /** Throws an exception that lists each problem once, along with the affected nodes. */
+    private static void refuse(Collection<Problem> problems) {
+        Map<Problem, List<String>> nodes = new LinkedHashMap<>();
+        problems.forEach(problem -> nodes.computeIfAbsent(problem.withNode(null), same -> new ArrayList<>())
+                .add(problem.nodes()));
+        List<Problem> joined = new ArrayList<>();
+        nodes.forEach((problem, names) -> {
+            String first = String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
+                    + (names.size() > NAMED ? ", ..." : "");
+            Problem named = names.size() == 1 ? problem : plus(problem, Messages.text("NixosSystems.affected", first));
+            joined.add(named.withNodes(names.get(0), names.size() - 1));
+        });
+        SuilException.throwIfAny(joined);
+    }
+
+    private static Problem plus(Problem problem, String hint) {
+        return problem.withHint(problem.hint() == null ? hint : problem.hint() + "\n  " + hint);
+    }
+}

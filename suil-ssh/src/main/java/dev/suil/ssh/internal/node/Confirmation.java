@@ -1,0 +1,176 @@
+package dev.suil.ssh.internal.node;
+
+import dev.suil.internal.host.Answer;
+import dev.suil.internal.text.Messages;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.remote.ApplyChannel;
+import dev.suil.ssh.internal.remote.ApplyRefusedException;
+import dev.suil.ssh.internal.remote.Outcome;
+import dev.suil.ssh.internal.remote.Probe;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Confirms an apply on one node. Before suil closes its root shell, it logs in again, as the next run would. If that
+ * fails, the host undoes the apply, and no more nodes start, because the same change would lock suil out of them too.
+ */
+final class Confirmation {
+
+    /** How long to keep retrying the login. The host may be busy, or sshd may be restarting. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration READING = Duration.ofSeconds(30);
+
+    /** Matches the time format that the host uses. */
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final RunContext context;
+    private final NodeLink link;
+    private final SafeText safe;
+    private final Duration limit;
+    private boolean failed;
+    private boolean undone;
+    private boolean undoneAlone;
+
+    /** When confirmation began. If the connection is broken, the host lost it no later than this. */
+    private Instant noticed = Instant.now();
+
+    /** @param limit how long the host waits for a heartbeat before it undoes the apply; zero disables confirmation */
+    Confirmation(RunContext context, NodeLink link, SafeText safe, Duration limit) {
+        this.context = context;
+        this.link = link;
+        this.safe = safe;
+        this.limit = limit;
+    }
+
+    /** The result of a fresh login: either an answer or the reason for the failure. */
+    private record Login(@Nullable Answer answer, @Nullable String refusal) {}
+
+    /** Whether the host has undone the apply. */
+    boolean isUndone() {
+        return undone;
+    }
+
+    /** Whether the host undid the apply automatically while disconnected. */
+    boolean isUndoneAlone() {
+        return undoneAlone;
+    }
+
+    /** Makes the host back up everything that is changed through {@code channel}. */
+    void protect(ApplyChannel channel) throws TransportException {
+        if (!limit.isZero()) {
+            channel.protect(limit);
+        }
+    }
+
+    /**
+     * Confirms the changes, if there are any.
+     *
+     * @throws NodeFailure if the next run would be unable to log in, or the connection was lost. The host then undoes
+     *     the changes
+     */
+    void confirm(ApplyChannel channel) throws NodeFailure {
+        if (failed || !channel.isUnconfirmed()) {
+            return;
+        }
+        failed = true;
+        noticed = Instant.now();
+        if (channel.isLost() && context.interruption().asked()) {
+            throw alone("");
+        }
+        Login login = login();
+        if (login.refusal() != null) {
+            context.stop();
+        }
+        if (!channel.isLost()) {
+            try {
+                if (login.refusal() != null) {
+                    throw undone(channel.undo(), login.refusal());
+                }
+                channel.confirm();
+                failed = false;
+                return;
+            } catch (TransportException e) {
+                // The host now undoes the apply automatically.
+            } catch (ApplyRefusedException e) {
+                throw NodeFailure.of(e);
+            }
+        }
+        @Nullable String rest = login.answer() == null ? null : Probe.undone(login.answer());
+        if (rest == null) {
+            throw alone(
+                    login.refusal() == null ? "" : Messages.text("Confirmation.cannotLogIn", login.refusal()) + "\n");
+        }
+        undone = true;
+        undoneAlone = true;
+        context.stop();
+        throw new NodeFailure(
+                Messages.text(
+                        "Confirmation.undoneByHost",
+                        limit.toSeconds(),
+                        except(rest.replaceFirst(".*\n?", "")),
+                        safe.of(rest.lines().findFirst().orElse(""))),
+                Messages.text("Confirmation.fixConnectionHint"));
+    }
+
+    private NodeFailure alone(String why) {
+        return new NodeFailure(
+                Messages.text("Confirmation.undoPending", why, limit.toSeconds(), TIME.format(noticed.plus(limit))),
+                Messages.text("Confirmation.retryHint"));
+    }
+
+    private NodeFailure undone(Outcome undo, String refusal) {
+        undone = undo.status() == 0;
+        String first = Messages.text(
+                "Confirmation.lockedOut",
+                refusal,
+                undone
+                        ? Messages.text("Confirmation.undone", except(undo.output()))
+                        : Messages.text("Confirmation.cannotUndo", undo.output()));
+        @Nullable String still = login().refusal();
+        return still == null
+                ? new NodeFailure(
+                        Messages.text("Confirmation.loginWorksAgain", first.stripTrailing()),
+                        Messages.text("Confirmation.fixModuleHint"))
+                : new NodeFailure(
+                        Messages.text("Confirmation.loginStillFails", first.stripTrailing(), still),
+                        Messages.text("Confirmation.consoleHint"));
+    }
+
+    /** A message suffix that lists what could not be undone; empty if everything was undone. */
+    private String except(String rest) {
+        String lines = safe.ofOutput(rest.strip());
+        return lines.isEmpty() ? "" : ", except:\n" + lines.indent(2).stripTrailing();
+    }
+
+    private Login login() {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                return new Login(link.readAgain(Probe.lastApply(), READING), null);
+            } catch (TransportException e) {
+                boolean mayPass = e.kind() == Kind.UNREACHABLE || e.kind() == Kind.LOST;
+                if (!mayPass || System.nanoTime() > end || !pause()) {
+                    return new Login(null, String.valueOf(e.getMessage()));
+                }
+            }
+        }
+    }
+
+    private static boolean pause() {
+        try {
+            Thread.sleep(PAUSE.toMillis());
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}

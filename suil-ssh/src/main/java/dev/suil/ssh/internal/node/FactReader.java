@@ -1,0 +1,117 @@
+package dev.suil.ssh.internal.node;
+
+import dev.suil.internal.host.Answer;
+import dev.suil.internal.host.FactBatch;
+import dev.suil.internal.host.Section;
+import dev.suil.internal.text.Messages;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactException;
+import dev.suil.resource.FactSource;
+import dev.suil.resource.Facts;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.remote.ApplyChannel;
+import dev.suil.ssh.internal.remote.Probe;
+import dev.suil.ssh.internal.remote.Reading;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads a node's facts in as few execs as possible. */
+public final class FactReader {
+
+    private final NodeLink link;
+    private final Duration limit;
+    /** Unparsed answers that were prefetched with the probe. The probe result determines which are needed. */
+    private final Map<FactSource<?, ?>, Unread<?, ?>> unread = new LinkedHashMap<>();
+
+    private final Map<Fact<?, ?>, Object> known = new HashMap<>();
+
+    public FactReader(NodeLink link, Duration limit) {
+        this.link = link;
+        this.limit = limit;
+    }
+
+    private record Unread<K, V>(FactBatch<K, V> batch, Answer answer) {}
+
+    /**
+     * Probes the node, and uses the same exec to prefetch the facts that the run will probably need.
+     *
+     * @param expected the facts that the modules will read if the node has not changed; empty if unknown
+     */
+    public Probe probe(Set<Fact<?, ?>> expected) throws TransportException {
+        List<Section> sections = new ArrayList<>(Probe.sections());
+        int before = sections.size();
+        List<FactBatch<?, ?>> batches = FactBatch.of(expected);
+        batches.forEach(batch -> sections.add(batch.section()));
+        List<Answer> answers = read(sections);
+        for (int i = 0; i < batches.size(); i++) {
+            keep(batches.get(i), answers.get(before + i));
+        }
+        return Probe.parse(answers);
+    }
+
+    private <K, V> void keep(FactBatch<K, V> batch, Answer answer) {
+        unread.put(batch.source(), new Unread<>(batch, answer));
+    }
+
+    /** Returns {@code asked} and all previously read facts. Facts prefetched with the probe are not read again. */
+    public Facts facts(Set<Fact<?, ?>> asked) throws TransportException, NodeFailure {
+        Set<Fact<?, ?>> wanted = new LinkedHashSet<>(asked);
+        for (Fact<?, ?> fact : wanted) {
+            Unread<?, ?> came = unread.remove(fact.source());
+            if (came != null) {
+                parse(came.batch(), came.answer());
+            }
+        }
+        wanted.removeAll(known.keySet());
+        readNow(wanted, this::read);
+        return Facts.of(known);
+    }
+
+    /** Rereads {@code asked} and returns all known facts. */
+    Facts again(Set<Fact<?, ?>> asked) throws TransportException, NodeFailure {
+        readNow(asked, this::read);
+        return Facts.of(known);
+    }
+
+    /** Rereads {@code asked} through the apply channel, between two operations, and returns all known facts. */
+    Facts again(Set<Fact<?, ?>> asked, ApplyChannel channel) throws TransportException, NodeFailure {
+        readNow(asked, sections -> channel.read(sections, limit));
+        return Facts.of(known);
+    }
+
+    private interface Reader {
+        List<Answer> read(List<Section> sections) throws TransportException;
+    }
+
+    private void readNow(Set<Fact<?, ?>> wanted, Reader reader) throws TransportException, NodeFailure {
+        if (wanted.isEmpty()) {
+            return;
+        }
+        List<FactBatch<?, ?>> batches = FactBatch.of(wanted);
+        List<Answer> answers =
+                reader.read(batches.stream().map(FactBatch::section).toList());
+        for (int i = 0; i < batches.size(); i++) {
+            parse(batches.get(i), answers.get(i));
+        }
+    }
+
+    List<Answer> read(List<Section> sections) throws TransportException {
+        return Reading.read(link.connection(), link.elevation(), sections, limit);
+    }
+
+    private void parse(FactBatch<?, ?> batch, Answer answer) throws NodeFailure {
+        try {
+            known.putAll(batch.parse(answer));
+        } catch (FactException e) {
+            throw new NodeFailure(
+                    Messages.text("FactReader.cannotRead", answer.section().name(), e.getMessage()),
+                    Messages.text("FactReader.cannotReadHint"));
+        }
+    }
+}

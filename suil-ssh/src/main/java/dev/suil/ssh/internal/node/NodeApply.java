@@ -1,0 +1,230 @@
+package dev.suil.ssh.internal.node;
+
+import dev.suil.Node;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.Planner;
+import dev.suil.internal.text.Messages;
+import dev.suil.plan.ModulePlan;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.ResourceId;
+import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.RunEvent.Step;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.remote.ApplyRefusedException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Applies one node's plan, checks the result, and repeats until the node reaches its desired state. Use each instance
+ * only once.
+ */
+final class NodeApply {
+
+    /**
+     * How many times modules may redeclare their resources in one apply. Without a limit, a module that keeps changing
+     * its own facts would loop forever.
+     */
+    private static final int DECLARATIONS = 5;
+
+    private final RunContext context;
+    private final NodeState state;
+    private final Timeline timeline;
+    private final FactReader factReader;
+    private final Applier applier;
+    /** Resources that were changed or planned before. They must not differ again. */
+    private final Set<ResourceId> seen = new HashSet<>();
+
+    private int kept;
+
+    private int declarations;
+
+    /** Returns the resources that the modules declare for the node's current state. */
+    interface Declaring {
+        List<Desired> now() throws NodeFailure, TransportException;
+    }
+
+    /** @param applier closed by the caller */
+    NodeApply(RunContext context, NodeState state, Timeline timeline, FactReader factReader, Applier applier) {
+        this.context = context;
+        this.state = state;
+        this.timeline = timeline;
+        this.factReader = factReader;
+        this.applier = applier;
+    }
+
+    /**
+     * Applies {@code plan}, and then any follow-up work that its changes require, such as a command that depends on the
+     * age of a file, a health check, or a setting for a user that a package has created. If a changed resource differs
+     * again, the node fails.
+     *
+     * @param changedCode the modules whose code has changed since it was last applied
+     */
+    NodeResult apply(NodePlan plan, Set<String> changedCode, Declaring declaring)
+            throws NodeFailure, TransportException {
+        List<Desired> desired = state.desired;
+        NodePlan due = plan;
+        while (!due.isEmpty()) {
+            NodePlan now = due;
+            List<Desired> wanted = desired;
+            int before = applier.operations().size();
+            timeline.step(Step.APPLY, () -> {
+                carryOut(now, wanted);
+                return now;
+            });
+            if (context.interruption().asked()) {
+                return NodeResult.INTERRUPTED;
+            } else if (applier.operations().size() == before) {
+                break;
+            }
+            List<Desired> checked = timeline.step(Step.FACTS_AGAIN, () -> {
+                Set<String> affected = declareAgain(declaring);
+                affected.addAll(changedCode);
+                List<Desired> modules = toCheck(now, affected);
+                state.facts = factReader.again(reads(modules));
+                return modules;
+            });
+            desired = checked;
+            applier.readAgain();
+            Facts again = Objects.requireNonNull(state.facts);
+            NodePlan left = timeline.step(Step.CHECK, () -> check(checked, again));
+            due = context.settings().handlersLater() ? left.withoutHandlers() : left;
+        }
+        return applier.operations().stream()
+                        .anyMatch(operation -> operation.outcome().equals("done"))
+                ? NodeResult.CHANGED
+                : NodeResult.UNCHANGED;
+    }
+
+    /** Evaluates the modules again and returns those whose declarations changed. */
+    private Set<String> declareAgain(Declaring declaring) throws NodeFailure, TransportException {
+        Set<String> different = new HashSet<>();
+        if (declarations++ < DECLARATIONS) {
+            List<List<Desired.Item>> before =
+                    state.desired.stream().map(Desired::resources).toList();
+            state.desired = declaring.now();
+            state.desired.stream()
+                    .filter(module -> !before.contains(module.resources()))
+                    .forEach(module -> different.add(module.module()));
+        }
+        return different;
+    }
+
+    private void carryOut(NodePlan plan, List<Desired> desired) throws NodeFailure, TransportException {
+        try {
+            applier.apply(plan, resources -> {
+                Set<Fact<?, ?>> asked = new LinkedHashSet<>();
+                resources.forEach(resource -> asked.addAll(resource.reads()));
+                Facts facts = factReader.again(asked, applier.channel());
+                return Planner.again(
+                        desired,
+                        facts,
+                        resources.stream().map(PlannedResource::id).collect(Collectors.toSet()));
+            });
+        } catch (ApplyRefusedException e) {
+            throw NodeFailure.of(e);
+        } finally {
+            keep(plan);
+        }
+    }
+
+    /** Records the parts of {@code plan} that were carried out. */
+    private void keep(NodePlan plan) {
+        List<NodeRecord.Operation> all = applier.operations();
+        state.operations = Stream.concat(state.operations.stream(), all.subList(kept, all.size()).stream())
+                .toList();
+        kept = all.size();
+        state.changed = applier.done().size();
+        plan.modules()
+                .forEach(module -> module.resources().stream()
+                        .filter(resource -> applier.done().contains(resource.id()))
+                        .forEach(resource -> state.changedResources.add(module.module() + ": " + resource.id())));
+        state.handlers.clear();
+        state.handlers.addAll(applier.handlers());
+    }
+
+    static Set<Fact<?, ?>> reads(List<Desired> desired) {
+        Set<Fact<?, ?>> reads = new LinkedHashSet<>();
+        desired.stream().filter(Desired::touched).forEach(module -> reads.addAll(module.reads()));
+        return reads;
+    }
+
+    /** Returns the modules with changes, those in {@code others}, and all that require them directly or indirectly. */
+    static Set<String> affected(Node node, NodePlan plan, Set<String> others) {
+        Set<String> affected = new HashSet<>(others);
+        plan.modules().stream().filter(module -> !module.isEmpty()).forEach(module -> affected.add(module.module()));
+        // The modules are in run order, so each comes after those that it requires.
+        for (Node.NodeModule module : node.modules()) {
+            if (module.requires().stream().anyMatch(affected::contains)) {
+                affected.add(module.name());
+            }
+        }
+        return affected;
+    }
+
+    /** The modules to check after the apply. Those that are not affected are marked as not touched. */
+    private List<Desired> toCheck(NodePlan plan, Set<String> others) {
+        Set<String> affected = affected(state.node, plan, others);
+        return state.desired.stream()
+                .map(module -> module.with(module.touched() && affected.contains(module.module()), false))
+                .toList();
+    }
+
+    /**
+     * Plans the changes that have become necessary. Fails if a changed resource differs from its desired state again.
+     */
+    private NodePlan check(List<Desired> desired, Facts facts) throws NodeFailure {
+        NodePlan plan = Planner.afterApply(desired, facts);
+        seen.addAll(applier.done());
+        seen.addAll(applier.givenUp());
+        List<NodeRecord.Remaining> remaining = new ArrayList<>();
+        Set<ResourceId> passed = new HashSet<>();
+        boolean changedBack = false;
+        for (ModulePlan module : plan.modules()) {
+            for (PlannedResource resource : module.resources()) {
+                if (resource.undecided()) {
+                    continue;
+                } else if (seen.contains(resource.id()) && resource.declared().optional()) {
+                    passed.add(resource.id());
+                    continue;
+                }
+                changedBack |= seen.contains(resource.id());
+                remaining.add(new NodeRecord.Remaining(
+                        module.module(),
+                        resource.id().toString(),
+                        resource.changes().stream()
+                                .map(change -> change.change().what())
+                                .toList()));
+            }
+        }
+        List<String> texts = remaining.stream()
+                .map(left -> left.resource() + " (" + String.join(", ", left.differs()) + ")")
+                .toList();
+        if (changedBack) {
+            state.remaining = List.copyOf(remaining);
+            throw new NodeFailure(
+                    Messages.text("NodeApply.stillDiffersAfterApply", String.join("; ", texts)),
+                    Messages.text("NodeApply.stillDiffersHint"));
+        }
+        passed.stream()
+                .filter(resource -> !applier.givenUp().contains(resource))
+                .forEach(resource -> notice(Messages.text("NodeApply.optionalStillDiffers", resource)));
+        texts.forEach(text -> notice(Messages.text("NodeApply.newlyNeeded", text)));
+        seen.addAll(plan.certain());
+        return plan.without(passed);
+    }
+
+    private void notice(String message) {
+        context.listener().on(new RunEvent.Notice(state.node.name(), message));
+    }
+}

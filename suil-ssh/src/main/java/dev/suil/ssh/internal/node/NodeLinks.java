@@ -1,0 +1,50 @@
+package dev.suil.ssh.internal.node;
+
+import dev.suil.Node;
+import dev.suil.internal.secret.Identities;
+import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.workspace.Deployment;
+import dev.suil.ssh.internal.transport.Transport;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the links to the hosts of a run. Thread-safe. */
+public final class NodeLinks {
+
+    private final Transport transport;
+    private final Interruption interruption;
+    private final Identities identities;
+    private final @Nullable String sudoPassword;
+    private final Function<Node, Deployment> deployments;
+
+    public NodeLinks(
+            Transport transport,
+            Interruption interruption,
+            Identities identities,
+            @Nullable String sudoPassword,
+            Function<Node, Deployment> deployments) {
+        this.transport = transport;
+        this.interruption = interruption;
+        this.identities = identities;
+        this.sudoPassword = sudoPassword;
+        this.deployments = deployments;
+    }
+
+    /** Returns the connection settings for {@code node}. */
+    public Deployment deployment(Node node) {
+        return deployments.apply(node);
+    }
+
+    /** Creates a link that is not open yet. */
+    public NodeLink create() {
+        return create(revealer());
+    }
+
+    NodeLink create(Revealer revealer) {
+        return new NodeLink(transport, interruption, revealer, sudoPassword);
+    }
+
+    Revealer revealer() {
+        return new Revealer(identities);
+    }
+}

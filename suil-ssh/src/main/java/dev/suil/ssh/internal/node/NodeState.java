@@ -1,0 +1,54 @@
+package dev.suil.ssh.internal.node;
+
+import dev.suil.Node;
+import dev.suil.internal.plan.Desired;
+import dev.suil.resource.Facts;
+import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.internal.remote.Probe;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The information gathered about a node so far. The node's record is built from it, even if the run ends early. */
+final class NodeState {
+
+    /** The node, resolved with its actual OS. */
+    Node node;
+
+    @Nullable
+    Probe probe;
+
+    List<Desired> desired = List.of();
+
+    @Nullable
+    Facts facts;
+
+    List<NodeRecord.Planned> planned = List.of();
+    List<NodeRecord.Operation> operations = List.of();
+    List<NodeRecord.Remaining> remaining = List.of();
+
+    /** For each lookup path, the nodes that supplied the host's current values; null until the host is read. */
+    @Nullable
+    Map<String, Set<String>> lookups;
+
+    /** The resources that may have left a secret on the host; null until the host is read. */
+    @Nullable
+    Set<String> secrets;
+
+    int changed;
+
+    /** Whether the phase's {@code after} command must run once the node matches its configuration. */
+    boolean afterPending;
+
+    /** The resources changed so far, as {@code module: resource}. */
+    final List<String> changedResources = new ArrayList<>();
+
+    /** The handlers that have run so far, as {@code module/handler}. */
+    final List<String> handlers = new ArrayList<>();
+
+    NodeState(Node node) {
+        this.node = node;
+    }
+}

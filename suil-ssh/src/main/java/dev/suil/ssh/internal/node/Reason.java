@@ -1,0 +1,45 @@
+package dev.suil.ssh.internal.node;
+
+import dev.suil.internal.text.Messages;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the line that says why a program failed. It is rarely the last one, because hints and summaries follow it. */
+public final class Reason {
+
+    /**
+     * Matches error lines such as {@code fatal: ...}, {@code E: ...}, {@code nginx: [emerg] ...},
+     * {@code ValueError: ...}.
+     */
+    private static final Pattern ERROR =
+            Pattern.compile("^E: |(?i)(fatal|error|emerg|panic|exception)(:|]| processing )");
+
+    /** Matches lines that follow the cause, such as advice or an exit message. */
+    private static final Pattern AFTERWARDS = Pattern.compile(
+            "^\\s|^(hint|note|see|try|usage|please)\\b|not recoverable|^tar: Exiting", Pattern.CASE_INSENSITIVE);
+
+    private Reason() {}
+
+    /** The line of {@code output} that most likely names the cause; empty if there is no output. */
+    public static Optional<String> in(String output) {
+        List<String> lines = output.lines().filter(line -> !line.isBlank()).toList();
+        Optional<String> error =
+                lines.stream().filter(line -> ERROR.matcher(line).find()).findFirst();
+        return error.or(() -> lines.stream()
+                        .filter(line -> !AFTERWARDS.matcher(line).find())
+                        .reduce((first, second) -> second))
+                .or(() -> lines.stream().reduce((first, second) -> second))
+                .map(String::strip);
+    }
+
+    /** Returns a hint for a command that failed with {@code output}. */
+    public static String advice(String output) {
+        Matcher unknown = Pattern.compile("Unable to locate package ([a-z0-9][a-z0-9.+-]*)")
+                .matcher(output);
+        return unknown.find()
+                ? Messages.text("Reason.unknownPackage", unknown.group(1))
+                : Messages.text("Reason.fixCause");
+    }
+}

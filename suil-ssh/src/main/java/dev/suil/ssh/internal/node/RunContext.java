@@ -1,0 +1,95 @@
+package dev.suil.ssh.internal.node;
+
+import dev.suil.Directory;
+import dev.suil.internal.host.Declarer;
+import dev.suil.internal.text.Messages;
+import dev.suil.ssh.RunListener;
+import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.internal.record.FactsFolder;
+import dev.suil.ssh.internal.remote.Probe;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data that all nodes of a run share.
+ *
+ * @param directory the nodes and phases of the run
+ * @param factsOnly whether the run only reads facts
+ * @param stopped whether the run has stopped starting nodes
+ */
+public record RunContext(
+        RunSource source,
+        RunSettings settings,
+        boolean factsOnly,
+        Directory directory,
+        Declarer declarer,
+        NodeLinks links,
+        RunListener listener,
+        Interruption interruption,
+        AtomicBoolean stopped) {
+
+    /** The workspace's cache of facts. */
+    public FactsFolder facts() {
+        return new FactsFolder(source.workspace());
+    }
+
+    /** Whether the run changes nodes. */
+    public boolean applies() {
+        return !factsOnly && !settings.dryRun();
+    }
+
+    private interface Writing {
+        void write() throws IOException;
+    }
+
+    /** Caches the results of a probe. */
+    public void cache(String node, Probe probe) throws NodeFailure {
+        cache(() -> {
+            facts().writeOs(node, probe.os());
+            facts().writeHost(node, probe.host());
+        });
+    }
+
+    /** Caches each module's named facts, so that the next run knows what to read before it connects. */
+    public void cache(String node, Map<String, Map<String, @Nullable Object>> named) throws NodeFailure {
+        if (!named.equals(facts().named(node))) {
+            cache(() -> facts().writeNamed(node, named));
+        }
+    }
+
+    /** Writes to the cache. A dry run ignores errors, because it must also work in a read-only workspace. */
+    private void cache(Writing writing) throws NodeFailure {
+        try {
+            writing.write();
+        } catch (IOException e) {
+            if (!settings.dryRun()) {
+                throw new NodeFailure(
+                        Messages.text(
+                                "RunContext.cannotSaveFacts", NodeFailure.of(e).getMessage()),
+                        Messages.text("RunContext.cannotSaveFactsHint"));
+            }
+        }
+    }
+
+    /** Returns a copy with a different listener. */
+    RunContext with(RunListener other) {
+        return new RunContext(source, settings, factsOnly, directory, declarer, links, other, interruption, stopped);
+    }
+
+    /** Returns a copy for the nodes as they were resolved with their actual OS. */
+    public RunContext resolved(Directory known) {
+        return new RunContext(source, settings, factsOnly, known, declarer, links, listener, interruption, stopped);
+    }
+
+    /** Prevents more nodes from starting. Running nodes are allowed to finish. */
+    public void stop() {
+        stopped.set(true);
+    }
+
+    /** Whether the run has stopped starting nodes, because of a failure or an interruption. */
+    public boolean isStopped() {
+        return stopped.get() || interruption.asked();
+    }
+}

@@ -1,0 +1,130 @@
+package dev.suil.ssh.internal.node;
+
+import dev.suil.data.Origin;
+import dev.suil.internal.problem.Harmless;
+import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.secret.Revealer;
+import dev.suil.resource.ResourceId;
+import dev.suil.ssh.RunListener;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes text from a node safe to show and record. It redacts secrets and neutralizes sequences that could control a
+ * terminal or CI system. Each secret is redacted from the moment it is decrypted. All node events pass through
+ * {@link #before} and all records through {@link #all}, so the code that creates them needs no checks.
+ */
+public final class SafeText {
+
+    /** Fields that hold workspace names or suil keywords. They are preserved even if they match a password. */
+    private static final Set<String> WORDS = Set.of(
+            "node", "module", "phase", "role", "place", "when", "outcome", "result", "time", "by", "machine", "commit");
+
+    private final List<Revealer> revealers;
+    private final @Nullable String sudoPassword;
+    private int known = -1;
+    private Redactor redactor = Redactor.none();
+
+    /** @param sudoPassword an additional password to redact; null for none */
+    public SafeText(List<Revealer> revealers, @Nullable String sudoPassword) {
+        this.revealers = List.copyOf(revealers);
+        this.sudoPassword = sudoPassword;
+    }
+
+    /** Returns a sanitized copy of {@code text}. */
+    String of(String text) {
+        return Harmless.of(redactor().redact(text));
+    }
+
+    /** Sanitizes command output, even if it is truncated in the middle of a secret. */
+    public String ofOutput(String output) {
+        return Harmless.of(redactor().redactCut(output));
+    }
+
+    /** Returns a sanitized copy of {@code text}, or null if {@code text} is null. */
+    @Nullable
+    String ofNullable(@Nullable String text) {
+        return text == null ? null : of(text);
+    }
+
+    /** Returns a listener that sanitizes events and passes them to {@code listener}. */
+    RunListener before(RunListener listener) {
+        return event -> listener.on(all(event));
+    }
+
+    /** Sanitizes every string in {@code value}, which may be a string, a public record, or a list or map of these. */
+    @SuppressWarnings("unchecked") // the result has the same type as the argument
+    public <T> T all(T value) {
+        if (value instanceof String text) {
+            return (T) of(text);
+        } else if (value instanceof ResourceId id) {
+            return (T) new ResourceId(id.type(), name(id.name()));
+        } else if (value instanceof Record record && !(value instanceof Origin)) {
+            return (T) ofRecord(record);
+        } else if (value instanceof List<?> list) {
+            return (T) list.stream().map(this::all).toList();
+        } else if (value instanceof Map<?, ?> map) {
+            Map<Object, Object> safe = new LinkedHashMap<>();
+            map.forEach((key, item) -> safe.put(key instanceof String text ? key(text) : key, all(item)));
+            return (T) safe;
+        }
+        return value;
+    }
+
+    private Record ofRecord(Record record) {
+        RecordComponent[] components = record.getClass().getRecordComponents();
+        Class<?>[] types = new Class<?>[components.length];
+        @Nullable Object[] values = new @Nullable Object[components.length];
+        boolean changed = false;
+        try {
+            for (int i = 0; i < components.length; i++) {
+                types[i] = components[i].getType();
+                @Nullable Object value = components[i].getAccessor().invoke(record);
+                boolean word = WORDS.contains(components[i].getName());
+                values[i] = value == null
+                        ? null
+                        : word && value instanceof String text ? Harmless.inLine(text) : all(value);
+                changed |= !Objects.equals(value, values[i]);
+            }
+            if (!changed) {
+                return record;
+            }
+            Constructor<? extends Record> constructor = record.getClass().getDeclaredConstructor(types);
+            return constructor.newInstance(values);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException(record.getClass() + " is not a public record", e);
+        }
+    }
+
+    /** Sanitizes a resource or handler name. The name is always shown after its type. */
+    private String name(String name) {
+        return Harmless.inLine(redactor().redact(name));
+    }
+
+    /** Sanitizes a type-prefixed resource or handler name, so that it matches the name in the event. */
+    private String key(String key) {
+        int name = key.indexOf(key.startsWith("handler ") ? '/' : ' ') + 1;
+        return key.substring(0, name) + name(key.substring(name));
+    }
+
+    private synchronized Redactor redactor() {
+        int now = revealers.stream().mapToInt(Revealer::count).sum();
+        if (now != known) {
+            List<String> texts = new ArrayList<>();
+            revealers.forEach(revealer -> texts.addAll(revealer.texts()));
+            if (sudoPassword != null) {
+                texts.add(sudoPassword);
+            }
+            redactor = Redactor.of(texts);
+            known = now;
+        }
+        return redactor;
+    }
+}

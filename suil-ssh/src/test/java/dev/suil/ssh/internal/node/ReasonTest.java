@@ -1,0 +1,73 @@
+package dev.suil.ssh.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+final class ReasonTest {
+
+    /** Output samples from real programs, each with the line that names the cause. */
+    static Stream<Arguments> outputs() {
+        return Stream.of(
+                Arguments.of("""
+                        Cloning into '/srv/app'...
+                        fatal: could not read Username for 'https://example.com': terminal prompts disabled
+                        """, "fatal: could not read"),
+                Arguments.of("""
+                        error: Your local changes to the following files would be overwritten by checkout:
+                        \tindex.html
+                        Please commit your changes or stash them before you switch branches.
+                        Aborting
+                        """, "error: Your local changes"),
+                Arguments.of("""
+                        mount: /srv/data: special device /dev/sdz1 does not exist.
+                               dmesg(1) may have more information after failed mount system call.
+                        """, "mount: /srv/data: special device"),
+                Arguments.of("""
+                        Reading package lists...
+                        E: Unable to locate package tre
+                        """, "E: Unable to locate package tre"),
+                Arguments.of("""
+                        nginx: [emerg] unknown directive "lisen" in /etc/nginx/nginx.conf:3
+                        nginx: configuration file /etc/nginx/nginx.conf test failed
+                        """, "nginx: [emerg] unknown directive"),
+                Arguments.of("""
+                        dpkg: error processing package web (--configure):
+                         installed web package post-installation script subprocess returned error exit status 1
+                        Errors were encountered while processing:
+                         web
+                        E: Sub-process /usr/bin/dpkg returned an error code (1)
+                        """, "dpkg: error processing package web"),
+                Arguments.of("""
+                        tar: missing.tgz: Cannot open: No such file or directory
+                        tar: Error is not recoverable: exiting now
+                        """, "tar: missing.tgz: Cannot open"),
+                Arguments.of("""
+                        Traceback (most recent call last):
+                          File "x.py", line 1, in <module>
+                        ValueError: no port
+                        """, "ValueError: no port"),
+                Arguments.of("""
+                        ls: unrecognized option '--al'
+                        Try 'ls --help' for more information.
+                        """, "ls: unrecognized option"),
+                Arguments.of("step 1\nstep 2\nthe disk is full\n", "the disk is full"),
+                Arguments.of("\tonly this\n", "only this"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("outputs")
+    void theLineThatNamesTheCauseIsFound(String output, String line) {
+        assertThat(Reason.in(output))
+                .hasValueSatisfying(found -> assertThat(found).startsWith(line));
+    }
+
+    @Test
+    void emptyOutputHasNoReason() {
+        assertThat(Reason.in("\n\n")).isEmpty();
+    }
+}

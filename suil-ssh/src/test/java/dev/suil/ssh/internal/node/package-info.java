@@ -1,0 +1,4 @@
+@NullMarked
+package dev.suil.ssh.internal.node;
+
+import org.jspecify.annotations.NullMarked;
