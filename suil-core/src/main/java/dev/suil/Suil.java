@@ -1,7 +1,11 @@
 package dev.suil;
 
+import dev.suil.data.KeyPath;
+import dev.suil.internal.check.CheckedRuns;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.workspace.CacheFolder;
+import dev.suil.internal.workspace.NewWorkspace;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -62,5 +66,26 @@ public final class Suil {
      */
     public static OpenWorkspace open(Path workspace, Path cache, List<LayerSource> sources) {
         return new LayeredWorkspace(workspace, cache, sources);
+    }
+
+    /**
+     * Resolves a run to show it, as {@code suil config} does. Also checks each node's data against its modules, without
+     * loading Java code, and notes a successful check in the cache folder. Nodes with problems are left out; see
+     * {@link Directory#problems}.
+     *
+     * @throws SuilException if one of the run's overrides is invalid
+     */
+    public static Directory preview(OpenWorkspace workspace, Run run) {
+        return CheckedRuns.check(workspace, workspace.resolveForReading(run, KeyPath.ROOT));
+    }
+
+    /**
+     * Creates an empty workspace, and adds keys and records to its {@code .gitignore}.
+     *
+     * @return the files that were written, relative to {@code folder}
+     * @throws SuilException if the folder already contains part of a workspace
+     */
+    public static List<String> init(Path folder) throws IOException {
+        return NewWorkspace.create(folder);
     }
 }

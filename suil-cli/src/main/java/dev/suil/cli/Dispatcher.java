@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the command named in the arguments, and turns errors into messages and an exit code. */
@@ -91,8 +92,12 @@ final class Dispatcher {
         } catch (CommandException e) {
             return errors.report(e, name, json);
         } catch (SecretException e) {
-            return errors.report(failure(e), null, json);
+            return errors.report(new CommandException(ExitCode.DATA, String.valueOf(e.getMessage()), null), null, json);
         } catch (SuilException e) {
+            Optional<CommandException> rejected = CommandException.rejected(e);
+            if (rejected.isPresent()) {
+                return errors.report(rejected.get(), name, json);
+            }
             errors.report(e.problems(), invocation == null ? null : invocation.workspace(), json);
             return ExitCode.of(e.problems());
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
@@ -104,15 +109,6 @@ final class Dispatcher {
     private static boolean asksForJson(List<String> words) {
         int end = words.indexOf("--");
         return (end < 0 ? words : words.subList(0, end)).contains(Options.JSON);
-    }
-
-    private static CommandException failure(SecretException e) {
-        String message = String.valueOf(e.getMessage());
-        return switch (e.kind()) {
-            case BAD_RECIPIENT -> CommandException.usage(message, Messages.text("Dispatcher.recipientsHint"));
-            case BAD_KEY -> CommandException.usage(message, Messages.text("Dispatcher.keysHint"));
-            default -> new CommandException(ExitCode.DATA, message, null);
-        };
     }
 
     private int help(List<String> words) {

@@ -1,5 +1,6 @@
 package dev.suil.cli;
 
+import dev.suil.WorkspaceJson;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.process.ProcessContext;
@@ -7,7 +8,6 @@ import dev.suil.cli.process.Settings;
 import dev.suil.cli.render.Annotations;
 import dev.suil.cli.render.Colours;
 import dev.suil.cli.render.ProblemText;
-import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -77,7 +77,7 @@ final class ErrorPrinter {
 
     private void writeJson(List<Problem> problems) {
         try {
-            ProblemsJson.write(problems, out);
+            WorkspaceJson.problems(problems, out);
         } catch (IOException e) {
             throw new UncheckedIOException(e); // standard output never throws
         }

@@ -139,6 +139,25 @@ final class ArchitectureTest {
             slices().matching("dev.suil.cli.(**)").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule importsHaveOneEntryPoint =
+            onlyIn("dev.suil.internal.importing.*..", "dev.suil.internal.importing..");
+
+    /** Counts compiled references, so a class that is used without an import counts too. */
+    @ArchTest
+    static void commandLineUsesFewInternalClasses(JavaClasses classes) {
+        assertThat(classes.stream()
+                        .filter(belongTo("suil-cli"))
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .map(used ->
+                                used.getTargetClass().getBaseComponentType().getName())
+                        .filter(name -> name.startsWith("dev.suil.") && name.contains(".internal."))
+                        .map(name -> name.replaceFirst("[$].*", ""))
+                        .distinct())
+                .as("internal classes in the command line; what other programs need too belongs in the API")
+                .hasSizeBetween(1, 30);
+    }
+
+    @ArchTest
     static void everyPackageIsNullMarked(JavaClasses classes) {
         assertThat(classes.stream().map(JavaClass::getPackage).distinct())
                 .allSatisfy(pkg -> assertThat(pkg.isAnnotatedWith(NullMarked.class))

@@ -1,55 +1,51 @@
 package dev.suil.cli.command;
 
+import dev.suil.SuilException;
+import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.process.CommandException;
-import dev.suil.internal.secret.Identities;
-import dev.suil.internal.secret.Recipients;
-import dev.suil.internal.secret.SecretException;
 import dev.suil.internal.text.Messages;
 import java.util.List;
-import java.util.Optional;
 
-/** The age keys and recipients from the settings. */
+/** Passes the age keys and recipients from the settings to the library. Errors name the setting. */
 final class AgeSettings {
 
     private AgeSettings() {}
 
-    /** The recipients. Throws a usage error if there are none. */
-    static Recipients recipients(Invocation invocation) {
-        return recipientsIfAny(invocation)
-                .orElseThrow(() -> CommandException.usage(
-                        Messages.text("AgeSettings.noRecipient", Recipients.FILE),
-                        Messages.text("AgeSettings.noRecipientHint", Recipients.FILE)));
-    }
-
-    /** The recipients from both the workspace and the settings. */
-    static Optional<Recipients> recipientsIfAny(Invocation invocation) {
-        Optional<Recipients> shared = Recipients.ofWorkspace(invocation.workspace());
-        Optional<Recipients> own = invocation
-                .settings()
-                .get("SUIL_AGE_RECIPIENT")
-                .map(setting -> {
-                    try {
-                        return Recipients.parse(setting);
-                    } catch (SecretException e) {
-                        throw CommandException.usage(
-                                Messages.text("AgeSettings.invalidRecipient", e.getMessage()), null);
-                    }
-                });
-        return shared.isPresent() && own.isPresent() ? Optional.of(shared.get().and(own.get())) : shared.or(() -> own);
-    }
-
-    /** The private keys that decrypt secrets. Throws a usage error if none is set. */
-    static Identities identities(Invocation invocation) {
-        Identities identities = identitiesIfAny(invocation);
-        if (identities.isEmpty()) {
-            throw CommandException.usage(Messages.text("AgeSettings.noKey"), Messages.text("AgeSettings.noKeyHint"));
+    /** The workspace's secrets, with the recipients from the settings. The keys are read when they are needed. */
+    static WorkspaceSecrets secrets(Invocation invocation) {
+        WorkspaceSecrets secrets = WorkspaceSecrets.of(invocation.workspace()).withAgeKeys(() -> keys(invocation));
+        try {
+            return secrets.withRecipients(
+                    invocation.settings().get("SUIL_AGE_RECIPIENT").stream().toList());
+        } catch (SuilException e) {
+            throw CommandException.usage(
+                    Messages.text(
+                            "AgeSettings.invalidRecipient", e.problems().get(0).message()),
+                    null);
         }
-        return identities;
     }
 
-    /** The private keys that decrypt secrets; may be empty. */
-    static Identities identitiesIfAny(Invocation invocation) {
+    /** Like {@link #secrets}, but throws a usage error if there is no recipient. */
+    static WorkspaceSecrets encrypting(Invocation invocation) {
+        WorkspaceSecrets secrets = secrets(invocation);
+        if (secrets.recipients().isEmpty()) {
+            throw CommandException.usage(
+                    Messages.text("AgeSettings.noRecipient", WorkspaceSecrets.RECIPIENTS_FILE),
+                    Messages.text("AgeSettings.noRecipientHint", WorkspaceSecrets.RECIPIENTS_FILE));
+        }
+        return secrets;
+    }
+
+    /** The private keys that decrypt secrets. Throws a usage error if none is set, or one is invalid. */
+    static List<String> keys(Invocation invocation) {
         List<String> keys = invocation.settings().ageKeys();
-        return Identities.parse(String.join("\n", keys));
+        try {
+            if (WorkspaceSecrets.of(invocation.workspace()).withAgeKeys(keys).hasAgeKeys()) {
+                return keys;
+            }
+        } catch (SuilException e) {
+            throw CommandException.usage(e.problems().get(0).message(), Messages.text("AgeSettings.keysHint"));
+        }
+        throw CommandException.usage(Messages.text("AgeSettings.noKey"), Messages.text("AgeSettings.noKeyHint"));
     }
 }

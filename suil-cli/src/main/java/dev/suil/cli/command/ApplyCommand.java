@@ -4,7 +4,9 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
+import dev.suil.Suil;
 import dev.suil.SuilException;
+import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
@@ -12,10 +14,6 @@ import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Diffs;
 import dev.suil.cli.render.PlanMarkdown;
 import dev.suil.cli.render.RunText;
-import dev.suil.data.KeyPath;
-import dev.suil.internal.check.CheckedRuns;
-import dev.suil.internal.json.DirectoryJson;
-import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.text.Messages;
@@ -154,7 +152,7 @@ final class ApplyCommand implements Subcommand {
 
     private static int show(Run run, RunSettings settings, Invocation invocation) {
         OpenWorkspace workspace = invocation.open();
-        Directory resolved = CheckedRuns.check(workspace, workspace.resolveForReading(run, KeyPath.ROOT));
+        Directory resolved = Suil.preview(workspace, run);
         SuilException.throwIfAny(resolved.problems());
         SuilException.throwIfAny(settings.problems(workspace, resolved));
         if (!invocation.json()) {
@@ -163,7 +161,7 @@ final class ApplyCommand implements Subcommand {
         Directory directory =
                 settings.parallel() > 0 ? ResolvedRun.of(resolved).inParallel(settings.parallel()) : resolved;
         if (invocation.json()) {
-            invocation.print(out -> DirectoryJson.write(ModuleSchemas.typed(workspace, directory), out));
+            invocation.print(out -> WorkspaceJson.config(workspace, directory, out));
         } else {
             invocation.page(new RunText(invocation.colours(), invocation.width()).overview(directory));
             invocation.out().flush();

@@ -7,7 +7,7 @@ import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
-import dev.suil.ssh.internal.git.AutoUpdate;
+import dev.suil.ssh.GitModules;
 import java.io.IOException;
 import java.util.List;
 
@@ -23,8 +23,9 @@ final class AutoupdateCommand implements Subcommand {
 
     @Override
     public int run(Invocation invocation) {
-        AutoUpdate update =
-                AutoUpdate.of(invocation.workspace(), invocation.context().env());
+        GitModules.UpdateResult update = GitModules.of(invocation.workspace())
+                .withEnvironment(invocation.context().env())
+                .update();
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, json -> write(update, json)));
             return GitProblems.exitCode(update.problems());
@@ -43,10 +44,10 @@ final class AutoupdateCommand implements Subcommand {
         return GitProblems.exitCode(update.problems());
     }
 
-    private static void write(AutoUpdate update, JsonGenerator json) throws IOException {
+    private static void write(GitModules.UpdateResult update, JsonGenerator json) throws IOException {
         json.writeStartObject();
         json.writeArrayFieldStart("moved");
-        for (AutoUpdate.Moved moved : update.moved()) {
+        for (GitModules.Moved moved : update.moved()) {
             json.writeStartObject();
             json.writeStringField("name", moved.name());
             json.writeStringField("from", moved.from());

@@ -3,7 +3,9 @@ package dev.suil.cli.command;
 import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
+import dev.suil.Suil;
 import dev.suil.SuilException;
+import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
@@ -11,11 +13,6 @@ import dev.suil.cli.render.Columns;
 import dev.suil.cli.render.RunText;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Value;
-import dev.suil.internal.check.CheckedRuns;
-import dev.suil.internal.json.DirectoryJson;
-import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.json.PublicJson;
-import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.YamlWriter;
 import java.util.ArrayList;
@@ -52,9 +49,8 @@ final class ConfigCommand implements Subcommand {
                     Messages.text("ConfigCommand.explainHint"));
         }
         OpenWorkspace workspace = invocation.open();
-        Directory resolved = workspace.resolveForReading(run, path.orElse(KeyPath.ROOT));
-        Directory checked = path.isPresent() ? resolved : CheckedRuns.check(workspace, resolved);
-        Directory directory = invocation.json() ? ModuleSchemas.typed(workspace, checked) : checked;
+        Directory directory =
+                path.isPresent() ? workspace.resolveForReading(run, path.get()) : Suil.preview(workspace, run);
         if (directory.nodes().isEmpty()) {
             SuilException.throwIfAny(directory.problems());
         }
@@ -62,9 +58,11 @@ final class ConfigCommand implements Subcommand {
             invocation.warn(directory.warnings());
         }
         if (path.isPresent()) {
-            part(directory, path.get(), invocation);
+            part(workspace, directory, path.get(), invocation);
+        } else if (invocation.json() && invocation.has(ORIGINS)) {
+            invocation.print(out -> WorkspaceJson.configWithOrigins(workspace, directory, out));
         } else if (invocation.json()) {
-            invocation.print(out -> DirectoryJson.write(directory, invocation.has(ORIGINS), out));
+            invocation.print(out -> WorkspaceJson.config(workspace, directory, out));
         } else {
             invocation.pageData(new RunText(invocation.colours(), invocation.width())
                     .configuration(directory, invocation.has(ORIGINS)));
@@ -72,7 +70,7 @@ final class ConfigCommand implements Subcommand {
         return invocation.end(directory.problems());
     }
 
-    private static void part(Directory directory, KeyPath path, Invocation invocation) {
+    private static void part(OpenWorkspace workspace, Directory directory, KeyPath path, Invocation invocation) {
         boolean one = directory.run().kind() == Run.Kind.NODE;
         Map<String, Value> values = new LinkedHashMap<>();
         directory.nodes().forEach(node -> node.get(path).ifPresent(value -> values.put(node.name(), value)));
@@ -83,25 +81,17 @@ final class ConfigCommand implements Subcommand {
                                     "ConfigCommand.noValueOnNode",
                                     directory.run().name(),
                                     path)
-                            : Messages.text("ConfigCommand.noValue", path),
+                            : Messages.text("WorkspaceJson.noValue", path),
                     Paths.hint(directory.nodes(), path));
-        } else if (one) {
-            show(values.values().iterator().next(), invocation);
         } else if (invocation.json()) {
-            invocation.print(out -> DirectoryJson.writeValues(values, directory.problems(), out));
+            invocation.print(out -> WorkspaceJson.configAt(workspace, directory, path, out));
+        } else if (one) {
+            invocation.pageData(YamlWriter.bare(values.values().iterator().next()));
         } else {
             List<List<String>> rows = new ArrayList<>();
             values.forEach((node, value) ->
                     rows.add(List.of(node, YamlWriter.bare(value).strip())));
             invocation.page(Columns.of(rows, invocation.width()));
-        }
-    }
-
-    private static void show(Value value, Invocation invocation) {
-        if (invocation.json()) {
-            invocation.print(out -> JsonOutput.document(out, json -> PublicJson.write(value, json)));
-        } else {
-            invocation.pageData(YamlWriter.bare(value));
         }
     }
 }

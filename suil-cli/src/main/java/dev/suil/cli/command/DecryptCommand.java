@@ -1,22 +1,18 @@
 package dev.suil.cli.command;
 
 import dev.suil.SuilException;
+import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.data.Secret;
-import dev.suil.data.Written;
-import dev.suil.internal.data.Kinds;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.secret.EncryptedValue;
-import dev.suil.internal.secret.Identities;
-import dev.suil.internal.secret.Secrets;
-import dev.suil.internal.secret.files.SecretFile;
 import dev.suil.internal.text.Messages;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /** {@code suil decrypt}: shows the plain text of a secret. */
 final class DecryptCommand implements Subcommand {
@@ -32,11 +28,10 @@ final class DecryptCommand implements Subcommand {
 
     @Override
     public int run(Invocation invocation) {
-        Identities identities = AgeSettings.identities(invocation);
+        WorkspaceSecrets secrets =
+                WorkspaceSecrets.of(invocation.workspace()).withAgeKeys(AgeSettings.keys(invocation));
         String place = invocation.argument(0).orElse("-");
-        byte[] plain = place.equals("-")
-                ? identities.decrypt(standardInput(invocation))
-                : fromFile(invocation, place, identities);
+        byte[] plain = place.equals("-") ? standardInput(invocation, secrets) : fromFile(invocation, place, secrets);
         if (invocation.json()) {
             String text = text(plain);
             invocation.print(out -> JsonOutput.document(out, json -> {
@@ -67,40 +62,32 @@ final class DecryptCommand implements Subcommand {
         }
     }
 
-    private static byte[] standardInput(Invocation invocation) {
-        return EncryptedValue.read(new String(invocation.readInput(), StandardCharsets.UTF_8))
-                .orElseThrow(() -> new CommandException(
-                        ExitCode.DATA,
-                        Messages.text("DecryptCommand.noInput"),
-                        Messages.text("DecryptCommand.noInputHint")));
+    private static byte[] standardInput(Invocation invocation, WorkspaceSecrets secrets) {
+        try {
+            return secrets.decrypt(new String(invocation.readInput(), StandardCharsets.UTF_8));
+        } catch (SuilException e) {
+            Problem problem = e.problems().get(0);
+            throw problem.code() == ProblemCode.COMMAND_USAGE
+                    ? new CommandException(
+                            ExitCode.DATA,
+                            Messages.text("DecryptCommand.noInput"),
+                            Messages.text("DecryptCommand.noInputHint"))
+                    : new CommandException(ExitCode.DATA, problem.message(), problem.hint());
+        }
     }
 
-    private static byte[] fromFile(Invocation invocation, String place, Identities identities) {
+    private static byte[] fromFile(Invocation invocation, String place, WorkspaceSecrets secrets) {
         int colon = place.indexOf(':', 1);
         if (colon < 0 || colon == place.length() - 1) {
             throw CommandException.usage(
                     Messages.text("DecryptCommand.invalidLocation", place),
                     Messages.text("DecryptCommand.locationHint"));
         }
-        String path = place.substring(colon + 1);
-        SecretFile file = FileArguments.secrets(invocation, place.substring(0, colon));
-        if (!file.problems().isEmpty()) {
-            throw new SuilException(file.problems());
+        String file = place.substring(0, colon);
+        try {
+            return secrets.decrypt(FileArguments.path(invocation, file), Paths.parse(place.substring(colon + 1)));
+        } catch (IOException e) {
+            throw FileArguments.unreadable(file, e);
         }
-        Written value = file.find(Paths.parse(path))
-                .orElseThrow(() -> new CommandException(
-                        ExitCode.DATA,
-                        Messages.text("DecryptCommand.noValue", path, file.name()),
-                        Messages.text("DecryptCommand.listHint")));
-        if (!(value instanceof Secret secret)) {
-            throw new CommandException(
-                    ExitCode.DATA,
-                    Messages.text("DecryptCommand.notSecret", value.origin(), path, Kinds.of(value)),
-                    Messages.text("DecryptCommand.listHint"));
-        }
-        Secrets.Use use = new Secrets.Use(null, secret, Paths.parse(path));
-        var problems = Secrets.checkWhole(List.of(use), identities);
-        SuilException.throwIfAny(problems);
-        return identities.decrypt(((Secret.Ciphertext) secret.parts().get(0)).bytes());
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.cli.command;
 
+import dev.suil.DecryptedFile;
 import dev.suil.SuilException;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.CommandException;
@@ -8,10 +9,6 @@ import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.process.PrivateFile;
 import dev.suil.cli.render.RunText;
 import dev.suil.data.Origin;
-import dev.suil.internal.secret.Identities;
-import dev.suil.internal.secret.Recipients;
-import dev.suil.internal.secret.files.EditedSecrets;
-import dev.suil.internal.secret.files.SecretFile;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
 import java.io.IOException;
@@ -35,34 +32,22 @@ final class EditCommand implements Subcommand {
     @Override
     public int run(Invocation invocation) {
         invocation.warn(SecretsCommand.editsLeft(invocation));
-        Recipients recipients = AgeSettings.recipients(invocation);
-        SecretFile file =
-                FileArguments.secrets(invocation, invocation.argument(0).orElseThrow());
-        Identities identities = file.encrypted().isEmpty() ? Identities.none() : AgeSettings.identities(invocation);
-        EditedSecrets secrets = EditedSecrets.open(file, identities);
-        if (secrets.hidden() > 0) {
+        DecryptedFile file = open(invocation, invocation.argument(0).orElseThrow());
+        if (file.hidden() > 0) {
             invocation
                     .err()
                     .println(Messages.text(
-                            "EditCommand.hiddenSecrets", RunText.count(secrets.hidden(), "secret"), file.name()));
+                            "EditCommand.hiddenSecrets", RunText.count(file.hidden(), "secret"), file.name()));
             invocation.err().flush();
         }
         String name = String.valueOf(Path.of(file.name()).getFileName());
-        try (PrivateFile copy = PrivateFile.create(invocation.context().env(), name, withHead(secrets.text(), null))) {
-            EditedSecrets.Encrypted result = edited(invocation, copy, secrets, recipients);
-            if (secrets.isUnchanged(result)) {
+        try (PrivateFile copy = PrivateFile.create(invocation.context().env(), name, withHead(file.text(), null))) {
+            DecryptedFile.Saved result = edited(invocation, copy, file);
+            if (!result.written()) {
                 invocation.err().println(Messages.text("EditCommand.nothingChanged", file.name()));
                 return ExitCode.OK;
             }
-            try {
-                secrets.write(result);
-            } catch (IOException e) {
-                copy.keep();
-                throw new CommandException(
-                        ExitCode.FAILED,
-                        Messages.text("EditCommand.writeFailed", file.name(), FileArguments.reason(e), copy.path()),
-                        Messages.text("EditCommand.recoveryHint", copy.path().getParent()));
-            }
+
             invocation
                     .err()
                     .println(Messages.text(
@@ -76,15 +61,29 @@ final class EditCommand implements Subcommand {
         }
     }
 
-    private static EditedSecrets.Encrypted edited(
-            Invocation invocation, PrivateFile copy, EditedSecrets secrets, Recipients recipients) throws IOException {
+    private static DecryptedFile open(Invocation invocation, String name) {
+        try {
+            return AgeSettings.encrypting(invocation).edit(FileArguments.path(invocation, name));
+        } catch (IOException e) {
+            throw FileArguments.unreadable(name, e);
+        }
+    }
+
+    private static DecryptedFile.Saved edited(Invocation invocation, PrivateFile copy, DecryptedFile file)
+            throws IOException {
         Editor editor = Editor.of(invocation.context().env());
-        String text = secrets.text();
+        String text = file.text();
         while (true) {
             editor.edit(copy.path());
             String now = withoutHead(new String(copy.read(), StandardCharsets.UTF_8));
             try {
-                return secrets.encrypt(now, recipients);
+                return file.save(now);
+            } catch (IOException e) {
+                copy.keep();
+                throw new CommandException(
+                        ExitCode.FAILED,
+                        Messages.text("EditCommand.writeFailed", file.name(), FileArguments.reason(e), copy.path()),
+                        Messages.text("EditCommand.recoveryHint", copy.path().getParent()));
             } catch (SuilException e) {
                 // At a terminal, the user can correct the error. Give up if there is no terminal, or if the text was
                 // saved unchanged.

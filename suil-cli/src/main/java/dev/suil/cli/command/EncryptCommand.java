@@ -1,13 +1,11 @@
 package dev.suil.cli.command;
 
+import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.secret.Age;
-import dev.suil.internal.secret.EncryptedValue;
-import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.text.Messages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,12 +34,12 @@ final class EncryptCommand implements Subcommand {
 
     @Override
     public int run(Invocation invocation) {
-        Recipients recipients = AgeSettings.recipients(invocation);
+        WorkspaceSecrets secrets = AgeSettings.encrypting(invocation);
         byte[] plain = plain(invocation);
         if (!isText(plain)) {
             invocation.err().println(Messages.text("EncryptCommand.binaryWarning"));
         }
-        String encrypted = EncryptedValue.write(Age.encrypt(plain, recipients));
+        String encrypted = secrets.encrypt(plain);
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, json -> {
                 json.writeStartObject();
@@ -69,8 +67,7 @@ final class EncryptCommand implements Subcommand {
         try {
             return Files.readAllBytes(FileArguments.path(invocation, name));
         } catch (IOException e) {
-            throw CommandException.usage(
-                    Messages.text("DatabaseEntries.cannotRead", name, FileArguments.reason(e)), null);
+            throw FileArguments.unreadable(name, e);
         }
     }
 

@@ -4,14 +4,13 @@ import dev.suil.OpenWorkspace;
 import dev.suil.OpenWorkspace.Explanations;
 import dev.suil.Run;
 import dev.suil.SuilException;
+import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
-import dev.suil.cli.render.ExplanationJson;
 import dev.suil.cli.render.ExplanationText;
 import dev.suil.data.KeyPath;
 import dev.suil.explain.Explanation;
-import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.text.Messages;
 
 /** {@code suil explain}: shows where a value came from. */
@@ -43,8 +42,7 @@ final class ExplainCommand implements Subcommand {
                     Paths.hint(workspace.resolveForReading(run, path).nodes(), path));
         }
         if (invocation.json()) {
-            invocation.print(
-                    out -> JsonOutput.document(out, json -> ExplanationJson.write(explanations, allLayers, json)));
+            invocation.print(out -> WorkspaceJson.explanations(explanations, allLayers, out));
         } else {
             invocation.page(
                     new ExplanationText(invocation.colours(), allLayers, invocation.verbosity() > 0, invocation.width())

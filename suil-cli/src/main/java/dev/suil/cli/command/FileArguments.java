@@ -2,7 +2,6 @@ package dev.suil.cli.command;
 
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.internal.secret.files.SecretFile;
 import dev.suil.internal.text.Messages;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -24,18 +23,9 @@ final class FileArguments {
         }
     }
 
-    /** Reads a file with secrets. */
-    static SecretFile secrets(Invocation invocation, String name) {
-        Path path = path(invocation, name);
-        try {
-            Path workspace = invocation.workspace();
-            String shown = path.startsWith(workspace)
-                    ? workspace.relativize(path).toString().replace('\\', '/')
-                    : path.toString();
-            return SecretFile.read(path, shown);
-        } catch (IOException e) {
-            throw CommandException.usage(Messages.text("DatabaseEntries.cannotRead", name, reason(e)), null);
-        }
+    /** The error for a file that cannot be read. */
+    static CommandException unreadable(String name, IOException e) {
+        return CommandException.usage(Messages.text("DatabaseEntries.cannotRead", name, reason(e)), null);
     }
 
     /** The reason for an error, for messages. */

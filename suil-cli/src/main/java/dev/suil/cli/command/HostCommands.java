@@ -13,7 +13,6 @@ import dev.suil.cli.render.Diffs;
 import dev.suil.cli.render.ExecText;
 import dev.suil.cli.render.Layout;
 import dev.suil.cli.render.LiveProgress;
-import dev.suil.cli.render.ProgressJson;
 import dev.suil.cli.render.ProgressText;
 import dev.suil.cli.render.WrappingStream;
 import dev.suil.internal.json.JsonOutput;
@@ -21,6 +20,7 @@ import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.ssh.ProgressJson;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
@@ -55,6 +55,14 @@ final class HostCommands {
             Option.flag(Options.JSON, Messages.text("HostCommands.jsonOption")));
 
     private HostCommands() {}
+
+    /** Work on hosts, and what the first and the second Ctrl-C do. */
+    record Job(Function<RunListener, RunResult> work, Runnable stop, Runnable stopNow) {
+
+        static Job of(SuilRun run, BiFunction<SuilRun, RunListener, RunResult> work) {
+            return new Job(listener -> work.apply(run, listener), run::stop, run::stopNow);
+        }
+    }
 
     /** The settings of a run, from the workspace's settings and the options. */
     static RunSettings settings(Invocation invocation) {
@@ -126,23 +134,19 @@ final class HostCommands {
             RunSettings settings,
             RunListener text,
             BiFunction<SuilRun, RunListener, RunResult> work) {
+        return runWithListener(invocation, Job.of(SuilRun.of(invocation.open(), run, settings), work), text);
+    }
+
+    private static RunResult runWithListener(Invocation invocation, Job job, RunListener text) {
         if (!invocation.live()) {
-            return run(
-                    invocation,
-                    SuilRun.of(invocation.open(), run, settings),
-                    started -> work.apply(started, text),
-                    Runnable::run);
+            return run(invocation, job, text, Runnable::run);
         }
         try (Terminal.CurrentSize size =
                         new Terminal.CurrentSize(invocation.context().env());
                 LiveProgress live =
                         new LiveProgress(text, invocation.err(), invocation.errColours(), size, System::nanoTime)) {
             live.start();
-            return run(
-                    invocation,
-                    SuilRun.of(invocation.open(), run, settings),
-                    started -> work.apply(started, live),
-                    live::above);
+            return run(invocation, job, live, live::above);
         }
     }
 
@@ -161,6 +165,11 @@ final class HostCommands {
             Supplier<String> text,
             String none,
             JsonOutput.Content json) {
+        RunSettings settings = settings(invocation);
+        return print(invocation, Job.of(SuilRun.of(invocation.open(), run, settings), read), text, none, json);
+    }
+
+    static int print(Invocation invocation, Job job, Supplier<String> text, String none, JsonOutput.Content json) {
         List<Problem> problems = new ArrayList<>();
         RunListener failures = new ExecText(
                 invocation.out(),
@@ -175,8 +184,7 @@ final class HostCommands {
                         .withHint(ended.hint()));
             }
         };
-        RunResult result =
-                runWithListener(invocation, run, settings(invocation), invocation.json() ? collected : failures, read);
+        RunResult result = runWithListener(invocation, job, invocation.json() ? collected : failures);
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, document -> {
                 document.writeStartObject();
@@ -196,16 +204,15 @@ final class HostCommands {
     }
 
     /** @param reporter runs an action that prints, so that it does not mix with other output */
-    private static RunResult run(
-            Invocation invocation, SuilRun started, Function<SuilRun, RunResult> work, Consumer<Runnable> reporter) {
+    private static RunResult run(Invocation invocation, Job job, RunListener listener, Consumer<Runnable> reporter) {
         AtomicBoolean again = new AtomicBoolean();
         return SignalHandling.calling(
                 () -> {
                     boolean now = again.getAndSet(true);
                     if (now) {
-                        started.stopNow();
+                        job.stopNow().run();
                     } else {
-                        started.stop();
+                        job.stop().run();
                     }
                     reporter.accept(() -> {
                         invocation
@@ -217,7 +224,7 @@ final class HostCommands {
                         invocation.err().flush();
                     });
                 },
-                () -> work.apply(started));
+                () -> job.work().apply(listener));
     }
 
     private static RunListener sections(Invocation invocation, RunListener text) {

@@ -1,24 +1,18 @@
 package dev.suil.cli.command;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.suil.ImportedInventory;
+import dev.suil.ImportedInventory.Note;
+import dev.suil.InventoryImport;
 import dev.suil.SuilException;
+import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
 import dev.suil.cli.render.RunText;
-import dev.suil.internal.ansible.AnsibleImport;
-import dev.suil.internal.ansible.Note;
-import dev.suil.internal.ansible.Vault;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.problem.Problems;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.workspace.CommonFile;
-import dev.suil.internal.workspace.LayerPattern;
-import dev.suil.internal.workspace.ModuleHomes;
-import dev.suil.internal.workspace.Names;
-import dev.suil.internal.workspace.NewFiles;
-import dev.suil.internal.workspace.WorkspaceFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,10 +20,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** {@code suil import ansible}: turns an inventory into layers, roles and labels. */
 final class ImportAnsible {
@@ -49,13 +41,9 @@ final class ImportAnsible {
     private static final int SHOWN = 10;
 
     private final Invocation invocation;
-    private final Path workspace;
-    private final boolean fresh;
 
     private ImportAnsible(Invocation invocation) {
         this.invocation = invocation;
-        this.workspace = invocation.workspace();
-        this.fresh = !Files.isRegularFile(workspace.resolve(CommonFile.FILE));
     }
 
     static int run(Invocation invocation) {
@@ -63,112 +51,57 @@ final class ImportAnsible {
     }
 
     private int run() {
-        if (fresh) {
-            InitCommand.refuseWorkspace(workspace);
-        }
-        String name = invocation.argument(1).orElseThrow();
-        Path inventory = FileArguments.path(invocation, name);
-        if (!Files.exists(inventory)) {
-            throw CommandException.usage(Messages.text("ImportAnsible.noSuchPath", name), null);
-        }
+        InventoryImport source = InventoryImport.of(
+                FileArguments.path(invocation, invocation.argument(1).orElseThrow()));
         Optional<Path> playbooks = invocation.option(PLAYBOOKS).map(folder -> FileArguments.path(invocation, folder));
-        playbooks.filter(folder -> !Files.isDirectory(folder)).ifPresent(folder -> {
-            throw CommandException.usage(Messages.text("ImportAnsible.noSuchFolder", PLAYBOOKS, folder), null);
-        });
-        AnsibleImport.Result result =
-                AnsibleImport.read(new AnsibleImport.Source(workspace, fresh, inventory, playbooks, labels(), vault()));
-        if (result.roles().isEmpty()) {
-            throw new CommandException(
-                    ExitCode.DATA,
-                    Messages.text("ImportAnsible.noHosts", name),
-                    Messages.text("ImportAnsible.inventoryHint"));
+        try {
+            source = playbooks.map(source::withPlaybooks).orElse(source);
+        } catch (SuilException e) {
+            throw CommandException.usage(
+                    Messages.text("ImportAnsible.noSuchFolder", PLAYBOOKS, playbooks.orElseThrow()), null);
         }
-        List<String> written = write(result);
+        for (String option : invocation.options(LABEL)) {
+            source = withLabel(source, option);
+        }
+        ImportedInventory result;
+        try {
+            result = withVault(source).into(invocation.workspace());
+        } catch (IOException e) {
+            throw FileArguments.unwritten(e);
+        }
         if (invocation.json()) {
-            invocation.print(out -> JsonOutput.document(out, json -> write(written, result.notes(), json)));
+            invocation.print(out -> JsonOutput.document(out, json -> write(result.written(), result.notes(), json)));
         } else {
             invocation.text().print(report(result));
         }
         return ExitCode.OK;
     }
 
-    private Map<String, List<String>> labels() {
-        Map<String, List<String>> labels = new LinkedHashMap<>();
-        for (String option : invocation.options(LABEL)) {
-            String[] parts = option.split("=", 2);
-            if (parts.length < 2 || !Names.isName(parts[0]) || parts[1].isEmpty()) {
-                throw CommandException.usage(
-                        Messages.text("ImportAnsible.invalidLabel", LABEL, option),
-                        Messages.text("ImportAnsible.labelHint", LABEL));
-            }
-            labels.put(parts[0], List.of(parts[1].split(",")));
+    private static InventoryImport withLabel(InventoryImport source, String option) {
+        String[] parts = option.split("=", 2);
+        try {
+            return source.withLabel(
+                    parts[0], parts.length < 2 || parts[1].isEmpty() ? List.of() : List.of(parts[1].split(",")));
+        } catch (SuilException e) {
+            throw CommandException.usage(
+                    Messages.text("ImportAnsible.invalidLabel", LABEL, option),
+                    Messages.text("ImportAnsible.labelHint", LABEL));
         }
-        return labels;
     }
 
-    private Vault vault() {
+    private InventoryImport withVault(InventoryImport source) {
         List<String> passwords = new ArrayList<>();
         for (String name : invocation.options(PASSWORD)) {
             try {
                 passwords.add(
                         Files.readString(FileArguments.path(invocation, name)).strip());
             } catch (IOException e) {
-                throw CommandException.usage(
-                        Messages.text("DatabaseEntries.cannotRead", name, FileArguments.reason(e)), null);
+                throw FileArguments.unreadable(name, e);
             }
         }
-        return new Vault(
-                passwords,
-                passwords.isEmpty()
-                        ? AgeSettings.recipientsIfAny(invocation)
-                        : Optional.of(AgeSettings.recipients(invocation)));
-    }
-
-    /** Writes the new files. Returns their paths. */
-    private List<String> write(AnsibleImport.Result result) {
-        Map<String, String> files = new TreeMap<>(result.files());
-        if (fresh) {
-            files.put(CommonFile.FILE, InitCommand.common(result.connection(), result.patterns()));
-        } else {
-            requirePatterns(result.patterns());
-            // Keep an existing module with this name instead of creating an empty one.
-            files.keySet().removeIf(file -> file.startsWith("modules/") && Files.exists(workspace.resolve(file)));
-        }
-        List<String> existing = NewFiles.existing(workspace, files.keySet());
-        if (!existing.isEmpty()) {
-            throw new CommandException(
-                    ExitCode.DATA,
-                    Messages.text("ImportAnsible.filesExist", String.join(", ", existing)),
-                    Messages.text("ImportAnsible.filesExistHint"));
-        }
-        try {
-            NewFiles.write(workspace, files);
-            if (fresh) {
-                InitCommand.complete(workspace);
-            }
-        } catch (IOException e) {
-            throw FileArguments.unwritten(e);
-        }
-        return Stream.concat(files.keySet().stream(), fresh ? Stream.of(InitCommand.IGNORE) : Stream.empty())
-                .toList();
-    }
-
-    /** Checks that the workspace's hierarchy lists the new layers in the right order. The import does not change it. */
-    private void requirePatterns(List<String> patterns) {
-        Problems problems = new Problems();
-        ModuleHomes modules = ModuleHomes.read(workspace, invocation.settings().cache());
-        CommonFile common = CommonFile.read(new WorkspaceFiles(modules, List.of()), problems);
-        SuilException.throwIfAny(problems.list());
-        int at = 0;
-        for (LayerPattern pattern : Objects.requireNonNull(common).hierarchy().patterns()) {
-            at += at < patterns.size() && pattern.text().equals(patterns.get(at)) ? 1 : 0;
-        }
-        if (at < patterns.size()) {
-            throw new CommandException(
-                    ExitCode.DATA,
-                    Messages.text("ImportAnsible.missingLayers", CommonFile.FILE),
-                    Messages.text("ImportAnsible.missingLayersHint", String.join(", ", patterns)));
-        }
+        WorkspaceSecrets secrets =
+                passwords.isEmpty() ? AgeSettings.secrets(invocation) : AgeSettings.encrypting(invocation);
+        return source.withVaultPasswords(passwords).withRecipients(secrets.recipients());
     }
 
     private static void write(List<String> files, List<Note> notes, JsonGenerator json) throws IOException {
@@ -181,8 +114,8 @@ final class ImportAnsible {
         json.writeArrayFieldStart("notes");
         for (Note note : notes) {
             json.writeStartObject();
-            json.writeStringField("message", note.kind().message());
-            json.writeStringField("hint", note.kind().hint());
+            json.writeStringField("message", note.message());
+            json.writeStringField("hint", note.hint());
             json.writeStringField("file", note.place().file());
             json.writeNumberField("line", note.place().line());
             json.writeNumberField("column", note.place().column());
@@ -194,7 +127,7 @@ final class ImportAnsible {
         json.writeEndObject();
     }
 
-    private String report(AnsibleImport.Result result) {
+    private String report(ImportedInventory result) {
         int nodes = result.roles().values().stream().mapToInt(Integer::intValue).sum();
         List<List<String>> rows = new ArrayList<>();
         result.roles().forEach((role, count) -> rows.add(List.of("  role " + role, RunText.count(count, "node"))));
@@ -206,20 +139,15 @@ final class ImportAnsible {
         });
         StringBuilder text = new StringBuilder(
                 Messages.text("ImportAnsible.imported", RunText.count(nodes, "node"), Columns.of(rows)));
-        for (Note.Kind kind : Note.Kind.values()) {
-            List<List<String>> places = result.notes().stream()
-                    .filter(note -> note.kind() == kind)
+        Map<String, List<Note>> kinds = result.notes().stream()
+                .collect(Collectors.groupingBy(Note::message, LinkedHashMap::new, Collectors.toList()));
+        for (List<Note> notes : kinds.values()) {
+            List<List<String>> places = notes.stream()
                     .map(note -> List.of("    " + note.place(), note.path().toString(), note.file()))
                     .toList();
             int shown = invocation.verbosity() > 0 ? places.size() : Math.min(places.size(), SHOWN);
-            if (!places.isEmpty()) {
-                text.append('\n')
-                        .append(kind.message())
-                        .append("\n  ")
-                        .append(kind.hint())
-                        .append('\n');
-                text.append(Columns.of(places.subList(0, shown)));
-            }
+            text.append("\n" + notes.get(0).message() + "\n  " + notes.get(0).hint() + "\n");
+            text.append(Columns.of(places.subList(0, shown)));
             if (shown < places.size()) {
                 text.append("    ")
                         .append(Messages.text("ImportAnsible.more", places.size() - shown))

@@ -1,27 +1,21 @@
 package dev.suil.cli.command;
 
-import dev.suil.Run;
+import dev.suil.OpenWorkspace;
+import dev.suil.SuilException;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
 import dev.suil.cli.render.RunText;
-import dev.suil.internal.draft.HostDraft;
-import dev.suil.internal.draft.ModuleDraft;
-import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.workspace.Names;
-import dev.suil.internal.workspace.NewFiles;
-import dev.suil.resource.Bytes;
-import dev.suil.resource.FactException;
+import dev.suil.ssh.HostImport;
+import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
+import dev.suil.ssh.RunSettings;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /** {@code suil import host}: drafts a module from manual changes on a host. */
 final class ImportHost {
@@ -35,15 +29,11 @@ final class ImportHost {
     private final Invocation invocation;
     private final String node;
     private final String module;
-    private final Path folder;
-    private final @Nullable Recipients recipients;
 
     private ImportHost(Invocation invocation) {
         this.invocation = invocation;
         this.node = invocation.argument(1).orElseThrow();
         this.module = invocation.option(MODULE).orElse(node.replaceFirst("[.].*", ""));
-        this.folder = invocation.workspace().resolve("modules").resolve(module);
-        this.recipients = AgeSettings.recipientsIfAny(invocation).orElse(null);
     }
 
     static int run(Invocation invocation) {
@@ -51,37 +41,27 @@ final class ImportHost {
     }
 
     private int run() {
-        if (!Names.isModule(module)) {
-            throw CommandException.usage(
-                    Messages.text("ModuleNames.invalidName", module), Messages.text("ImportHost.chooseOne", MODULE));
-        } else if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
-            throw new CommandException(
-                    ExitCode.DATA,
-                    Messages.text("ImportHost.moduleExists", module),
-                    Messages.text("ImportHost.moduleExistsHint", MODULE));
-        }
-        List<ModuleDraft> drafts = new ArrayList<>();
+        HostImport host = prepare();
+        List<HostImport.Result> drafts = new ArrayList<>();
+        Function<RunListener, RunResult> work = listener -> {
+            drafts.add(draft(host, listener));
+            return drafts.get(0).run();
+        };
         return HostCommands.print(
                 invocation,
-                Run.node(node),
-                (hosts, listener) -> {
-                    List<Bytes> outputs = new ArrayList<>();
-                    RunResult result = hosts.read(HostDraft.script(), (host, output) -> outputs.add(output), listener);
-                    outputs.forEach(output -> drafts.add(write(output)));
-                    return result;
-                },
-                () -> drafts.isEmpty() ? "" : report(drafts.get(0)),
+                new HostCommands.Job(work, host::stop, host::stopNow),
+                () -> drafts.get(0).files().isEmpty() ? "" : report(drafts.get(0)),
                 "",
                 json -> {
                     json.writeArrayFieldStart("written");
-                    for (ModuleDraft draft : drafts) {
-                        for (String file : draft.files().keySet()) {
-                            json.writeString("modules/" + module + "/" + file);
+                    for (HostImport.Result draft : drafts) {
+                        for (String file : draft.files()) {
+                            json.writeString(file);
                         }
                     }
                     json.writeEndArray();
                     json.writeObjectFieldStart("left_out");
-                    for (ModuleDraft draft : drafts) {
+                    for (HostImport.Result draft : drafts) {
                         for (var kind : draft.leftOut().entrySet()) {
                             json.writeStringField(kind.getKey(), kind.getValue());
                         }
@@ -90,20 +70,34 @@ final class ImportHost {
                 });
     }
 
-    private ModuleDraft write(Bytes output) {
+    private HostImport prepare() {
+        OpenWorkspace workspace = invocation.open();
+        RunSettings settings = HostCommands.settings(invocation);
         try {
-            ModuleDraft draft = HostDraft.of(node, module, output, recipients);
-            NewFiles.writeFolder(folder, draft.files());
-            return draft;
-        } catch (FactException e) {
+            return HostImport.of(workspace, node, module, AgeSettings.secrets(invocation), settings);
+        } catch (SuilException e) {
+            int exitCode = CommandException.rejected(e).orElseThrow(() -> e).exitCode();
             throw new CommandException(
-                    ExitCode.FAILED, node + ": " + e.getMessage(), Messages.text("ImportHost.nothingWritten"));
+                    exitCode,
+                    e.problems().get(0).message(),
+                    exitCode == ExitCode.USAGE
+                            ? Messages.text("ImportHost.chooseOne", MODULE)
+                            : Messages.text("ImportHost.moduleExistsHint", MODULE));
+        }
+    }
+
+    private static HostImport.Result draft(HostImport host, RunListener listener) {
+        try {
+            return host.run(listener);
+        } catch (SuilException e) {
+            CommandException rejected = CommandException.rejected(e).orElseThrow(() -> e);
+            throw new CommandException(ExitCode.FAILED, e.problems().get(0).message(), rejected.hint());
         } catch (IOException e) {
             throw FileArguments.unwritten(e);
         }
     }
 
-    private String report(ModuleDraft draft) {
+    private String report(HostImport.Result draft) {
         List<List<String>> groups = new ArrayList<>();
         draft.groups().forEach((group, count) -> groups.add(List.of("  " + group, RunText.count(count, "resource"))));
         List<List<String>> leftOut = new ArrayList<>();

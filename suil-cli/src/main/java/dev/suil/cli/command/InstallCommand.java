@@ -8,7 +8,7 @@ import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
-import dev.suil.ssh.internal.git.Installation;
+import dev.suil.ssh.GitModules;
 import java.io.IOException;
 import java.util.List;
 
@@ -27,11 +27,10 @@ final class InstallCommand implements Subcommand {
 
     @Override
     public int run(Invocation invocation) {
-        Installation installation = Installation.of(
-                invocation.workspace(),
-                invocation.settings().cache(),
-                invocation.context().env(),
-                invocation.has(PIN));
+        GitModules modules = GitModules.of(invocation.workspace())
+                .withCache(invocation.settings().cache())
+                .withEnvironment(invocation.context().env());
+        GitModules.InstallResult installation = invocation.has(PIN) ? modules.pinAndInstall() : modules.install();
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, json -> write(installation, json)));
         } else {
@@ -40,7 +39,7 @@ final class InstallCommand implements Subcommand {
         return GitProblems.exitCode(installation.problems());
     }
 
-    private static void show(Installation installation, Invocation invocation) {
+    private static void show(GitModules.InstallResult installation, Invocation invocation) {
         if (installation.installed().isEmpty() && installation.problems().isEmpty()) {
             invocation.text().println(Messages.text("InstallCommand.noGitModules"));
         }
@@ -57,10 +56,10 @@ final class InstallCommand implements Subcommand {
         invocation.warn(installation.warnings());
     }
 
-    private static void write(Installation installation, JsonGenerator json) throws IOException {
+    private static void write(GitModules.InstallResult installation, JsonGenerator json) throws IOException {
         json.writeStartObject();
         json.writeArrayFieldStart("modules");
-        for (Installation.Installed module : installation.installed()) {
+        for (GitModules.Installed module : installation.installed()) {
             json.writeStartObject();
             json.writeStringField("name", module.name());
             json.writeStringField("git", module.url());

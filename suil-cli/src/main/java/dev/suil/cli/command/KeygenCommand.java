@@ -1,9 +1,9 @@
 package dev.suil.cli.command;
 
+import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.secret.Age;
 import dev.suil.internal.text.Messages;
 
 /** {@code suil keygen}: creates an age key. */
@@ -18,7 +18,7 @@ final class KeygenCommand implements Subcommand {
 
     @Override
     public int run(Invocation invocation) {
-        Age.NewKey key = Age.newKey();
+        WorkspaceSecrets.Key key = WorkspaceSecrets.keygen();
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, json -> {
                 json.writeStartObject();

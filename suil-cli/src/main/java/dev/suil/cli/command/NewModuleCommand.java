@@ -51,8 +51,8 @@ final class NewModuleCommand implements Subcommand {
         if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
             throw new CommandException(
                     ExitCode.DATA,
-                    Messages.text("ImportHost.moduleExists", name),
-                    Messages.text("ImportHost.nothingWritten"));
+                    Messages.text("Importer.moduleExists", name),
+                    Messages.text("Importer.nothingWritten"));
         }
         Optional<String> copied = invocation.option(COPY);
         Map<String, Bytes> files;

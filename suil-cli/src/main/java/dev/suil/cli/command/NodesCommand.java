@@ -3,12 +3,11 @@ package dev.suil.cli.command;
 import dev.suil.Directory;
 import dev.suil.OpenWorkspace.NodeNames;
 import dev.suil.Run;
+import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
-import dev.suil.internal.json.AnsibleInventory;
-import dev.suil.internal.json.DirectoryJson;
 import dev.suil.internal.text.Messages;
 import java.util.List;
 
@@ -29,12 +28,12 @@ final class NodesCommand implements Subcommand {
     public int run(Invocation invocation) {
         if (invocation.has(ANSIBLE)) {
             Directory directory = invocation.resolve(Run.all());
-            invocation.print(out -> AnsibleInventory.write(directory, out));
+            invocation.print(out -> WorkspaceJson.ansibleInventory(directory, out));
             return ExitCode.OK;
         }
         NodeNames nodes = invocation.open().nodes();
         if (invocation.json()) {
-            invocation.print(out -> DirectoryJson.writeNames(nodes, out));
+            invocation.print(out -> WorkspaceJson.nodes(nodes, out));
         } else {
             invocation.page(Columns.of(nodes.list().stream()
                     .map(node -> List.of(node.name(), node.role()))

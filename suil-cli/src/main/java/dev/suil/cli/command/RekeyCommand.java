@@ -1,17 +1,12 @@
 package dev.suil.cli.command;
 
+import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.RunText;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.secret.Identities;
-import dev.suil.internal.secret.Recipients;
-import dev.suil.internal.secret.files.Rekey;
-import dev.suil.internal.secret.files.SecretFile;
-import dev.suil.internal.secret.files.SecretFiles;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.yaml.SecretSpan;
 import java.io.IOException;
 import java.util.List;
 
@@ -30,88 +25,66 @@ final class RekeyCommand implements Subcommand {
 
     @Override
     public int run(Invocation invocation) {
-        Recipients recipients = AgeSettings.recipients(invocation);
-        SecretFiles found = SecretFiles.read(invocation.workspace());
-        SecretsCommand.reportLeftovers(invocation, found);
         boolean dryRun = invocation.has(DRY_RUN);
-        if (found.files().stream().allMatch(file -> file.encrypted().isEmpty())
-                && found.problems().isEmpty()) {
-            if (invocation.json()) {
-                print(invocation, List.of(), dryRun);
-            } else {
-                invocation.err().println(Messages.text("RekeyCommand.noSecrets"));
-            }
-            return ExitCode.OK;
+        WorkspaceSecrets.Rekeyed result;
+        try {
+            result = AgeSettings.encrypting(invocation).rekey(dryRun);
+        } catch (IOException e) {
+            throw FileArguments.unwritten(e);
         }
-        int own = recipients.count()
-                - Recipients.ofWorkspace(invocation.workspace())
-                        .orElse(recipients)
-                        .count();
-        if (own > 0) {
-            invocation
-                    .err()
-                    .println(Messages.text("RekeyCommand.extraRecipients", RunText.count(own, "key"), Recipients.FILE));
-        }
-        Identities identities = AgeSettings.identities(invocation);
-        Rekey rekey = Rekey.of(found, identities, recipients);
-        if (!dryRun) {
-            try {
-                rekey.write();
-            } catch (IOException e) {
-                throw FileArguments.unwritten(e);
-            }
+        SecretsCommand.reportLeftovers(invocation, result.leftovers());
+        String file = WorkspaceSecrets.RECIPIENTS_FILE;
+        if (result.extraRecipients() > 0) {
+            String keys = RunText.count(result.extraRecipients(), "key");
+            invocation.err().println(Messages.text("RekeyCommand.extraRecipients", keys, file));
         }
         if (invocation.json()) {
-            print(invocation, rekey.files(), dryRun);
+            print(invocation, result.secrets(), dryRun);
+        } else if (result.secrets().isEmpty()) {
+            invocation.err().println(Messages.text("RekeyCommand.noSecrets"));
         } else {
-            report(invocation, rekey.files(), dryRun);
+            report(invocation, result.secrets(), dryRun);
         }
-        if (!rekey.opensWith(identities)) {
+        if (result.lockedOut()) {
             String warning = dryRun
-                    ? Messages.text("RekeyCommand.wouldLockOut", Recipients.FILE)
-                    : Messages.text("RekeyCommand.lockedOut", Recipients.FILE);
+                    ? Messages.text("RekeyCommand.wouldLockOut", file)
+                    : Messages.text("RekeyCommand.lockedOut", file);
             invocation.err().println(warning);
         }
         return ExitCode.OK;
     }
 
-    private static void print(Invocation invocation, List<SecretFile> files, boolean dryRun) {
+    private static void print(Invocation invocation, List<WorkspaceSecrets.Stored> secrets, boolean dryRun) {
         invocation.print(out -> JsonOutput.document(out, json -> {
             json.writeStartObject();
             json.writeBooleanField("dry_run", dryRun);
             json.writeArrayFieldStart("secrets");
-            for (SecretFile file : files) {
-                for (SecretSpan.Encrypted span : file.encrypted()) {
-                    json.writeStartObject();
-                    SecretsCommand.writePlace(span, json);
-                    json.writeEndObject();
-                }
+            for (WorkspaceSecrets.Stored secret : secrets) {
+                json.writeStartObject();
+                SecretsCommand.writePlace(secret, json);
+                json.writeEndObject();
             }
             json.writeEndArray();
             json.writeEndObject();
         }));
     }
 
-    private static void report(Invocation invocation, List<SecretFile> files, boolean dryRun) {
-        int secrets = 0;
-        for (SecretFile file : files) {
-            secrets += file.encrypted().size();
-            if (invocation.verbosity() >= 0) {
-                file.encrypted()
-                        .forEach(span -> invocation
-                                .text()
-                                .println(Messages.text(
-                                        "RekeyCommand.fileResult",
-                                        span.place(),
-                                        span.path(),
-                                        dryRun ? Messages.text("RekeyCommand.wouldBeAfterColon") : ":")));
+    private static void report(Invocation invocation, List<WorkspaceSecrets.Stored> secrets, boolean dryRun) {
+        if (invocation.verbosity() >= 0) {
+            String verb = dryRun ? Messages.text("RekeyCommand.wouldBeAfterColon") : ":";
+            for (WorkspaceSecrets.Stored secret : secrets) {
+                invocation
+                        .text()
+                        .println(Messages.text("RekeyCommand.fileResult", secret.place(), secret.path(), verb));
             }
         }
+        List<String> files =
+                secrets.stream().map(secret -> secret.place().file()).distinct().toList();
         invocation
                 .text()
                 .println(Messages.text(
                         "RekeyCommand.total",
-                        RunText.count(secrets, "secret"),
+                        RunText.count(secrets.size(), "secret"),
                         RunText.count(files.size(), "file"),
                         dryRun ? Messages.text("RekeyCommand.wouldBe") : ""));
     }

@@ -5,13 +5,13 @@ import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.RunsHtml;
-import dev.suil.cli.render.RunsJson;
 import dev.suil.cli.render.RunsText;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
-import dev.suil.ssh.internal.record.RunsDiff;
+import dev.suil.ssh.RunsDiff;
+import dev.suil.ssh.RunsJson;
 import java.util.List;
 
 /** {@code suil runs}: shows recorded runs. */
@@ -88,7 +88,7 @@ final class RunsCommand implements Subcommand {
                 invocation,
                 all.nodes().stream().map(RunsDiff.Node::name).toList(),
                 Messages.text("RunsCommand.eitherRun", from.name(), to.name()));
-        RunsDiff diff = all.of(nodes);
+        RunsDiff diff = all.only(nodes);
         if (invocation.json()) {
             invocation.print(out -> RunsJson.diff(diff, out));
         } else {

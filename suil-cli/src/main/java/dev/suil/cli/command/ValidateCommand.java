@@ -2,14 +2,13 @@ package dev.suil.cli.command;
 
 import dev.suil.OpenWorkspace.Checked;
 import dev.suil.SuilException;
+import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Annotations;
 import dev.suil.cli.render.RunText;
-import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
 import java.io.IOException;
@@ -43,17 +42,7 @@ final class ValidateCommand implements Subcommand {
         report(invocation, checked.problems(), checked.warnings());
         boolean well = checked.problems().isEmpty();
         if (invocation.json()) {
-            invocation.print(out -> JsonOutput.document(out, json -> {
-                json.writeStartObject();
-                ProblemsJson.write("problems", checked.problems(), json);
-                ProblemsJson.write("warnings", checked.warnings(), json);
-                json.writeArrayFieldStart("unchecked");
-                for (String sentence : checked.unchecked()) {
-                    json.writeString(sentence);
-                }
-                json.writeEndArray();
-                json.writeEndObject();
-            }));
+            invocation.print(out -> WorkspaceJson.checked(checked, out));
             return well ? ExitCode.OK : ExitCode.DATA;
         }
         invocation.warn(checked.warnings());

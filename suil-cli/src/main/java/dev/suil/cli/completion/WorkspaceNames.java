@@ -7,11 +7,11 @@ import dev.suil.OpenWorkspace.ModuleName;
 import dev.suil.OpenWorkspace.NodeName;
 import dev.suil.Run;
 import dev.suil.SuilException;
+import dev.suil.WorkspaceSchema;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.internal.schema.EditorSchemas;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
 import java.nio.file.Path;
@@ -78,7 +78,7 @@ public final class WorkspaceNames implements Known {
 
     @Override
     public List<String> schemas() {
-        return EditorSchemas.NAMES;
+        return WorkspaceSchema.names();
     }
 
     @Override

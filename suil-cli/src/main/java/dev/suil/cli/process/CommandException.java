@@ -1,5 +1,8 @@
 package dev.suil.cli.process;
 
+import dev.suil.SuilException;
+import dev.suil.problem.ProblemCode;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Ends a command with a message for the user and an exit code. */
@@ -23,6 +26,19 @@ public final class CommandException extends RuntimeException {
     /** A usage error. */
     public static CommandException usage(String message, @Nullable String hint) {
         return new CommandException(ExitCode.USAGE, message, hint);
+    }
+
+    /** The error for a call that the library rejected; empty if {@code e} is about the data. */
+    public static Optional<CommandException> rejected(SuilException e) {
+        return e.problems().stream()
+                .filter(problem -> e.problems().size() == 1 && problem.place() == null && problem.node() == null)
+                .filter(problem ->
+                        problem.code() == ProblemCode.COMMAND_USAGE || problem.code() == ProblemCode.COMMAND_FAILED)
+                .map(problem -> new CommandException(
+                        problem.code() == ProblemCode.COMMAND_USAGE ? ExitCode.USAGE : ExitCode.DATA,
+                        problem.message(),
+                        problem.hint()))
+                .findFirst();
     }
 
     public int exitCode() {

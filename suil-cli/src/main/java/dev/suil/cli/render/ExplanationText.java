@@ -8,6 +8,7 @@ import dev.suil.explain.Lookup;
 import dev.suil.explain.Part;
 import dev.suil.internal.problem.Harmless;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.yaml.WrittenText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;

@@ -12,6 +12,7 @@ import dev.suil.explain.LookupAnswer.Reason;
 import dev.suil.explain.LookupAnswer.Skip;
 import dev.suil.internal.problem.Harmless;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.yaml.WrittenText;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.RunRecord;
-import dev.suil.ssh.internal.record.RunsDiff;
+import dev.suil.ssh.RunsDiff;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

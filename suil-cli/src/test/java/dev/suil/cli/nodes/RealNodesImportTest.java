@@ -2,9 +2,13 @@ package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.Suil;
+import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.documents.FollowedPage;
 import dev.suil.internal.secret.Age;
+import dev.suil.ssh.HostImport;
+import dev.suil.ssh.RunSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,6 +85,15 @@ final class RealNodesImportTest {
 
     @Test
     void withoutRecipientsSecretsAreLeftOut() throws Exception {
+        HostImport dryRun = HostImport.of(
+                Suil.open(suil.folder()),
+                OLD,
+                "shop",
+                WorkspaceSecrets.of(suil.folder()),
+                RunSettings.defaults().withDryRun(true));
+        assertThat(dryRun.run(event -> {}).files()).contains("modules/shop/module.yaml");
+        assertThat(suil.folder().resolve("modules")).doesNotExist();
+
         String imported = FollowedPage.of(Path.of("../docs/migration.md"))
                 .section("From a host configured by hand")
                 .follow(suil, true);

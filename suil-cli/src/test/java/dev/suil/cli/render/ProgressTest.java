@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.suil.Run;
 import dev.suil.data.Origin;
 import dev.suil.resource.ResourceId;
+import dev.suil.ssh.ProgressJson;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.ShownChange;

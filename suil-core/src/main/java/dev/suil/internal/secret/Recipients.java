@@ -85,6 +85,11 @@ public final class Recipients {
         return words.isEmpty() ? Optional.empty() : Optional.of(parse(String.join(" ", words)));
     }
 
+    /** Like {@link #parse}, but empty for an empty list. */
+    public static Optional<Recipients> ofKeys(List<String> keys) {
+        return keys.isEmpty() ? Optional.empty() : Optional.of(parse(String.join("\n", keys)));
+    }
+
     private static RecipientStanzaWriter writer(String word, String subject) {
         try {
             return X25519RecipientStanzaWriterFactory.newRecipientStanzaWriter(word);
@@ -96,6 +101,10 @@ public final class Recipients {
     /** Returns these recipients combined with {@code others}. */
     public Recipients and(Recipients others) {
         return parse(this + " " + others);
+    }
+
+    public List<String> keys() {
+        return texts;
     }
 
     public int count() {

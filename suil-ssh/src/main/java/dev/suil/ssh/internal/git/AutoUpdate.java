@@ -7,6 +7,8 @@ import dev.suil.internal.workspace.ModulesFile;
 import dev.suil.internal.workspace.ModulesFileEdit;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.ssh.GitModules.Moved;
+import dev.suil.ssh.GitModules.UpdateResult;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,25 +20,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The result of updating Git modules to their newest versions.
- *
- * @param moved the modules that have a new version in {@code modules.yaml}
- * @param problems the errors that prevented the update
- */
-public record AutoUpdate(List<Moved> moved, List<Problem> problems) {
+/** Updates Git modules to their newest versions. */
+public final class AutoUpdate {
 
-    public AutoUpdate {
-        moved = List.copyOf(moved);
-        problems = List.copyOf(problems);
-    }
-
-    /**
-     * An updated module.
-     *
-     * @param commit the commit of the new version
-     */
-    public record Moved(String name, String from, String to, String commit) {}
+    private AutoUpdate() {}
 
     /**
      * Updates each tagged module to the tag with the highest semantic version, and updates its pinned commit.
@@ -46,7 +33,7 @@ public record AutoUpdate(List<Moved> moved, List<Problem> problems) {
      * @param environment the environment variables for git
      * @throws SuilException if {@code modules.yaml} is invalid or cannot be edited
      */
-    public static AutoUpdate of(Path workspace, Map<String, String> environment) {
+    public static UpdateResult of(Path workspace, Map<String, String> environment) {
         ModulesFile file = ModulesFile.read(workspace);
         if (!file.problems().isEmpty()) {
             throw new SuilException(file.problems());
@@ -74,10 +61,10 @@ public record AutoUpdate(List<Moved> moved, List<Problem> problems) {
             });
         });
         if (!problems.isEmpty()) {
-            return new AutoUpdate(List.of(), problems);
+            return new UpdateResult(List.of(), problems);
         }
         ModulesFileEdit.move(workspace, moves);
-        return new AutoUpdate(moved, List.of());
+        return new UpdateResult(moved, List.of());
     }
 
     private static @Nullable Remote ask(

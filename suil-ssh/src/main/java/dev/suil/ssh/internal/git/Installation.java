@@ -10,6 +10,8 @@ import dev.suil.internal.workspace.ModulesFile;
 import dev.suil.internal.workspace.ModulesFileEdit;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.ssh.GitModules.InstallResult;
+import dev.suil.ssh.GitModules.Installed;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,28 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The result of installing the Git modules listed in {@code modules.yaml}.
- *
- * @param installed the modules that are installed now
- * @param problems the errors for the other modules, including repositories that cannot be reached
- * @param warnings the modules without a pinned commit, whose tag could be moved to different code
- */
-public record Installation(List<Installed> installed, List<Problem> problems, List<Problem> warnings) {
+/** Installs the Git modules listed in {@code modules.yaml}. */
+public final class Installation {
 
-    public Installation {
-        installed = List.copyOf(installed);
-        warnings = List.copyOf(warnings);
-        problems = List.copyOf(problems);
-    }
-
-    /**
-     * An installed module.
-     *
-     * @param commit the commit of its version
-     * @param fresh whether it was cloned just now
-     */
-    public record Installed(String name, String url, String version, String commit, boolean fresh) {}
+    private Installation() {}
 
     /**
      * Clones the modules that are not in the cache. Cached modules need neither repository access nor git.
@@ -51,7 +35,7 @@ public record Installation(List<Installed> installed, List<Problem> problems, Li
      * @param pin whether to first write each unpinned module's commit to {@code modules.yaml}
      * @throws SuilException if {@code modules.yaml} is invalid or cannot be edited
      */
-    public static Installation of(Path workspace, Path cache, Map<String, String> environment, boolean pin) {
+    public static InstallResult of(Path workspace, Path cache, Map<String, String> environment, boolean pin) {
         GitProgram git = new GitProgram(environment);
         if (pin) {
             ModulesFileEdit.move(workspace, pins(read(workspace), workspace, cache, git));
@@ -101,14 +85,14 @@ public record Installation(List<Installed> installed, List<Problem> problems, Li
             this(homes, git, new HashMap<>(), new Problems());
         }
 
-        Installation all() {
+        InstallResult all() {
             List<Installed> installed = new ArrayList<>();
             homes.modules().all().forEach((name, source) -> {
                 if (source instanceof ModuleSource.Git repository) {
                     one(name, repository).ifPresent(installed::add);
                 }
             });
-            return new Installation(installed, problems.list(), homes.warnings());
+            return new InstallResult(installed, problems.list(), homes.warnings());
         }
 
         private Optional<Installed> one(String name, ModuleSource.Git source) {

@@ -1,0 +1,153 @@
+package dev.suil.internal.importing;
+
+import dev.suil.ImportedInventory;
+import dev.suil.SuilException;
+import dev.suil.internal.importing.ansible.AnsibleImport;
+import dev.suil.internal.importing.ansible.Vault;
+import dev.suil.internal.importing.draft.HostDraft;
+import dev.suil.internal.importing.draft.ModuleDraft;
+import dev.suil.internal.problem.Problems;
+import dev.suil.internal.problem.Rejections;
+import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.workspace.CacheFolder;
+import dev.suil.internal.workspace.CommonFile;
+import dev.suil.internal.workspace.LayerPattern;
+import dev.suil.internal.workspace.ModuleHomes;
+import dev.suil.internal.workspace.Names;
+import dev.suil.internal.workspace.NewFiles;
+import dev.suil.internal.workspace.NewWorkspace;
+import dev.suil.internal.workspace.WorkspaceFiles;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.FactException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Runs an import and writes its files: all of them or none. Never replaces a file. */
+public final class Importer {
+
+    private final Path workspace;
+    private final Optional<Recipients> recipients;
+
+    /** @param recipients the keys to encrypt secrets to; if empty, secrets are left out */
+    public Importer(Path workspace, Optional<Recipients> recipients) {
+        this.workspace = workspace;
+        this.recipients = recipients;
+    }
+
+    /** The script whose output {@link #host} needs. It changes nothing. */
+    public static String hostScript() {
+        return HostDraft.script();
+    }
+
+    /** A module that describes a host. The files are relative to the workspace. */
+    public record Drafted(List<String> files, Map<String, Integer> groups, Map<String, String> leftOut) {}
+
+    /** Returns the folder for a new module. Throws an error if the name is invalid or taken. */
+    public Path requireNewModule(String module) {
+        if (!Names.isModule(module)) {
+            throw Rejections.usage(Messages.text("ModuleNames.invalidName", module), Messages.text("Labels.nameHint"));
+        }
+        Path folder = workspace.resolve("modules").resolve(module);
+        if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+            throw Rejections.failed(
+                    Messages.text("Importer.moduleExists", module), Messages.text("Importer.moduleExistsHint"));
+        }
+        return folder;
+    }
+
+    /** Drafts a module from what {@link #hostScript} printed on {@code node}. */
+    public Drafted host(String node, String module, Bytes output, boolean dryRun) throws IOException {
+        Path folder = requireNewModule(module);
+        try {
+            ModuleDraft draft = HostDraft.of(node, module, output, recipients.orElse(null));
+            Map<String, Bytes> files = draft.files();
+            if (!dryRun) {
+                NewFiles.writeFolder(folder, files);
+            }
+            return new Drafted(
+                    files.keySet().stream()
+                            .map(file -> "modules/" + module + "/" + file)
+                            .toList(),
+                    draft.groups(),
+                    draft.leftOut());
+        } catch (FactException e) {
+            throw Rejections.failed(node + ": " + e.getMessage(), Messages.text("Importer.nothingWritten"));
+        }
+    }
+
+    /** Imports an Ansible inventory. Creates the workspace if there is none. */
+    public ImportedInventory ansible(
+            Path inventory, Optional<Path> playbooks, Map<String, List<String>> labels, List<String> vaultPasswords)
+            throws IOException {
+        boolean fresh = !Files.isRegularFile(workspace.resolve(CommonFile.FILE));
+        if (fresh) {
+            NewWorkspace.refuseWorkspace(workspace);
+        }
+        Path name = inventory.startsWith(workspace) && !inventory.equals(workspace)
+                ? workspace.relativize(inventory)
+                : inventory;
+        if (!Files.exists(inventory)) {
+            throw Rejections.usage(Messages.text("Importer.noSuchPath", name), null);
+        }
+        AnsibleImport.Result result = AnsibleImport.read(new AnsibleImport.Source(
+                workspace, fresh, inventory, playbooks, labels, new Vault(vaultPasswords, recipients)));
+        if (result.roles().isEmpty()) {
+            throw Rejections.failed(Messages.text("Importer.noHosts", name), Messages.text("Importer.inventoryHint"));
+        }
+        List<ImportedInventory.Note> notes = result.notes().stream()
+                .map(note -> new ImportedInventory.Note(
+                        note.kind().message(), note.kind().hint(), note.place(), note.path(), note.file()))
+                .toList();
+        return new ImportedInventory(write(result, fresh), result.roles(), result.labels(), notes);
+    }
+
+    /** Writes the new files. Returns their paths. */
+    private List<String> write(AnsibleImport.Result result, boolean fresh) throws IOException {
+        Map<String, String> files = new TreeMap<>(result.files());
+        if (fresh) {
+            files.put(CommonFile.FILE, NewWorkspace.common(result.connection(), result.patterns()));
+        } else {
+            requirePatterns(result.patterns());
+            // Keep an existing module with this name instead of creating an empty one.
+            files.keySet().removeIf(file -> file.startsWith("modules/") && Files.exists(workspace.resolve(file)));
+        }
+        List<String> existing = NewFiles.existing(workspace, files.keySet());
+        if (!existing.isEmpty()) {
+            throw Rejections.failed(
+                    Messages.text("Importer.filesExist", String.join(", ", existing)),
+                    Messages.text("Importer.filesExistHint"));
+        }
+        NewFiles.write(workspace, files);
+        if (fresh) {
+            NewWorkspace.complete(workspace);
+        }
+        return Stream.concat(files.keySet().stream(), fresh ? Stream.of(NewWorkspace.IGNORE) : Stream.empty())
+                .toList();
+    }
+
+    /** Checks that the workspace's hierarchy lists the new layers in the right order. The import does not change it. */
+    private void requirePatterns(List<String> patterns) {
+        Problems problems = new Problems();
+        ModuleHomes modules = ModuleHomes.read(workspace, CacheFolder.standard(System.getenv()));
+        CommonFile common = CommonFile.read(new WorkspaceFiles(modules, List.of()), problems);
+        SuilException.throwIfAny(problems.list());
+        int at = 0;
+        for (LayerPattern pattern : Objects.requireNonNull(common).hierarchy().patterns()) {
+            at += at < patterns.size() && pattern.text().equals(patterns.get(at)) ? 1 : 0;
+        }
+        if (at < patterns.size()) {
+            throw Rejections.failed(
+                    Messages.text("Importer.missingLayers", CommonFile.FILE),
+                    Messages.text("Importer.missingLayersHint", String.join(", ", patterns)));
+        }
+    }
+}

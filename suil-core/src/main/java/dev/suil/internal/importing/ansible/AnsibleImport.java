@@ -1,0 +1,346 @@
+package dev.suil.internal.importing.ansible;
+
+import dev.suil.SuilException;
+import dev.suil.data.KeyPath;
+import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
+import dev.suil.data.Value;
+import dev.suil.internal.importing.ansible.Inventory.Group;
+import dev.suil.internal.importing.ansible.Inventory.Host;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.workspace.CommonFile;
+import dev.suil.internal.workspace.DeploymentKey;
+import dev.suil.internal.workspace.Names;
+import dev.suil.internal.yaml.YamlScalars;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns an Ansible inventory into layers. Its variables become the data of one module, {@code vars}, with the same
+ * names. Variable prefixes do not reliably identify modules, and assigning an unneeded module to a node would change
+ * its host.
+ */
+public final class AnsibleImport {
+
+    private static final String MODULE = VariableData.MODULE;
+    private static final String DEPLOYMENT = VariableData.DEPLOYMENT;
+
+    /**
+     * What to import.
+     *
+     * @param workspace the folder that reported paths are relative to
+     * @param fresh whether the workspace is new, so that {@code data/common.yaml} is written too
+     * @param inventory a file, or a folder of inventory files
+     * @param playbooks the playbook folder; empty to search for it
+     * @param labels the group names that the user chose for each label or for {@code role}
+     * @param vault decrypts the values that Ansible Vault encrypted
+     */
+    public record Source(
+            Path workspace,
+            boolean fresh,
+            Path inventory,
+            Optional<Path> playbooks,
+            Map<String, List<String>> labels,
+            Vault vault) {}
+
+    /**
+     * The imported data.
+     *
+     * @param files the file contents by path, except {@code data/common.yaml}
+     * @param connection the {@code deployment} for {@code data/common.yaml}; empty for none
+     * @param patterns the layers that the hierarchy needs, lowest first
+     * @param roles the number of nodes by role
+     * @param labels the values by label
+     */
+    public record Result(
+            Map<String, String> files,
+            String connection,
+            List<String> patterns,
+            Map<String, Integer> roles,
+            Map<String, List<String>> labels,
+            List<Note> notes) {}
+
+    private final Source source;
+    private final SourceFiles files;
+    private final Inventory inventory;
+    private final VariableFiles variables;
+    private final RolesAndLabels groups;
+    private final VariableData data;
+
+    private final LayerDraft all;
+    private final Map<Group, LayerDraft> byGroup = new LinkedHashMap<>();
+    private final Map<String, LayerDraft> byRole = new TreeMap<>();
+    private final Map<Host, LayerDraft> byHost = new LinkedHashMap<>();
+
+    private AnsibleImport(Source source) {
+        this.source = source;
+        Path folder = Files.isDirectory(source.inventory())
+                ? source.inventory()
+                : Optional.ofNullable(source.inventory().getParent()).orElse(source.inventory());
+        Playbooks playbooks = source.playbooks().map(Playbooks::in).orElseGet(() -> Playbooks.near(folder));
+        Set<Path> folders = new LinkedHashSet<>(List.of(folder));
+        source.playbooks().or(playbooks::folder).ifPresent(folders::add);
+        this.files = new SourceFiles(source.workspace(), source.vault());
+        this.inventory = InventoryReader.read(source.inventory(), files);
+        this.variables = new VariableFiles(List.copyOf(folders), files);
+        this.groups = new RolesAndLabels(inventory, playbooks.groups(), source.labels());
+        this.data = new VariableData(source.vault());
+        String file = "data/modules/" + MODULE + ".yaml";
+        this.all = new LayerDraft(file, source.fresh() ? CommonFile.FILE : file);
+    }
+
+    /**
+     * Reads the inventory. Writes nothing.
+     *
+     * @throws SuilException if one of its files is invalid
+     */
+    public static Result read(Source source) {
+        AnsibleImport ansible = new AnsibleImport(source);
+        Result result = ansible.result();
+        SuilException.throwIfAny(ansible.files.problems().list());
+        return result;
+    }
+
+    private Result result() {
+        all.values().putAll(data.of(own(inventory.all()), all, null));
+        for (String kind : groups.kinds()) {
+            for (Group group : groups.groups(kind)) {
+                LayerDraft layer = kind.equals(RolesAndLabels.ROLE)
+                        ? role(name(group))
+                        : new LayerDraft("data/groups/" + name(group) + ".yaml");
+                layer.values().putAll(data.of(own(group), layer, null));
+                byGroup.put(group, layer);
+            }
+        }
+        Set<String> names = new LinkedHashSet<>();
+        for (Host host : inventory.hosts()) {
+            String name = name(host.name(), host.place(), Names::isNode, "-");
+            while (!names.add(name)) {
+                name += "-2";
+            }
+            byHost.put(host, node(host, name));
+        }
+        shareValues();
+        byHost.forEach((host, layer) -> {
+            Map<KeyPath, Value> below = new HashMap<>();
+            layers(host).forEach(lower -> lower.tag(below));
+            layer.tag(below);
+        });
+        noteUnused();
+        return written();
+    }
+
+    /** Returns a group's variables from all sources. Later sources win. */
+    private Map<String, Value> own(Group group) {
+        Map<String, Value> own = new LinkedHashMap<>(group.variables());
+        variables.of(VariableFiles.GROUPS, group.name()).forEach(own::putAll);
+        return own;
+    }
+
+    private LayerDraft role(String name) {
+        return byRole.computeIfAbsent(name, key -> new LayerDraft("data/roles/" + key + ".yaml"));
+    }
+
+    /** Returns the layers below the host's own layer, lowest first. */
+    private List<LayerDraft> layers(Host host) {
+        Stream<LayerDraft> ofGroups = groups.kinds().stream()
+                .flatMap(kind -> kind.equals(RolesAndLabels.ROLE)
+                        ? Stream.of(role(name(groups.role(host))))
+                        : groups.group(kind, host).stream().map(group -> Objects.requireNonNull(byGroup.get(group))));
+        return Stream.concat(Stream.of(all), ofGroups).toList();
+    }
+
+    /** Builds a host's node file: its role, its labels, and the values that differ from those of its groups. */
+    private LayerDraft node(Host host, String name) {
+        LayerDraft layer = new LayerDraft("data/nodes/" + name + ".yaml");
+        Map<KeyPath, Optional<Value>> inherited = new HashMap<>();
+        layers(host).forEach(lower -> inherited.putAll(lower.values()));
+        Map<KeyPath, Optional<Value>> wanted = data.of(effective(host), layer, host);
+        if (!name.equals(host.name())) {
+            wanted.putIfAbsent(
+                    KeyPath.of(DEPLOYMENT, DeploymentKey.SSH_HOST.key()),
+                    Optional.of(Scalar.text(host.name(), host.place())));
+        }
+        wanted.forEach((path, value) -> {
+            if (!value.equals(inherited.get(path))) {
+                layer.values().put(path, value);
+            }
+        });
+        inherited.forEach((path, value) -> {
+            if (value.isPresent() && !wanted.containsKey(path)) {
+                layer.values().put(path, Optional.empty());
+            }
+        });
+        Group role = groups.role(host);
+        layer.head().add("role: " + name(role));
+        layer.head().addAll(labels(kind -> groups.group(kind, host).filter(group -> !role.isWithin(group))));
+        return layer;
+    }
+
+    /** The variables of a host, in the order of precedence that Ansible documents. */
+    private Map<String, Value> effective(Host host) {
+        List<Group> ordered = Inventory.groupsOf(host);
+        Map<String, Value> effective = new LinkedHashMap<>(inventory.all().variables());
+        ordered.forEach(group -> effective.putAll(group.variables()));
+        variables.of(VariableFiles.GROUPS, Inventory.ALL).forEach(effective::putAll);
+        List<List<Map<String, Value>>> ofGroups = ordered.stream()
+                .map(group -> variables.of(VariableFiles.GROUPS, group.name()))
+                .toList();
+        List<Map<String, Value>> ofHost = variables.of(VariableFiles.HOSTS, host.name());
+        for (int i = 0; i < ofHost.size(); i++) {
+            for (List<Map<String, Value>> ofGroup : ofGroups) {
+                effective.putAll(ofGroup.get(i));
+            }
+        }
+        effective.putAll(host.variables());
+        ofHost.forEach(effective::putAll);
+        return effective;
+    }
+
+    /** Returns the line that sets the labels, or an empty list if there are none. */
+    private List<String> labels(Function<String, Optional<Group>> ofKind) {
+        String labels = groups.kinds().stream()
+                .filter(kind -> !kind.equals(RolesAndLabels.ROLE))
+                .sorted()
+                .flatMap(kind -> ofKind.apply(kind).stream().map(group -> kind + ": " + YamlScalars.text(name(group))))
+                .collect(Collectors.joining(", "));
+        return labels.isEmpty() ? List.of() : List.of("labels: {" + labels + "}");
+    }
+
+    /** Moves values from nodes to their role if all of the role's nodes get them from the same Ansible definition. */
+    private void shareValues() {
+        Map<String, List<Host>> hosts = byHost.keySet().stream()
+                .collect(Collectors.groupingBy(host -> name(groups.role(host)), TreeMap::new, Collectors.toList()));
+        hosts.forEach((role, members) -> {
+            LayerDraft first = draft(members.get(0));
+            for (KeyPath path : List.copyOf(first.values().keySet())) {
+                Optional<Value> value = Objects.requireNonNull(first.values().get(path));
+                if (members.size() > 1
+                        && value.isPresent()
+                        && members.stream()
+                                .allMatch(host -> hasSame(
+                                        value.get(), draft(host).values().get(path)))
+                        && members.stream().noneMatch(host -> isAbove(role(role), path, host))) {
+                    role(role).values().put(path, value);
+                    members.forEach(host -> draft(host).values().remove(path));
+                }
+            }
+        });
+    }
+
+    private LayerDraft draft(Host host) {
+        return Objects.requireNonNull(byHost.get(host));
+    }
+
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    private static boolean hasSame(Value value, @Nullable Optional<Value> other) {
+        return other != null
+                && other.isPresent()
+                && other.get().equals(value)
+                && other.get().origin().equals(value.origin());
+    }
+
+    /** Whether a layer of {@code host} above {@code role} has a value at {@code path}. */
+    private boolean isAbove(LayerDraft role, KeyPath path, Host host) {
+        List<LayerDraft> layers = layers(host);
+        return layers.subList(layers.indexOf(role) + 1, layers.size()).stream()
+                .anyMatch(layer -> layer.values().containsKey(path));
+    }
+
+    private String name(Group group) {
+        return name(group.name(), group.place(), Names::isName, "_");
+    }
+
+    private String name(String name, Origin place, Predicate<String> valid, String instead) {
+        if (valid.test(name)) {
+            return name;
+        }
+        String other = name.replaceAll("[^A-Za-z0-9.-]", instead).replaceAll("^[.-]+", "");
+        data.note(Note.Kind.NAME, place, KeyPath.of(name), "");
+        return other.isEmpty() ? "unnamed" : other;
+    }
+
+    private void noteUnused() {
+        for (Group group : inventory.groups()) {
+            if (!groups.groups().contains(group) && !own(group).isEmpty()) {
+                data.note(Note.Kind.UNUSED, group.place(), KeyPath.of(group.name()), "");
+            }
+        }
+        variables.unused().forEach(place -> data.note(Note.Kind.UNUSED, place, KeyPath.ROOT, ""));
+        files.locked().forEach(place -> data.note(Note.Kind.VAULT, place, KeyPath.ROOT, ""));
+    }
+
+    private Result written() {
+        Map<String, String> texts = new TreeMap<>();
+        List<LayerDraft> layers = Stream.of(Stream.of(all), byGroup.values().stream(), byHost.values().stream())
+                .flatMap(drafts -> drafts)
+                .toList();
+        boolean module = layers.stream().anyMatch(layer -> layer.has(MODULE)) || !source.fresh() && all.has(DEPLOYMENT);
+        if (module) {
+            texts.put(
+                    "modules/" + MODULE + "/module.yaml",
+                    "description: " + Messages.text("AnsibleImport.moduleDescription") + "\n");
+        }
+        byHost.keySet().stream().map(groups::role).distinct().forEach(role -> {
+            LayerDraft layer = role(name(role));
+            layer.head().add(module ? "modules: [" + MODULE + "]" : "modules: []");
+            layer.head()
+                    .addAll(labels(kind ->
+                            groups.groups(kind).stream().filter(role::isWithin).findFirst()));
+            texts.put(layer.file(), layer.text());
+        });
+        texts.put(all.file(), source.fresh() ? all.text(MODULE) : all.text());
+        layers.stream().skip(1).forEach(layer -> texts.put(layer.file(), layer.text()));
+        texts.values().removeIf(String::isEmpty);
+        return new Result(
+                texts, source.fresh() ? all.text(DEPLOYMENT) : "", patterns(texts), roles(), labels(), data.notes());
+    }
+
+    private List<String> patterns(Map<String, String> texts) {
+        List<String> patterns = new ArrayList<>();
+        if (texts.containsKey(all.file())) {
+            patterns.add("modules/{module}.yaml");
+        }
+        for (String kind : groups.kinds()) {
+            if (kind.equals(RolesAndLabels.ROLE)) {
+                patterns.add("roles/{role}.yaml");
+            } else if (groups.groups(kind).stream()
+                    .anyMatch(group -> texts.containsKey("data/groups/" + name(group) + ".yaml"))) {
+                patterns.add("groups/{label." + kind + "}.yaml");
+            }
+        }
+        patterns.add("nodes/{node}.yaml");
+        return patterns;
+    }
+
+    private Map<String, Integer> roles() {
+        Map<String, Integer> roles = new TreeMap<>();
+        byHost.keySet().forEach(host -> roles.merge(name(groups.role(host)), 1, Integer::sum));
+        return roles;
+    }
+
+    private Map<String, List<String>> labels() {
+        Map<String, List<String>> labels = new TreeMap<>();
+        groups.kinds().stream()
+                .filter(kind -> !kind.equals(RolesAndLabels.ROLE))
+                .forEach(kind -> labels.put(
+                        kind,
+                        groups.groups(kind).stream().map(this::name).sorted().toList()));
+        return labels;
+    }
+}

@@ -1,0 +1,45 @@
+package dev.suil.internal.importing.ansible;
+
+import dev.suil.data.KeyPath;
+import dev.suil.data.Origin;
+import dev.suil.internal.text.Messages;
+
+/**
+ * A part of the inventory that the import omitted or changed.
+ *
+ * @param place its location in the Ansible files
+ * @param path where it is in the data, or would be; the root for none
+ * @param file the workspace file that contains it, or should contain it; empty for none
+ */
+public record Note(Kind kind, Origin place, KeyPath path, String file) {
+
+    /** The kind of difference. */
+    public enum Kind {
+        VAULT(Messages.text("Note.vault"), Messages.text("Note.vaultHint")),
+        PASSWORD(Messages.text("Note.passwords"), Messages.text("Note.passwordsHint")),
+        CONNECTION(Messages.text("Note.unknownSettings"), Messages.text("Note.unknownSettingsHint")),
+        CONNECTION_EXPRESSION(Messages.text("Note.dynamicSettings"), Messages.text("Note.dynamicSettingsHint")),
+        EXPRESSION(Messages.text("Note.expressions"), Messages.text("Note.expressionsHint")),
+        NUMBER(Messages.text("Note.numbers"), Messages.text("Note.numbersHint")),
+        NAME(Messages.text("Note.renamed"), Messages.text("Note.renamedHint")),
+        UNUSED(Messages.text("Note.unused"), Messages.text("Note.unusedHint"));
+
+        private final String message;
+        private final String hint;
+
+        Kind(String message, String hint) {
+            this.message = message;
+            this.hint = hint;
+        }
+
+        /** Describes the difference. */
+        public String message() {
+            return message;
+        }
+
+        /** Suggests what the user should do. */
+        public String hint() {
+            return hint;
+        }
+    }
+}

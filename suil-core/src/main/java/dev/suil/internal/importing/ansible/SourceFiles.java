@@ -1,0 +1,139 @@
+package dev.suil.internal.importing.ansible;
+
+import dev.suil.data.Entries;
+import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
+import dev.suil.data.Sequence;
+import dev.suil.data.Value;
+import dev.suil.internal.problem.Problems;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.yaml.ReadFile;
+import dev.suil.internal.yaml.YamlReader;
+import dev.suil.problem.Problem;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads Ansible files. Records their problems and which files could not be decrypted. */
+final class SourceFiles {
+
+    private final Path workspace;
+    private final Vault vault;
+    private final Problems problems = new Problems();
+    private final List<Origin> locked = new ArrayList<>();
+
+    /** @param workspace the folder that reported paths are relative to */
+    SourceFiles(Path workspace, Vault vault) {
+        this.workspace = workspace;
+        this.vault = vault;
+    }
+
+    Problems problems() {
+        return problems;
+    }
+
+    /** The encrypted files that no password decrypts. */
+    List<Origin> locked() {
+        return locked;
+    }
+
+    /** The file's path as shown in source locations. */
+    String shown(Path file) {
+        return workspace.relativize(file).toString().replace('\\', '/');
+    }
+
+    /** Reads a file. Reports a problem and returns empty if it cannot be read. */
+    Optional<String> text(Path file) {
+        try {
+            return Optional.of(Files.readString(file));
+        } catch (IOException e) {
+            problems.add(
+                    IniSource.bad(Origin.file(shown(file)), Messages.text("ModulesFile.unreadable", e.getMessage()))
+                            .withHint(Messages.text("Recipients.unreadableHint")));
+            return Optional.empty();
+        }
+    }
+
+    /** Lists a folder, sorted by name, without hidden files and backups. Returns an empty list if it cannot be read. */
+    List<Path> list(Path folder) {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.filter(entry ->
+                            !name(entry).startsWith(".") && !name(entry).endsWith("~"))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            problems.add(IniSource.bad(
+                    Origin.file(shown(folder)), Messages.text("SourceFiles.unreadableFolder", e.getMessage())));
+            return List.of();
+        }
+    }
+
+    /** The last part of a path. */
+    static String name(Path path) {
+        return String.valueOf(path.getFileName());
+    }
+
+    /** The mapping in a YAML file; empty if the file is empty, encrypted or invalid. */
+    Mapping mapping(Path file) {
+        String shown = shown(file);
+        String text = text(file).orElse("");
+        boolean encrypted = Vault.isEncrypted(text);
+        Mapping nothing = new Mapping(Entries.empty(), Origin.file(shown));
+        if (encrypted) {
+            Optional<byte[]> plain = vault.decrypt(text);
+            if (plain.isEmpty()) {
+                locked.add(Origin.file(shown));
+                return nothing;
+            }
+            text = new String(plain.get(), StandardCharsets.UTF_8);
+        }
+        ReadFile read = YamlReader.readAnsible(text.getBytes(StandardCharsets.UTF_8), shown);
+        if (read.problems().isEmpty() && read.root() instanceof Mapping mapping) {
+            return (Mapping) secrets(mapping, encrypted);
+        } else if (encrypted && !read.problems().isEmpty()) {
+            // The original problems are not reported, because they may quote the decrypted file.
+            problems.add(IniSource.bad(Origin.file(shown), Messages.text("SourceFiles.invalidDecryptedYaml")));
+        } else if (read.problems().isEmpty() && !(read.root() instanceof Scalar empty && empty.isNull())) {
+            problems.add(IniSource.bad(Origin.file(shown), Messages.text("SourceFiles.expectedMapping")));
+        }
+        problems.addAll(encrypted ? List.<Problem>of() : read.problems());
+        return nothing;
+    }
+
+    /**
+     * Re-encrypts Ansible Vault values for suil, if one of the passwords decrypts them.
+     *
+     * @param all whether the whole file was encrypted
+     */
+    private Value secrets(Value value, boolean all) {
+        if (value instanceof Mapping mapping) {
+            Entries.Builder<Value> entries =
+                    new Entries.Builder<>(mapping.entries().size());
+            for (int i = 0; i < mapping.entries().size(); i++) {
+                entries.add(
+                        mapping.entries().key(i),
+                        mapping.entries().keyOrigin(i),
+                        secrets(mapping.entries().value(i), all));
+            }
+            return new Mapping(entries.build(), mapping.origin());
+        } else if (value instanceof Sequence list) {
+            return new Sequence(
+                    list.items().stream().map(item -> secrets(item, all)).toList(), list.origin());
+        } else if (value instanceof Scalar scalar && !scalar.isNull()) {
+            Optional<byte[]> plain = Vault.isEncrypted(scalar.text())
+                    ? vault.decrypt(scalar.text())
+                    : Optional.of(scalar.text().getBytes(StandardCharsets.UTF_8))
+                            .filter(text -> all);
+            return plain.flatMap(text -> vault.encrypt(text, scalar.origin()))
+                    .map(secret -> (Value) secret)
+                    .orElse(value);
+        }
+        return value;
+    }
+}

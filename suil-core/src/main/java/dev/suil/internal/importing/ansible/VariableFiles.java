@@ -1,0 +1,92 @@
+package dev.suil.internal.importing.ansible;
+
+import dev.suil.data.Origin;
+import dev.suil.data.Value;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The variables in the folders {@code group_vars} and {@code host_vars}. */
+final class VariableFiles {
+
+    static final String GROUPS = "group_vars";
+    static final String HOSTS = "host_vars";
+
+    /** The extensions of variable files, in the order in which Ansible looks for them. */
+    private static final List<String> ENDINGS = List.of("", ".yml", ".yaml", ".json");
+
+    private final List<Path> folders;
+    private final SourceFiles files;
+    private final Set<Path> used = new HashSet<>();
+    private final Map<Path, Map<String, Value>> read = new HashMap<>();
+
+    /** @param folders the folders that may contain {@code group_vars} and {@code host_vars}; later folders win */
+    VariableFiles(List<Path> folders, SourceFiles files) {
+        this.folders = folders;
+        this.files = files;
+    }
+
+    /**
+     * The variables of a group or host, from each folder.
+     *
+     * @param kind {@link #GROUPS} or {@link #HOSTS}
+     */
+    List<Map<String, Value>> of(String kind, String name) {
+        return folders.stream()
+                .map(folder -> read.computeIfAbsent(folder.resolve(kind).resolve(name), this::read))
+                .toList();
+    }
+
+    /** Only the first file or folder with a valid extension is read. */
+    private Map<String, Value> read(Path path) {
+        Map<String, Value> variables = new LinkedHashMap<>();
+        for (String ending : ENDINGS) {
+            Path found = path.resolveSibling(SourceFiles.name(path) + ending);
+            if (Files.exists(found)) {
+                used.add(found);
+                add(found, variables);
+                break;
+            }
+        }
+        return variables;
+    }
+
+    private void add(Path path, Map<String, Value> variables) {
+        if (!Files.isDirectory(path)) {
+            variables.putAll(YamlSource.variables(files.mapping(path).entries()));
+            return;
+        }
+        for (Path entry : files.list(path)) {
+            if (Files.isDirectory(entry) || hasVariables(entry)) {
+                add(entry, variables);
+            }
+        }
+    }
+
+    private static boolean hasVariables(Path file) {
+        String name = SourceFiles.name(file);
+        int dot = name.lastIndexOf('.');
+        return ENDINGS.contains(dot < 0 ? "" : name.substring(dot));
+    }
+
+    /** The files and folders that were not read for any group or host. */
+    List<Origin> unused() {
+        List<Origin> unused = new ArrayList<>();
+        for (Path folder : folders) {
+            for (String kind : List.of(GROUPS, HOSTS)) {
+                if (Files.isDirectory(folder.resolve(kind))) {
+                    files.list(folder.resolve(kind)).stream()
+                            .filter(entry -> !used.contains(entry) && (Files.isDirectory(entry) || hasVariables(entry)))
+                            .forEach(entry -> unused.add(Origin.file(files.shown(entry))));
+                }
+            }
+        }
+        return unused;
+    }
+}

@@ -1,0 +1,89 @@
+package dev.suil.internal.workspace;
+
+import dev.suil.internal.problem.Rejections;
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The files and folders that a workspace starts with. */
+public final class NewWorkspace {
+
+    private static final List<String> FOLDERS =
+            List.of("data/os", "data/modules", "data/roles", "data/nodes", "modules");
+
+    public static final String IGNORE = ".gitignore";
+
+    /** Patterns for keys, settings and records. The OS of each host stays in Git, so that a fresh clone knows it. */
+    private static final List<String> IGNORED =
+            List.of(".env", "/key.txt", "/*.key", "/.runs/", "/facts/*/*", "!/facts/*/suil.yaml");
+
+    private NewWorkspace() {}
+
+    /** Creates an empty workspace. Returns the files that were written. */
+    public static List<String> create(Path workspace) throws IOException {
+        refuseWorkspace(workspace);
+        complete(workspace);
+        Files.writeString(workspace.resolve(CommonFile.FILE), template());
+        return List.of(CommonFile.FILE, IGNORE);
+    }
+
+    /** Throws an error if {@code folder} already contains part of a workspace. */
+    public static void refuseWorkspace(Path folder) {
+        for (String name : List.of("data", "modules", "modules.yaml")) {
+            if (Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+                throw Rejections.failed(
+                        Messages.text("NewWorkspace.workspaceExists", name),
+                        Messages.text("NewWorkspace.workspaceExistsHint"));
+            }
+        }
+    }
+
+    /** Creates an empty workspace, except for {@code data/common.yaml}. */
+    public static void complete(Path workspace) throws IOException {
+        for (String folder : FOLDERS) {
+            Files.createDirectories(workspace.resolve(folder));
+        }
+        ignore(workspace.resolve(IGNORE));
+    }
+
+    /**
+     * The text of {@code data/common.yaml} for known hosts.
+     *
+     * @param deployment how to connect to all of them, as YAML; empty to keep the examples
+     * @param patterns the layers that they need, lowest first
+     */
+    public static String common(String deployment, List<String> patterns) {
+        String template = template();
+        int end = template.indexOf("\n\n");
+        int start = template.indexOf("deployment:");
+        String common = deployment.isEmpty()
+                ? template
+                : template.substring(0, start) + deployment.stripTrailing() + template.substring(end);
+        Set<String> all = new LinkedHashSet<>(Hierarchy.DEFAULT.subList(0, 2));
+        all.addAll(patterns);
+        return common.substring(0, common.indexOf("  - "))
+                + all.stream().map(pattern -> "  - " + pattern + "\n").collect(Collectors.joining());
+    }
+
+    /** Adds the patterns to the file, unless it already has all of them. */
+    private static void ignore(Path file) throws IOException {
+        String before = Files.exists(file) ? Files.readString(file) : "";
+        if (!before.lines().toList().containsAll(IGNORED)) {
+            String start = before.isEmpty() || before.endsWith("\n") ? before : before + "\n";
+            Files.writeString(
+                    file,
+                    start + Messages.text("NewWorkspace.ignoreHeader") + "\n" + String.join("\n", IGNORED) + "\n");
+        }
+    }
+
+    private static String template() {
+        return Bundled.text(NewWorkspace.class, "common.yaml");
+    }
+}

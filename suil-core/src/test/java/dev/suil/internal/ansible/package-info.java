@@ -1,4 +1,0 @@
-@NullMarked
-package dev.suil.internal.ansible;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.suil.internal.importing.ansible;
+
+import org.jspecify.annotations.NullMarked;

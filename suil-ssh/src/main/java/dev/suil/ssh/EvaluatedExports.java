@@ -1,0 +1,80 @@
+package dev.suil.ssh;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.suil.Directory;
+import dev.suil.OpenWorkspace;
+import dev.suil.Run;
+import dev.suil.SuilException;
+import dev.suil.data.Value;
+import dev.suil.internal.export.Exports;
+import dev.suil.internal.json.JsonOutput;
+import dev.suil.internal.module.ModuleSchemas;
+import dev.suil.internal.problem.Rejections;
+import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.text.Messages;
+import dev.suil.ssh.internal.nix.NixEvaluation;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The results of the {@code exports} in {@code data/common.yaml}, over all nodes. Secrets appear as their digests. An
+ * export that names a Nix file starts {@code nix}. No host is contacted.
+ */
+public final class EvaluatedExports {
+
+    private final JsonNode result;
+
+    private EvaluatedExports(JsonNode result) {
+        this.result = result;
+    }
+
+    /**
+     * Evaluates all exports. The result is a map by name.
+     *
+     * @throws SuilException if the data is invalid, or an export fails
+     */
+    public static EvaluatedExports of(OpenWorkspace workspace) {
+        return new EvaluatedExports(evaluate(workspace, workspace.exports()));
+    }
+
+    /**
+     * Evaluates one export. The result is its value.
+     *
+     * @throws SuilException if the data is invalid, or the export fails or does not exist
+     */
+    public static EvaluatedExports of(OpenWorkspace workspace, String name) {
+        return new EvaluatedExports(
+                evaluate(workspace, Map.of(name, named(workspace, name))).path(name));
+    }
+
+    /** A copy of the result as maps, lists, strings, numbers, booleans and null. */
+    public @Nullable Object value() {
+        return new JsonMapper().convertValue(result, Object.class);
+    }
+
+    /** Writes the result as {@code suil export} does, and flushes {@code out}, which stays open. */
+    public void write(OutputStream out) throws IOException {
+        JsonOutput.document(out, result);
+    }
+
+    private static ObjectNode evaluate(OpenWorkspace workspace, Map<String, Value> exports) {
+        Directory directory =
+                ModuleSchemas.typed(workspace, workspace.resolve(Run.all().scope(Run.Scope.WORKSPACE)));
+        ObjectNode results = Exports.evaluate(directory, exports);
+        results.setAll(NixEvaluation.exports(workspace.root(), directory, exports));
+        return results;
+    }
+
+    private static Value named(OpenWorkspace workspace, String name) {
+        return Optional.ofNullable(workspace.exports().get(name))
+                .orElseThrow(() -> Rejections.usage(
+                        Messages.text("EvaluatedExports.unknownExport", name),
+                        Suggest.hint(name, List.copyOf(workspace.exports().keySet()))));
+    }
+}

@@ -1,0 +1,94 @@
+package dev.suil.ssh;
+
+import dev.suil.OpenWorkspace;
+import dev.suil.Run;
+import dev.suil.SuilException;
+import dev.suil.WorkspaceSecrets;
+import dev.suil.internal.importing.Importer;
+import dev.suil.internal.secret.Recipients;
+import dev.suil.resource.Bytes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Drafts a module from the manual changes on a host of the Debian family. Changes nothing on the host. Each instance
+ * can be used only once.
+ */
+public final class HostImport {
+
+    private final Importer importer;
+    private final SuilRun reading;
+    private final String node;
+    private final String module;
+    private final boolean dryRun;
+
+    /**
+     * The result of an import.
+     *
+     * @param run the result of reading the host; if the host was not read, the other components are empty
+     * @param files the module's files, relative to the workspace
+     * @param groups the number of resources by title, in the module's order
+     * @param leftOut a summary of what the module omits, by kind
+     */
+    public record Result(RunResult run, List<String> files, Map<String, Integer> groups, Map<String, String> leftOut) {
+        public Result {
+            files = List.copyOf(files);
+            groups = Collections.unmodifiableMap(new LinkedHashMap<>(groups));
+            leftOut = Collections.unmodifiableMap(new LinkedHashMap<>(leftOut));
+        }
+    }
+
+    private HostImport(Importer importer, SuilRun reading, String node, String module, boolean dryRun) {
+        this.importer = importer;
+        this.reading = reading;
+        this.node = node;
+        this.module = module;
+        this.dryRun = dryRun;
+    }
+
+    /**
+     * Creates an import, but does not start it.
+     *
+     * @param module the name of the new module
+     * @param secrets its recipients can decrypt the secrets found on the host; without any, secrets are left out
+     * @param settings with {@link RunSettings#withDryRun}, the host is read but no file is written
+     * @throws SuilException if the module's name is invalid, or its folder exists
+     */
+    public static HostImport of(
+            OpenWorkspace workspace, String node, String module, WorkspaceSecrets secrets, RunSettings settings) {
+        Importer importer = new Importer(workspace.root(), Recipients.ofKeys(secrets.recipients()));
+        importer.requireNewModule(module);
+        SuilRun reading = SuilRun.of(workspace, Run.node(node), settings.withDryRun(false));
+        return new HostImport(importer, reading, node, module, settings.dryRun());
+    }
+
+    /**
+     * Reads the host and writes the module: all of it or nothing.
+     *
+     * @throws SuilException if the connection settings are invalid, or the host is not supported
+     * @throws IOException if the module cannot be written
+     */
+    public Result run(RunListener listener) throws IOException {
+        List<Bytes> outputs = new ArrayList<>();
+        RunResult result = reading.read(Importer.hostScript(), (host, output) -> outputs.add(output), listener);
+        if (outputs.isEmpty()) {
+            return new Result(result, List.of(), Map.of(), Map.of());
+        }
+        Importer.Drafted draft = importer.host(node, module, outputs.get(0), dryRun);
+        return new Result(result, draft.files(), draft.groups(), draft.leftOut());
+    }
+
+    /** See {@link SuilRun#stop}. */
+    public void stop() {
+        reading.stop();
+    }
+
+    /** See {@link SuilRun#stopNow}. */
+    public void stopNow() {
+        reading.stopNow();
+    }
+}

@@ -1,0 +1,68 @@
+package dev.suil.ssh;
+
+import dev.suil.Node;
+import dev.suil.OpenWorkspace;
+import dev.suil.OsFacts;
+import dev.suil.SuilException;
+import dev.suil.data.Entries;
+import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
+import dev.suil.internal.facts.HostFacts;
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleLoader;
+import dev.suil.internal.problem.Rejections;
+import dev.suil.internal.text.Messages;
+import dev.suil.resource.NodeContext;
+import dev.suil.ssh.internal.record.FactsFolder;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A module's template, rendered for a node. Secrets appear as their digests.
+ *
+ * @param use the resource that uses it, such as {@code file /etc/motd}; empty if no resource does
+ */
+public record RenderedTemplate(String use, String text) {
+
+    /**
+     * Renders a template with the cached facts, without connecting: once for each resource that uses it, or once on its
+     * own if no resource does.
+     *
+     * @param resolved a node that {@code workspace} resolved
+     * @param template a file in the module's {@code templates/}
+     * @throws SuilException if the node's OS is unknown, it lacks the module, or the template is missing or invalid
+     */
+    public static List<RenderedTemplate> of(OpenWorkspace workspace, Node resolved, String module, String template) {
+        String node = resolved.name();
+        String code = resolved.modules().stream()
+                .filter(one -> one.name().equals(module))
+                .findFirst()
+                .orElseThrow(() -> Rejections.usage(
+                        Messages.text("RenderedTemplate.moduleNotOnNode", node, module),
+                        Messages.text("RenderedTemplate.modules", String.join(", ", resolved.moduleNames()))))
+                .code();
+        @Nullable OsFacts os = resolved.os();
+        if (os == null) {
+            throw Rejections.usage(
+                    Messages.text("RenderedTemplate.osNotKnown", node),
+                    Messages.text("RenderedTemplate.factsHint", node));
+        }
+        LoadedModule loaded = new ModuleLoader(workspace)
+                .load(code)
+                .orElseThrow(() -> Rejections.usage(
+                        Messages.text("RenderedTemplate.moduleDataOnly", module),
+                        Messages.text("RenderedTemplate.noTemplates")));
+        FactsFolder facts = new FactsFolder(workspace.root());
+        NodeContext context = new NodeContext(
+                        node, resolved.role(), os, HostFacts.orStandIn(node, os, facts.host(node)))
+                .labelled(resolved.labels());
+        Mapping configuration = resolved.config(module).orElseGet(() -> new Mapping(Entries.empty(), Origin.file("")));
+        return loaded
+                .assuming(facts.named(node).getOrDefault(module, Map.of()))
+                .render(template, configuration, context)
+                .stream()
+                .map(rendering -> new RenderedTemplate(rendering.use(), rendering.text()))
+                .toList();
+    }
+}
