@@ -3,10 +3,6 @@ package dev.suil;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Value;
 import dev.suil.explain.Explanation;
-import dev.suil.internal.check.WholeWorkspace;
-import dev.suil.internal.host.ShellPlanner;
-import dev.suil.internal.module.ModuleLoader;
-import dev.suil.internal.secret.Identities;
 import dev.suil.module.Module;
 import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
@@ -165,9 +161,7 @@ public interface OpenWorkspace {
      * Checks all nodes, modules and exports, as far as this is possible without their hosts. This can compile and run
      * module code. Errors in the workspace are part of the result, and never cause an exception.
      */
-    default Checked check() {
-        return WholeWorkspace.check(this);
-    }
+    Checked check();
 
     /**
      * Returns the changes that an apply would make on a host, without SSH. Changes nothing and writes nothing.
@@ -186,14 +180,7 @@ public interface OpenWorkspace {
      *
      * @param ageKeys the age identities that decrypt the secrets, {@code AGE-SECRET-KEY-1...}
      */
-    default NodePlan plan(String node, Shell shell, List<String> ageKeys) throws IOException {
-        return ShellPlanner.plan(
-                resolveProvisionally(Run.node(node)),
-                node,
-                new ModuleLoader(this)::loadAll,
-                Identities.of(ageKeys),
-                shell);
-    }
+    NodePlan plan(String node, Shell shell, List<String> ageKeys) throws IOException;
 
     /** Returns all nodes with readable files, sorted by name, and the other nodes' problems. */
     NodeNames nodes();

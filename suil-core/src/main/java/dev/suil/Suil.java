@@ -2,6 +2,7 @@ package dev.suil;
 
 import dev.suil.data.KeyPath;
 import dev.suil.internal.check.CheckedRuns;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.internal.workspace.NewWorkspace;
@@ -65,7 +66,7 @@ public final class Suil {
      * @throws SuilException if {@code data/common.yaml} is missing or invalid
      */
     public static OpenWorkspace open(Path workspace, Path cache, List<LayerSource> sources) {
-        return new LayeredWorkspace(workspace, cache, sources);
+        return new WorkspaceFacade(new LayeredWorkspace(workspace, cache, sources));
     }
 
     /**
@@ -76,7 +77,7 @@ public final class Suil {
      * @throws SuilException if one of the run's overrides is invalid
      */
     public static Directory preview(OpenWorkspace workspace, Run run) {
-        return CheckedRuns.check(workspace, workspace.resolveForReading(run, KeyPath.ROOT));
+        return CheckedRuns.check(WorkspaceFacade.layered(workspace), workspace.resolveForReading(run, KeyPath.ROOT));
     }
 
     /**

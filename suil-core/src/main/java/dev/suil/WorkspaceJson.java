@@ -9,6 +9,7 @@ import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.json.PublicJson;
 import dev.suil.internal.module.ModuleSchemas;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.problem.Rejections;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
@@ -103,6 +104,6 @@ public final class WorkspaceJson {
     }
 
     private static Directory typed(OpenWorkspace workspace, Directory directory) {
-        return ModuleSchemas.typed(workspace, directory);
+        return ModuleSchemas.typed(WorkspaceFacade.layered(workspace), directory);
     }
 }

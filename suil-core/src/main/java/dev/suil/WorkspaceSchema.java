@@ -3,6 +3,7 @@ package dev.suil;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.problem.Rejections;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.schema.EditorSchemas;
@@ -55,7 +56,13 @@ public final class WorkspaceSchema {
      */
     public void write(OpenWorkspace workspace, OutputStream out) throws IOException {
         List<String> modules = List.copyOf(workspace.moduleNames());
-        writeWith(new KnownNames(workspace.roles(), modules, ModuleSchemas.read(workspace, modules), true), out);
+        writeWith(
+                new KnownNames(
+                        workspace.roles(),
+                        modules,
+                        ModuleSchemas.read(WorkspaceFacade.layered(workspace), modules),
+                        true),
+                out);
     }
 
     private void writeWith(KnownNames known, OutputStream out) throws IOException {

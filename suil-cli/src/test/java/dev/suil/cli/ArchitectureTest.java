@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.suil.OpenWorkspace;
 import java.net.URI;
 import java.util.List;
 import java.util.Set;
@@ -137,6 +138,24 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule packagesOfTheCommandLineAreFreeOfCycles =
             slices().matching("dev.suil.cli.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule openWorkspaceDoesNotCallItsImplementation = noClasses()
+            .that()
+            .belongToAnyOf(OpenWorkspace.class)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.suil.internal..");
+
+    @ArchTest
+    static final ArchRule packagesBelowOpenWorkspaceDoNotCallBack = noClasses()
+            .that()
+            .resideInAPackage("dev.suil.internal..")
+            .and()
+            .resideOutsideOfPackage("dev.suil.internal.open")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching("dev[.]suil[.](OpenWorkspace|Suil|internal[.]open[.].*)");
 
     @ArchTest
     static final ArchRule importsHaveOneEntryPoint =

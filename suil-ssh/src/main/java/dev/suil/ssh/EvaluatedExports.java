@@ -11,6 +11,7 @@ import dev.suil.data.Value;
 import dev.suil.internal.export.Exports;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.module.ModuleSchemas;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.problem.Rejections;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
@@ -64,8 +65,8 @@ public final class EvaluatedExports {
     }
 
     private static ObjectNode evaluate(OpenWorkspace workspace, Map<String, Value> exports) {
-        Directory directory =
-                ModuleSchemas.typed(workspace, workspace.resolve(Run.all().scope(Run.Scope.WORKSPACE)));
+        Directory directory = ModuleSchemas.typed(
+                WorkspaceFacade.layered(workspace), workspace.resolve(Run.all().scope(Run.Scope.WORKSPACE)));
         ObjectNode results = Exports.evaluate(directory, exports);
         results.setAll(NixEvaluation.exports(workspace.root(), directory, exports));
         return results;

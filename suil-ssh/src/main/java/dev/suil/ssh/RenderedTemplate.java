@@ -10,6 +10,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.facts.HostFacts;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleLoader;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.problem.Rejections;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.NodeContext;
@@ -48,7 +49,7 @@ public record RenderedTemplate(String use, String text) {
                     Messages.text("RenderedTemplate.osNotKnown", node),
                     Messages.text("RenderedTemplate.factsHint", node));
         }
-        LoadedModule loaded = new ModuleLoader(workspace)
+        LoadedModule loaded = new ModuleLoader(WorkspaceFacade.layered(workspace))
                 .load(code)
                 .orElseThrow(() -> Rejections.usage(
                         Messages.text("RenderedTemplate.moduleDataOnly", module),

@@ -2,7 +2,6 @@ package dev.suil.internal.check;
 
 import dev.suil.Directory;
 import dev.suil.Node;
-import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
@@ -44,8 +43,8 @@ public final class CheckedRuns {
      * Returns a {@code Directory} without the nodes whose modules have problems. It lists each problem once, including
      * those already in {@code directory}.
      */
-    public static Directory check(OpenWorkspace workspace, Directory directory) {
-        ModuleHomes homes = LayeredWorkspace.of(workspace).moduleHomes();
+    public static Directory check(LayeredWorkspace workspace, Directory directory) {
+        ModuleHomes homes = workspace.moduleHomes();
         Optional<String> state = directory.problems().isEmpty() ? state(homes, directory) : Optional.empty();
         Path known = homes.cache().resolve(FOLDER).resolve(name(homes, directory));
         if (state.isPresent() && state.equals(read(known))) {

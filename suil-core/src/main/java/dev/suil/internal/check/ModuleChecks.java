@@ -3,7 +3,6 @@ package dev.suil.internal.check;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Node.NodeModule;
-import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
@@ -45,13 +44,13 @@ public final class ModuleChecks {
             new OsFacts("debian", "12", "debian", "bookworm", "x86_64"),
             new OsFacts("redhat", "9", "rocky", null, "x86_64"));
 
-    private final OpenWorkspace workspace;
+    private final LayeredWorkspace workspace;
     private final Map<String, LoadedModule> modules;
     private final List<Problem> problems;
     private final Set<String> broken;
     private final boolean complete;
 
-    private ModuleChecks(OpenWorkspace workspace, ModuleLoader.Loaded loaded) {
+    private ModuleChecks(LayeredWorkspace workspace, ModuleLoader.Loaded loaded) {
         this.workspace = workspace;
         this.modules = loaded.modules();
         this.problems = loaded.problems();
@@ -64,15 +63,14 @@ public final class ModuleChecks {
      *
      * @param java whether to load Java code; if not, a Java module is only checked against its schema
      */
-    public static ModuleChecks load(OpenWorkspace workspace, Collection<Node> nodes, boolean java) {
+    public static ModuleChecks load(LayeredWorkspace workspace, Collection<Node> nodes, boolean java) {
         Set<String> names = new LinkedHashSet<>();
         nodes.forEach(node -> names.addAll(code(node)));
-        names.addAll(
-                LayeredWorkspace.of(workspace).moduleHomes().modules().all().keySet());
+        names.addAll(workspace.moduleHomes().modules().all().keySet());
         return of(workspace, names, java);
     }
 
-    static ModuleChecks of(OpenWorkspace workspace, Collection<String> names, boolean java) {
+    static ModuleChecks of(LayeredWorkspace workspace, Collection<String> names, boolean java) {
         return new ModuleChecks(workspace, new ModuleLoader(workspace).load(names, java));
     }
 
@@ -149,7 +147,7 @@ public final class ModuleChecks {
     /** The problems that do not depend on the OS: those that two very different systems have in common. */
     private List<Problem> onAnyOs(LoadedModule module, Mapping configuration, Node node) {
         List<Problem> certain = module.check(configuration);
-        if (!certain.isEmpty() || LayeredWorkspace.of(workspace).dependsOnOs(module.name())) {
+        if (!certain.isEmpty() || workspace.dependsOnOs(module.name())) {
             return certain;
         }
         List<Problem> all = problems(module, configuration, context(node, STAND_INS.get(0)), new ArrayList<>());

@@ -2,7 +2,6 @@ package dev.suil.internal.check;
 
 import dev.suil.Directory;
 import dev.suil.Node;
-import dev.suil.OpenWorkspace;
 import dev.suil.OpenWorkspace.Checked;
 import dev.suil.Run;
 import dev.suil.SuilException;
@@ -25,14 +24,14 @@ import java.util.function.Supplier;
 /** Checks {@code modules.yaml}, every module, every node with lookups over the whole workspace, and the exports. */
 public final class WholeWorkspace {
 
-    private final OpenWorkspace workspace;
+    private final LayeredWorkspace workspace;
     private final ProblemCollector problems = new ProblemCollector();
 
-    private WholeWorkspace(OpenWorkspace workspace) {
+    private WholeWorkspace(LayeredWorkspace workspace) {
         this.workspace = workspace;
     }
 
-    public static Checked check(OpenWorkspace workspace) {
+    public static Checked check(LayeredWorkspace workspace) {
         return new WholeWorkspace(workspace).check();
     }
 
@@ -51,8 +50,7 @@ public final class WholeWorkspace {
         if (directory.problems().isEmpty()) {
             Set<String> withCode = new TreeSet<>(modules.withCode());
             withCode.addAll(new ModuleLoader(workspace).withJars(names));
-            attempt(() -> new WorkspaceWarnings(LayeredWorkspace.of(workspace)).find(withCode, nix))
-                    .ifPresent(warnings::addAll);
+            attempt(() -> new WorkspaceWarnings(workspace).find(withCode, nix)).ifPresent(warnings::addAll);
         }
         warnings.addAll(directory.warnings());
         warnings.addAll(modules.warnings());

@@ -1,6 +1,5 @@
 package dev.suil.internal.module;
 
-import dev.suil.OpenWorkspace;
 import dev.suil.SuilException;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -50,8 +49,8 @@ public final class ModuleLoader {
     private final ModulesFile modules;
 
     /** Loads the modules of {@code workspace} as they were when it was opened. */
-    public ModuleLoader(OpenWorkspace workspace) {
-        this(LayeredWorkspace.of(workspace).moduleHomes());
+    public ModuleLoader(LayeredWorkspace workspace) {
+        this(workspace.moduleHomes());
     }
 
     /** Loads modules with the installed resource types. */

@@ -3,7 +3,6 @@ package dev.suil.internal.module;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.suil.Directory;
 import dev.suil.Node;
-import dev.suil.OpenWorkspace;
 import dev.suil.SuilException;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -39,8 +38,8 @@ public final class ModuleSchemas {
      *
      * @throws SuilException if a schema is invalid
      */
-    public static Map<String, JsonNode> read(OpenWorkspace workspace, Collection<String> modules) {
-        ModuleHomes homes = LayeredWorkspace.of(workspace).moduleHomes();
+    public static Map<String, JsonNode> read(LayeredWorkspace workspace, Collection<String> modules) {
+        ModuleHomes homes = workspace.moduleHomes();
         Problems problems = new Problems();
         Map<String, JsonNode> schemas = new LinkedHashMap<>();
         for (String module : modules) {
@@ -57,7 +56,7 @@ public final class ModuleSchemas {
      * Returns the given {@link Directory} with JSON types: a word such as {@code no} becomes a boolean if the module's
      * schema requires one. A schema is read only if its module's data has such words.
      */
-    public static Directory typed(OpenWorkspace workspace, Directory directory) {
+    public static Directory typed(LayeredWorkspace workspace, Directory directory) {
         Map<String, Optional<ConfigSchema>> schemas = new HashMap<>();
         List<Node> nodes = new ArrayList<>();
         for (Node node : directory.nodes()) {
@@ -65,7 +64,7 @@ public final class ModuleSchemas {
                     .with((module, configuration) -> hasWord(configuration)
                             ? schemas.computeIfAbsent(
                                             module,
-                                            name -> LayeredWorkspace.of(workspace)
+                                            name -> workspace
                                                     .moduleHomes()
                                                     .find(name, new Problems())
                                                     .flatMap(home -> read(ModuleFolder.of(home), new Problems())))

@@ -5,7 +5,10 @@ import dev.suil.Directory;
 import dev.suil.Directory.Phase;
 import dev.suil.LayerSource;
 import dev.suil.Node;
-import dev.suil.OpenWorkspace;
+import dev.suil.OpenWorkspace.Explanations;
+import dev.suil.OpenWorkspace.ModuleName;
+import dev.suil.OpenWorkspace.NodeName;
+import dev.suil.OpenWorkspace.NodeNames;
 import dev.suil.OsFacts;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
@@ -48,8 +51,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The implementation of {@link OpenWorkspace}: resolves runs from the layers of a workspace. */
-public final class LayeredWorkspace implements OpenWorkspace {
+/** Resolves runs from the layers of a workspace. {@code OpenWorkspace} documents the methods that it passes on. */
+public final class LayeredWorkspace {
 
     /** The file name shown in messages for values from {@code --set}. */
     private static final String SET = "--set";
@@ -69,11 +72,6 @@ public final class LayeredWorkspace implements OpenWorkspace {
         this.data = data;
     }
 
-    /** Casts {@code workspace} to this class, its only implementation. */
-    public static LayeredWorkspace of(OpenWorkspace workspace) {
-        return (LayeredWorkspace) workspace;
-    }
-
     public WorkspaceData data() {
         return data;
     }
@@ -88,33 +86,27 @@ public final class LayeredWorkspace implements OpenWorkspace {
         return data.osLayers().have(KeyPath.of(module));
     }
 
-    @Override
     public Path root() {
         return data.layers().files().root();
     }
 
-    @Override
-    public OpenWorkspace with(String module, Module<?> code) {
+    public LayeredWorkspace with(String module, Module<?> code) {
         return new LayeredWorkspace(data.with(moduleHomes().with(module, code)));
     }
 
-    @Override
-    public OpenWorkspace refresh() {
+    public LayeredWorkspace refresh() {
         WorkspaceData now = data.refreshed();
         return now == data ? this : new LayeredWorkspace(now);
     }
 
-    @Override
     public Set<Path> inputs() {
         return data.layers().files().read();
     }
 
-    @Override
     public Directory resolve(Run run, Map<String, OsFacts> probed) {
         return complete(run, probed, Tolerance.NONE);
     }
 
-    @Override
     public Directory resolveProvisionally(Run run, Map<String, OsFacts> probed) {
         return complete(run, probed, Tolerance.UNKNOWN_OS);
     }
@@ -125,7 +117,6 @@ public final class LayeredWorkspace implements OpenWorkspace {
         return directory;
     }
 
-    @Override
     public Directory resolveForReading(Run run, KeyPath part) {
         return resolve(run, Map.of(), part.isRoot() ? Tolerance.NONE : Tolerance.outside(part))
                 .directory();
@@ -198,7 +189,6 @@ public final class LayeredWorkspace implements OpenWorkspace {
         return Phases.check(rules, known);
     }
 
-    @Override
     public NodeNames nodes() {
         try (Cancellation cancellation = new Cancellation()) {
             ProblemCollector reported = new ProblemCollector();
@@ -219,23 +209,19 @@ public final class LayeredWorkspace implements OpenWorkspace {
         }
     }
 
-    @Override
     public List<String> nodeNames() {
         return data.nodeNames();
     }
 
-    @Override
     public List<String> roles() {
         return data.roles();
     }
 
-    @Override
     public List<ModuleName> modules() {
         SuilException.throwIfAny(data.modules().problems());
         return data.modules().all(listedModules());
     }
 
-    @Override
     public SortedSet<String> moduleNames() {
         SortedSet<String> names = new TreeSet<>(data.modules().names());
         names.addAll(listedModules());
@@ -260,12 +246,10 @@ public final class LayeredWorkspace implements OpenWorkspace {
         return names;
     }
 
-    @Override
     public Map<String, Value> exports() {
         return data.common().exports();
     }
 
-    @Override
     public Explanations explain(Run run, KeyPath path) {
         Resolved resolved = resolve(run, Map.of(), Tolerance.outside(path).and(Tolerance.UNKNOWN_OS));
         Map<String, LoadedNode> states = new HashMap<>();
@@ -305,11 +289,6 @@ public final class LayeredWorkspace implements OpenWorkspace {
             nodes.forEach(node -> layers.put(node, data.nodeLayers().found(node.files())));
             return layers;
         }
-    }
-
-    @Override
-    public String toString() {
-        return "OpenWorkspace[" + root() + "]";
     }
 
     private static List<Layer> overrides(List<String> assignments, Problems problems) {

@@ -9,6 +9,7 @@ import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.resource.NodeContext;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ class ReadOnceTest {
     }
 
     private static LoadedModule load(OpenWorkspace workspace) {
-        return new ModuleLoader(workspace).load("web").orElseThrow();
+        return new ModuleLoader(WorkspaceFacade.layered(workspace)).load("web").orElseThrow();
     }
 
     private static String declare(LoadedModule module) {

@@ -16,6 +16,7 @@ import dev.suil.internal.module.ModuleKeys;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.module.config.RecordField;
 import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.phase.PhaseReader;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentKey;
@@ -274,7 +275,8 @@ class EditorSchemasTest {
     private static KnownNames example() {
         OpenWorkspace workspace = Suil.open(WORKSPACE);
         List<String> modules = List.copyOf(workspace.moduleNames());
-        return new KnownNames(workspace.roles(), modules, ModuleSchemas.read(workspace, modules), true);
+        return new KnownNames(
+                workspace.roles(), modules, ModuleSchemas.read(WorkspaceFacade.layered(workspace), modules), true);
     }
 
     private static Value read(String text) {

@@ -12,7 +12,7 @@ import dev.suil.internal.check.ModuleChecks;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleLoader;
 import dev.suil.internal.module.ModuleSchemas;
-import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Deployment;
@@ -132,20 +132,23 @@ public interface RunInputs {
             for (String assignment : run.overrides()) {
                 all = all.set(assignment);
             }
-            return ModuleSchemas.typed(opened, opened.resolve(all, probed));
+            return ModuleSchemas.typed(WorkspaceFacade.layered(opened), opened.resolve(all, probed));
         }
 
         @Override
         public List<Problem> check(Directory directory) {
             boolean declared = directory.nodes().stream().noneMatch(Node::provisional)
-                    && !LayeredWorkspace.of(opened).moduleHomes().modules().present();
-            return declared ? List.of() : CheckedRuns.check(opened, directory).problems();
+                    && !WorkspaceFacade.layered(opened).moduleHomes().modules().present();
+            return declared
+                    ? List.of()
+                    : CheckedRuns.check(WorkspaceFacade.layered(opened), directory)
+                            .problems();
         }
 
         @Override
         public List<Problem> problems(Run run) {
             Directory directory = opened.resolveForReading(run, KeyPath.ROOT);
-            return ModuleChecks.load(opened, directory.nodes(), true)
+            return ModuleChecks.load(WorkspaceFacade.layered(opened), directory.nodes(), true)
                     .check(directory)
                     .problems();
         }
@@ -162,12 +165,14 @@ public interface RunInputs {
 
         @Override
         public Map<String, LoadedModule> load(Collection<String> modules) {
-            return new ModuleLoader(opened).loadAll(modules);
+            return new ModuleLoader(WorkspaceFacade.layered(opened)).loadAll(modules);
         }
 
         @Override
         public Map<String, LoadedModule> loadCorrect(Collection<String> modules) {
-            return new ModuleLoader(opened).load(modules, true).correct();
+            return new ModuleLoader(WorkspaceFacade.layered(opened))
+                    .load(modules, true)
+                    .correct();
         }
     }
 }

@@ -1,0 +1,128 @@
+package dev.suil.internal.open;
+
+import dev.suil.Directory;
+import dev.suil.OpenWorkspace;
+import dev.suil.OsFacts;
+import dev.suil.Run;
+import dev.suil.Shell;
+import dev.suil.data.KeyPath;
+import dev.suil.data.Value;
+import dev.suil.internal.check.WholeWorkspace;
+import dev.suil.internal.host.ShellPlanner;
+import dev.suil.internal.module.ModuleLoader;
+import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.secret.Identities;
+import dev.suil.module.Module;
+import dev.suil.plan.NodePlan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+
+/** The implementation of {@link OpenWorkspace}. */
+public final class WorkspaceFacade implements OpenWorkspace {
+
+    private final LayeredWorkspace layered;
+
+    public WorkspaceFacade(LayeredWorkspace layered) {
+        this.layered = layered;
+    }
+
+    /** The data of {@code workspace}, for the packages below this one. */
+    public static LayeredWorkspace layered(OpenWorkspace workspace) {
+        return ((WorkspaceFacade) workspace).layered;
+    }
+
+    @Override
+    public Checked check() {
+        return WholeWorkspace.check(layered);
+    }
+
+    @Override
+    public NodePlan plan(String node, Shell shell, List<String> ageKeys) throws IOException {
+        return ShellPlanner.plan(
+                resolveProvisionally(Run.node(node)),
+                node,
+                new ModuleLoader(layered)::loadAll,
+                Identities.of(ageKeys),
+                shell);
+    }
+
+    @Override
+    public OpenWorkspace with(String module, Module<?> code) {
+        return new WorkspaceFacade(layered.with(module, code));
+    }
+
+    @Override
+    public OpenWorkspace refresh() {
+        LayeredWorkspace now = layered.refresh();
+        return now == layered ? this : new WorkspaceFacade(now);
+    }
+
+    @Override
+    public Path root() {
+        return layered.root();
+    }
+
+    @Override
+    public Set<Path> inputs() {
+        return layered.inputs();
+    }
+
+    @Override
+    public Directory resolve(Run run, Map<String, OsFacts> probed) {
+        return layered.resolve(run, probed);
+    }
+
+    @Override
+    public Directory resolveProvisionally(Run run, Map<String, OsFacts> probed) {
+        return layered.resolveProvisionally(run, probed);
+    }
+
+    @Override
+    public Directory resolveForReading(Run run, KeyPath part) {
+        return layered.resolveForReading(run, part);
+    }
+
+    @Override
+    public NodeNames nodes() {
+        return layered.nodes();
+    }
+
+    @Override
+    public List<String> nodeNames() {
+        return layered.nodeNames();
+    }
+
+    @Override
+    public List<String> roles() {
+        return layered.roles();
+    }
+
+    @Override
+    public List<ModuleName> modules() {
+        return layered.modules();
+    }
+
+    @Override
+    public SortedSet<String> moduleNames() {
+        return layered.moduleNames();
+    }
+
+    @Override
+    public Map<String, Value> exports() {
+        return layered.exports();
+    }
+
+    @Override
+    public Explanations explain(Run run, KeyPath path) {
+        return layered.explain(run, path);
+    }
+
+    @Override
+    public String toString() {
+        return "OpenWorkspace[" + root() + "]";
+    }
+}
