@@ -9,7 +9,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.internal.facts.HostFacts;
 import dev.suil.internal.module.LoadedModule;
-import dev.suil.internal.module.ModuleLoader;
+import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.problem.Rejections;
 import dev.suil.internal.text.Messages;

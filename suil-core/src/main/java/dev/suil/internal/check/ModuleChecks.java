@@ -11,7 +11,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.facts.HostFacts;
 import dev.suil.internal.module.LoadedModule;
-import dev.suil.internal.module.ModuleLoader;
+import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.plan.DeclarationChecks;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.plan.Desired;

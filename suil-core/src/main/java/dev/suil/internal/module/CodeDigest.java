@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** A SHA-256 digest of the names and contents of files. */
-final class CodeDigest {
+public final class CodeDigest {
 
     private final MessageDigest digest;
 
-    CodeDigest() {
+    public CodeDigest() {
         try {
             digest = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
@@ -25,11 +25,11 @@ final class CodeDigest {
     }
 
     /** Returns {@code sha256:} followed by the digest of the given module files. {@code paths} must be sorted. */
-    static String of(ModuleFolder module, List<String> paths) throws IOException {
+    public static String of(ModuleFolder module, List<String> paths) throws IOException {
         return "sha256:" + new CodeDigest().files(module, paths).hex();
     }
 
-    CodeDigest files(ModuleFolder module, List<String> paths) throws IOException {
+    public CodeDigest files(ModuleFolder module, List<String> paths) throws IOException {
         for (String path : paths) {
             text(path);
             Path file = module.root().resolve(path);
@@ -45,14 +45,14 @@ final class CodeDigest {
         return this;
     }
 
-    CodeDigest text(String text) {
+    public CodeDigest text(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes.length));
         digest.update(bytes);
         return this;
     }
 
-    String hex() {
+    public String hex() {
         return HexFormat.of().formatHex(digest.digest());
     }
 }

@@ -5,7 +5,7 @@ import dev.suil.problem.Problem;
 import java.util.List;
 
 /** The rules for a module's configuration. */
-interface Configuration {
+public interface Configuration {
 
     /** Returns all problems in {@code configuration}, each located at the invalid value in the data. */
     List<Problem> problems(Mapping configuration);

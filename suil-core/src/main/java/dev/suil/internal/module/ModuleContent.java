@@ -23,10 +23,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The templates and files of a module, for one declaration. If a file is missing, {@link BadResource} is thrown. */
-record ModuleContent(ModuleFolder folder, Templates templates, Variables variables) implements ModuleFiles {
+public record ModuleContent(ModuleFolder folder, Templates templates, Variables variables) implements ModuleFiles {
 
     /** Compiles the strings, expressions and templates of a module. */
-    static Templates templates(ModuleFolder folder) {
+    public static Templates templates(ModuleFolder folder) {
         return new Templates(folder.shown() + "/templates", file -> {
             try {
                 String name = file.substring(folder.shown().length() + 1);
@@ -146,7 +146,7 @@ record ModuleContent(ModuleFolder folder, Templates templates, Variables variabl
      * Returns a problem if the file is missing. Returns empty for an invalid name, which is reported when the file is
      * read.
      */
-    static Optional<Problem> missing(ModuleFolder folder, String kind, String name) throws IOException {
+    public static Optional<Problem> missing(ModuleFolder folder, String kind, String name) throws IOException {
         return !Names.isFilePath(name) || folder.read(kind, name).isPresent()
                 ? Optional.empty()
                 : Optional.of(missing(folder, kind, name, "'" + name + "'"));
@@ -164,7 +164,7 @@ record ModuleContent(ModuleFolder folder, Templates templates, Variables variabl
     }
 
     /** Sets {@code place} as the problem's location, or as its secondary location if it already has one. */
-    static Problem placed(Problem problem, @Nullable Origin place) {
+    public static Problem placed(Problem problem, @Nullable Origin place) {
         return problem.place() != null ? problem.withOther(place) : problem.withPlace(place);
     }
 }

@@ -26,24 +26,24 @@ import java.util.function.Predicate;
  * @param shown the folder as shown in messages: relative to the workspace if it is inside it
  * @param files reads the files, and caches them
  */
-record ModuleFolder(String name, Path root, String shown, ReadOnce files) {
+public record ModuleFolder(String name, Path root, String shown, ReadOnce files) {
 
-    static ModuleFolder of(ModuleHomes.Home home) {
+    public static ModuleFolder of(ModuleHomes.Home home) {
         return new ModuleFolder(home.name(), home.folder(), home.shown(), home.files());
     }
 
     /** The location that refers to the module file {@code path} as a whole. */
-    Origin place(String path) {
+    public Origin place(String path) {
         return Origin.file(shown + "/" + path);
     }
 
     /** Whether {@code folder/name} is executable. */
-    boolean isExecutable(String folder, String name) {
+    public boolean isExecutable(String folder, String name) {
         return Files.isExecutable(root.resolve(folder).resolve(name));
     }
 
     /** The target of {@code folder/name} as written, if that is a link; otherwise empty. */
-    Optional<String> linkTarget(String folder, String name) throws IOException {
+    public Optional<String> linkTarget(String folder, String name) throws IOException {
         Path file = root.resolve(folder).resolve(name);
         return Files.isSymbolicLink(file)
                 ? Optional.of(Files.readSymbolicLink(file).toString())
@@ -51,7 +51,7 @@ record ModuleFolder(String name, Path root, String shown, ReadOnce files) {
     }
 
     /** The bytes of {@code folder/name}; empty if there is no such file inside the module. */
-    Optional<byte[]> read(String folder, String name) throws IOException {
+    public Optional<byte[]> read(String folder, String name) throws IOException {
         if (!Names.isFilePath(name)) {
             return Optional.empty();
         }
@@ -64,18 +64,18 @@ record ModuleFolder(String name, Path root, String shown, ReadOnce files) {
     }
 
     /** The files under {@code folder}, relative to it and sorted. */
-    List<String> names(String folder) throws IOException {
+    public List<String> names(String folder) throws IOException {
         Path below = root.resolve(folder);
         return files.list(below, () -> Files.isDirectory(below) ? list(below, path -> true) : List.of());
     }
 
     /** The files that are the module's code, sorted: all except data, tests, Markdown and version control. */
-    List<String> code() throws IOException {
+    public List<String> code() throws IOException {
         return files.list(root, () -> list(root, path -> isCode(path) && !FileTrees.isNixTree(root, Path.of(path))));
     }
 
     /** Returns the {@code paths} that are broken links or that point outside the module. */
-    List<String> leadingOut(List<String> paths) throws IOException {
+    public List<String> leadingOut(List<String> paths) throws IOException {
         List<String> out = new ArrayList<>();
         for (String path : paths) {
             Path file = root.resolve(path);

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param keys the keys that the configuration may have
  * @param schema the schema of the configuration; null for none
  */
-record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
+public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
 
     /** The schema keywords whose subschemas apply to the same value as the parent schema. */
     private static final List<String> PARTS = List.of("allOf", "anyOf", "oneOf", "if", "then", "else");
@@ -44,12 +44,12 @@ record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
     private static final int MOST_REFERENCES = 8;
 
     /** The names that exist only inside an {@code each}. */
-    static final List<String> OF_EACH = List.of("item", "key");
+    public static final List<String> OF_EACH = List.of("item", "key");
 
-    static final String FACTS = "facts";
+    public static final String FACTS = "facts";
 
     /** The names that never refer to a key of the configuration. */
-    static final Set<String> RESERVED = Set.of("node", "os", "host", FACTS, "item", "key");
+    public static final Set<String> RESERVED = Set.of("node", "os", "host", FACTS, "item", "key");
 
     private static final Map<String, Map<String, String>> ALWAYS = always();
 
@@ -92,7 +92,7 @@ record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
     }
 
     /** The names that can be used with {@code configuration}, outside an {@code each}. */
-    VariableNames names(Mapping configuration) {
+    public VariableNames names(Mapping configuration) {
         Set<String> all = new LinkedHashSet<>(keys);
         all.addAll(configuration.entries().keys());
         all.removeAll(RESERVED);
@@ -106,7 +106,7 @@ record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
      * @param facts the facts that the module asks for; null if they are not known yet
      * @param reveal returns the string to use for a secret
      */
-    Variables variables(
+    public Variables variables(
             VariableNames names,
             Mapping configuration,
             NodeContext node,
@@ -116,7 +116,7 @@ record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
     }
 
     /** The values of the names on a node, for a module that asks for no facts by name. */
-    Variables variables(Mapping configuration, NodeContext node, Function<Secret, String> reveal) {
+    public Variables variables(Mapping configuration, NodeContext node, Function<Secret, String> reveal) {
         return variables(names(configuration), configuration, node, null, reveal);
     }
 
@@ -143,7 +143,7 @@ record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
         return values;
     }
 
-    static Set<String> configurationKeys(ModuleFolder folder, Optional<ConfigSchema> schema) throws IOException {
+    public static Set<String> configurationKeys(ModuleFolder folder, Optional<ConfigSchema> schema) throws IOException {
         Set<String> keys = new TreeSet<>();
         schema.ifPresent(known -> add(known.tree(), known.tree(), keys, MOST_REFERENCES));
         for (String file : folder.names("data")) {

@@ -14,16 +14,16 @@ import java.util.Set;
  *
  * @param own the names of the module's own handlers
  */
-record Notifications(Set<String> own) {
+public record Notifications(Set<String> own) {
 
     private static final List<String> WITH_SERVICE = List.of("reload", "restart");
 
-    Notifications {
+    public Notifications {
         own = Set.copyOf(own);
     }
 
     /** Returns a hint if {@code name} is not valid. Handlers in other modules are unknown here, and not checked. */
-    Optional<String> refuse(String name) {
+    public Optional<String> refuse(String name) {
         if (own.contains(name) || name.equals("reboot") || isOfService(name) || isOther(name)) {
             return Optional.empty();
         }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param problems receives the problems
  * @param path the path of the items in their file; null if they are declared in Java
  */
-record ResourceList(
+public record ResourceList(
         NodeContext node,
         ModuleContent content,
         List<DeclaredResource> resources,
@@ -37,7 +37,7 @@ record ResourceList(
     private static final Pattern USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*\\$?");
 
     /** Whether {@code text} is a valid name for a user to run operations as. */
-    static boolean isUser(String text) {
+    public static boolean isUser(String text) {
         return USER.matcher(text).matches();
     }
 
@@ -48,7 +48,7 @@ record ResourceList(
      * @param about the value of the key that names the type
      * @param fields the other fields
      */
-    void add(
+    public void add(
             TypeRecord type,
             @Nullable Origin place,
             Value about,

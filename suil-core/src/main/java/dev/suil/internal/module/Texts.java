@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param place where it is written
  * @param path its path in the file
  */
-record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) {
+public record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) {
 
-    Texts {
+    public Texts {
         parts = List.copyOf(parts);
     }
 
@@ -39,13 +39,13 @@ record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) {
      *
      * @param list whether it is a list, even if it has only one item
      */
-    record Rendered(List<String> texts, boolean list) {
-        Rendered {
+    public record Rendered(List<String> texts, boolean list) {
+        public Rendered {
             texts = List.copyOf(texts);
         }
 
         /** Converts these strings to a data value located at {@code place}. */
-        Value value(Origin place) {
+        public Value value(Origin place) {
             List<Value> items =
                     texts.stream().<Value>map(text -> Scalar.text(text, place)).toList();
             return list ? new Sequence(items, place) : items.get(0);
@@ -53,7 +53,7 @@ record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) {
     }
 
     /** Renders the strings. If one is an expression whose value is a list, the items of that list replace it. */
-    Optional<Rendered> render(Variables variables, Problems problems) {
+    public Optional<Rendered> render(Variables variables, Problems problems) {
         List<String> texts = new ArrayList<>();
         boolean isList = list;
         try {
@@ -77,7 +77,7 @@ record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) {
      * Returns a copy that treats the strings as environment variables. Each is {@code NAME=value}, or an expression
      * that yields several variables.
      */
-    Texts asVariables() {
+    public Texts asVariables() {
         return new Texts(parts.stream().<Text>map(Text.Assignments::new).toList(), list, place, path);
     }
 
@@ -96,7 +96,7 @@ record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) {
      * Adds the item's path to a problem that is in the same file. For a problem in a template, adds the item's location
      * instead.
      */
-    static Problem placed(Problem problem, Origin place, KeyPath path) {
+    public static Problem placed(Problem problem, Origin place, KeyPath path) {
         boolean here =
                 problem.place() != null && place.file().equals(problem.place().file());
         return problem.withPath(here ? path : null).withOther(here ? null : place);

@@ -1,4 +1,4 @@
-/** Modules, written in YAML or in Java. */
+/** What modules in YAML and in Java have in common. */
 @NullMarked
 package dev.suil.internal.module;
 

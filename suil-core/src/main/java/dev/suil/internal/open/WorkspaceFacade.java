@@ -9,7 +9,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Value;
 import dev.suil.internal.check.WholeWorkspace;
 import dev.suil.internal.host.ShellPlanner;
-import dev.suil.internal.module.ModuleLoader;
+import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.secret.Identities;
 import dev.suil.module.Module;

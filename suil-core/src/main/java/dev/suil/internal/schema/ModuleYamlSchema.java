@@ -2,9 +2,9 @@ package dev.suil.internal.schema;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.suil.internal.module.ModuleKeys;
 import dev.suil.internal.module.config.RecordField;
 import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.module.yaml.ModuleKeys;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Command;
 import dev.suil.resource.Mode;

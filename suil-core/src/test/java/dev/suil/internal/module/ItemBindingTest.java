@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
+import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;

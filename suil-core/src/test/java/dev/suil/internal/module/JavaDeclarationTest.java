@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.facts.CommandChecks;
+import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
+import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.module.tests.ModuleTests;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.workspace.ModuleHomes;

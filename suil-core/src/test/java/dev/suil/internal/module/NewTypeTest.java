@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.suil.data.Secret;
 import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;

@@ -9,6 +9,7 @@ import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
+import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.resource.NodeContext;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package dev.suil.internal.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OsFacts;
-import dev.suil.internal.module.ModuleKeys;
 import dev.suil.internal.module.config.RecordField;
 import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.module.yaml.ModuleKeys;
 import dev.suil.resource.Description;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;

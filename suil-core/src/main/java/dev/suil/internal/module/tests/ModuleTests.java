@@ -14,7 +14,7 @@ import dev.suil.data.WrittenMapping;
 import dev.suil.internal.data.Contents;
 import dev.suil.internal.merge.Merged;
 import dev.suil.internal.module.LoadedModule;
-import dev.suil.internal.module.ModuleLoader;
+import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.module.tests.ModuleTests.Outcome;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.plan.DeclarationChecks;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.git;
 
 import dev.suil.SuilException;
-import dev.suil.internal.module.ModuleLoader;
+import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.ModuleHomes;

@@ -1,9 +1,15 @@
-package dev.suil.internal.module;
+package dev.suil.internal.module.yaml;
 
 import dev.suil.SuilException;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
+import dev.suil.internal.module.Configuration;
+import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.LoadedModule.Rendering;
+import dev.suil.internal.module.ModuleContent;
+import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.module.Notifications;
+import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.config.Binder;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.problem.Problems;

@@ -1,15 +1,21 @@
-package dev.suil.internal.module;
+package dev.suil.internal.module.load;
 
 import dev.suil.SuilException;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
+import dev.suil.internal.module.CodeDigest;
+import dev.suil.internal.module.Configuration;
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.config.ConfigSchema;
 import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.module.java.JavaModules;
+import dev.suil.internal.module.yaml.YamlModules;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.resolve.LayeredWorkspace;
-import dev.suil.internal.template.Templates;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.ModuleSource;
@@ -229,7 +235,7 @@ public final class ModuleLoader {
             if (homes.code().containsKey(folder.name())) {
                 return load(folder, code, List.of(), List.of(), loading);
             }
-            boolean yaml = code.contains(ModuleYaml.FILE);
+            boolean yaml = code.contains(YamlModules.FILE);
             List<String> sources =
                     code.stream().filter(path -> path.endsWith(".java")).toList();
             List<String> jars = code.stream().filter(ModuleLoader::isJar).toList();
@@ -237,7 +243,7 @@ public final class ModuleLoader {
                 return Optional.empty();
             }
             if (!sources.isEmpty() && (yaml || !jars.isEmpty())) {
-                String first = yaml ? ModuleYaml.FILE : sources.get(0);
+                String first = yaml ? YamlModules.FILE : sources.get(0);
                 String second = yaml && !sources.isEmpty() ? sources.get(0) : jars.get(0);
                 problems.add(Problem.of(
                                 ProblemCode.MODULE_CODE, folder.place(second), Messages.text("ModuleLoader.mixedKinds"))
@@ -312,7 +318,8 @@ public final class ModuleLoader {
         } else if (!jars.isEmpty()) {
             module = java.ofJars(jars, problems);
         } else {
-            module = Optional.of(yaml(folder, digest, scope, configuration, loading));
+            module = Optional.of(new YamlModules(folder, digest, scope, configuration)
+                    .load(loading.types(), loading.complete(), problems));
         }
         boolean readable = jars.isEmpty() && sources.isEmpty(); // a module.yaml can be checked further
         return problems.list().size() > before && !readable ? Optional.empty() : module;
@@ -343,22 +350,5 @@ public final class ModuleLoader {
                         bytes.get(),
                         folder.place(ConfigSchema.FILE).file(),
                         problems);
-    }
-
-    private static LoadedModule yaml(
-            ModuleFolder folder, String digest, ModuleScope scope, Configuration configuration, Loading loading)
-            throws IOException {
-        Templates templates = ModuleContent.templates(folder);
-        byte[] bytes = folder.read(".", ModuleYaml.FILE).orElse(new byte[0]);
-        ModuleYaml yaml =
-                ModuleYaml.read(bytes, folder, templates, loading.types(), loading.complete(), loading.problems());
-        return new YamlModule(
-                digest,
-                folder,
-                templates,
-                yaml,
-                new NameCheck(folder, templates, yaml),
-                new Definitions(scope, yaml.facts(), yaml.vars(), null),
-                configuration);
     }
 }

@@ -1,7 +1,8 @@
-package dev.suil.internal.module;
+package dev.suil.internal.module.yaml;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
+import dev.suil.internal.module.Texts;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.template.Expression;
 import dev.suil.internal.template.PlainValues;

@@ -1,4 +1,4 @@
-package dev.suil.internal.module;
+package dev.suil.internal.module.yaml;
 
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -7,6 +7,10 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.data.Kinds;
+import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.Notifications;
+import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.problem.Suggest;

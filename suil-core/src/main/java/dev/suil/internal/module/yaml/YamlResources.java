@@ -1,4 +1,4 @@
-package dev.suil.internal.module;
+package dev.suil.internal.module.yaml;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
@@ -6,6 +6,11 @@ import dev.suil.data.Value;
 import dev.suil.internal.data.Kinds;
 import dev.suil.internal.data.Truth;
 import dev.suil.internal.module.LoadedModule.Rendering;
+import dev.suil.internal.module.ModuleContent;
+import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.module.Notifications;
+import dev.suil.internal.module.ResourceList;
+import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.config.Binder;
 import dev.suil.internal.module.config.RecordField;
 import dev.suil.internal.problem.Problems;

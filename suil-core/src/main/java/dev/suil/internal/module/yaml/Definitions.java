@@ -1,7 +1,9 @@
-package dev.suil.internal.module;
+package dev.suil.internal.module.yaml;
 
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
+import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.Texts;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.VariableNames;

@@ -1,4 +1,4 @@
-package dev.suil.internal.module;
+package dev.suil.internal.module.yaml;
 
 import dev.suil.internal.module.config.RecordField;
 import dev.suil.internal.text.Messages;

@@ -1,10 +1,16 @@
-package dev.suil.internal.module;
+package dev.suil.internal.module.java;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.module.JavaModule.SourcePlaces;
+import dev.suil.internal.module.CodeDigest;
+import dev.suil.internal.module.Configuration;
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleContent;
+import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.compile.ClassPath;
 import dev.suil.internal.module.compile.SourceCompiler;
 import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.module.java.JavaModule.SourcePlaces;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.CacheFolder;
@@ -35,7 +41,7 @@ import java.util.stream.Stream;
  * @param cache suil's cache folder
  * @param types the resource types that the module may declare by name
  */
-record JavaModules(
+public record JavaModules(
         Path cache,
         Map<String, TypeRecord> types,
         ModuleFolder folder,
@@ -44,7 +50,7 @@ record JavaModules(
         Configuration check) {
 
     /** Loads a module from Java sources, compiling them unless their classes are cached. */
-    Optional<LoadedModule> ofSources(List<String> sources, Problems problems) throws IOException {
+    public Optional<LoadedModule> ofSources(List<String> sources, Problems problems) throws IOException {
         ClassPath classPath = ClassPath.ofProcess(Module.class);
         String key = new CodeDigest()
                 .files(folder, sources)
@@ -62,7 +68,7 @@ record JavaModules(
     }
 
     /** Loads a module from jars. Returns empty if the jars only provide resource types, or if there are problems. */
-    Optional<LoadedModule> ofJars(List<String> jars, Problems problems) throws IOException {
+    public Optional<LoadedModule> ofJars(List<String> jars, Problems problems) throws IOException {
         ModuleClasses classes = ModuleClasses.in(folder, jars);
         return classes.hasTypesAlone()
                 ? Optional.empty()
@@ -70,7 +76,7 @@ record JavaModules(
     }
 
     /** Wraps a module instance passed in by the calling program. */
-    LoadedModule ofProgram(Module<?> module) {
+    public LoadedModule ofProgram(Module<?> module) {
         return loaded(() -> module, List.of(), module.getClass().getClassLoader());
     }
 
@@ -80,7 +86,7 @@ record JavaModules(
     }
 
     /** The resource types listed in a module's jars. */
-    static List<TypeRecord> types(ModuleFolder folder, List<String> jars, Problems problems) throws IOException {
+    public static List<TypeRecord> types(ModuleFolder folder, List<String> jars, Problems problems) throws IOException {
         return ModuleClasses.in(folder, jars).types(problems);
     }
 

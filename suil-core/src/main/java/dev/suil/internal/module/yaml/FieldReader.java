@@ -1,4 +1,4 @@
-package dev.suil.internal.module;
+package dev.suil.internal.module.yaml;
 
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -8,6 +8,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.data.Kinds;
+import dev.suil.internal.module.Texts;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.template.Expression;
 import dev.suil.internal.template.TemplateException;

@@ -1,11 +1,16 @@
-package dev.suil.internal.module;
+package dev.suil.internal.module.java;
 
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
+import dev.suil.internal.module.Configuration;
+import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.LoadedModule.Rendering;
+import dev.suil.internal.module.ModuleContent;
+import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.config.Binder;
 import dev.suil.internal.module.config.RecordBinding;
 import dev.suil.internal.module.config.TypeRecord;

@@ -1,9 +1,13 @@
-package dev.suil.internal.module;
+package dev.suil.internal.module.java;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
+import dev.suil.internal.module.ModuleContent;
+import dev.suil.internal.module.Notifications;
+import dev.suil.internal.module.ResourceList;
+import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.config.RecordField;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.plan.Declarations;

@@ -1,4 +1,4 @@
-package dev.suil.internal.module;
+package dev.suil.internal.module.yaml;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;

@@ -1,6 +1,8 @@
-package dev.suil.internal.module;
+package dev.suil.internal.module.yaml;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.template.Expression;
 import java.util.Collections;

@@ -1,6 +1,10 @@
-package dev.suil.internal.module;
+package dev.suil.internal.module.yaml;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.module.ModuleContent;
+import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.Texts;
 import dev.suil.internal.template.Expression;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Templates;
