@@ -10,10 +10,10 @@ import dev.suil.internal.problem.Problems;
 import dev.suil.internal.problem.Rejections;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.ModuleHomes;
+import dev.suil.internal.workspace.ModulesFile;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.NewFiles;
 import dev.suil.internal.workspace.NewWorkspace;
@@ -137,7 +137,9 @@ public final class Importer {
     /** Checks that the workspace's hierarchy lists the new layers in the right order. The import does not change it. */
     private void requirePatterns(List<String> patterns) {
         Problems problems = new Problems();
-        ModuleHomes modules = ModuleHomes.read(workspace, CacheFolder.standard(System.getenv()));
+        // The hierarchy needs no module, and so no cache folder.
+        ModuleHomes modules =
+                new ModuleHomes(workspace, workspace, new ModulesFile(false, Map.of(), Map.of(), List.of()));
         CommonFile common = CommonFile.read(new WorkspaceFiles(modules, List.of()), problems);
         SuilException.throwIfAny(problems.list());
         int at = 0;
