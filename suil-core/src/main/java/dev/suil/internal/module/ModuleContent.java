@@ -40,11 +40,11 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
     }
 
     /** Finds the tags that join two lines, in the templates and in {@code module.yaml}. */
-    static List<Problem> joinedLines(ModuleFolder folder) {
+    public static List<Problem> joinedLines(ModuleFolder folder) {
         List<Problem> found = new ArrayList<>();
         try {
             for (String path : folder.code()) {
-                boolean yaml = path.equals(ModuleYaml.FILE);
+                boolean yaml = path.equals(ModuleFolder.YAML);
                 if (yaml || path.startsWith("templates/")) {
                     folder.read("", path)
                             .map(bytes -> new String(bytes, StandardCharsets.UTF_8))

@@ -28,6 +28,9 @@ import java.util.function.Predicate;
  */
 public record ModuleFolder(String name, Path root, String shown, ReadOnce files) {
 
+    /** The code of a module that is written in YAML. */
+    public static final String YAML = "module.yaml";
+
     public static ModuleFolder of(ModuleHomes.Home home) {
         return new ModuleFolder(home.name(), home.folder(), home.shown(), home.files());
     }

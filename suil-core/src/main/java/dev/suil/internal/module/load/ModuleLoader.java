@@ -235,7 +235,7 @@ public final class ModuleLoader {
             if (homes.code().containsKey(folder.name())) {
                 return load(folder, code, List.of(), List.of(), loading);
             }
-            boolean yaml = code.contains(YamlModules.FILE);
+            boolean yaml = code.contains(ModuleFolder.YAML);
             List<String> sources =
                     code.stream().filter(path -> path.endsWith(".java")).toList();
             List<String> jars = code.stream().filter(ModuleLoader::isJar).toList();
@@ -243,7 +243,7 @@ public final class ModuleLoader {
                 return Optional.empty();
             }
             if (!sources.isEmpty() && (yaml || !jars.isEmpty())) {
-                String first = yaml ? YamlModules.FILE : sources.get(0);
+                String first = yaml ? ModuleFolder.YAML : sources.get(0);
                 String second = yaml && !sources.isEmpty() ? sources.get(0) : jars.get(0);
                 problems.add(Problem.of(
                                 ProblemCode.MODULE_CODE, folder.place(second), Messages.text("ModuleLoader.mixedKinds"))

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 record ModuleYaml(
         List<NamedFact> facts, List<ModuleVariable> vars, List<YamlItem> items, Map<String, Handler> handlers) {
 
-    static final String FILE = "module.yaml";
+    static final String FILE = ModuleFolder.YAML;
 
     ModuleYaml {
         facts = List.copyOf(facts);

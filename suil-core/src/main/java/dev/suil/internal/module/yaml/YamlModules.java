@@ -14,8 +14,6 @@ import java.util.Map;
 /** Loads a module that is written in YAML. */
 public record YamlModules(ModuleFolder folder, String digest, ModuleScope scope, Configuration configuration) {
 
-    public static final String FILE = ModuleYaml.FILE;
-
     /** @param complete whether {@code types} is complete; if not, there may be others in jars that are not loaded */
     public LoadedModule load(Map<String, TypeRecord> types, boolean complete, Problems problems) throws IOException {
         Templates templates = ModuleContent.templates(folder);
