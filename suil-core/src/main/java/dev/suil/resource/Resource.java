@@ -35,14 +35,31 @@ public interface Resource {
     }
 
     /**
-     * The paths whose state or whole content this resource controls. An error is reported if another resource also
-     * controls or {@link #edits} one of them, because the two would undo each other's changes on every apply.
+     * Everything that the resource has on the node. It must not depend on secrets. By default it consists of
+     * {@link #fills} and {@link #edits}; if both are empty, changes to the resource cannot be undone.
+     */
+    default Footprint footprint() {
+        return Footprint.implied(this);
+    }
+
+    /**
+     * Returns a copy that leaves other resources' paths alone. suil calls this before {@link #plan} if there are such
+     * paths in a folder of {@link Claim#entriesOf}.
+     *
+     * @param paths from all of the node's modules; each starts with the folder's name in the claim
+     */
+    default Resource sparing(Set<String> paths) {
+        return this;
+    }
+
+    /**
+     * A short form of {@link #footprint}: the paths whose state or whole content this resource controls.
      */
     default Set<String> fills() {
         return Set.of();
     }
 
-    /** The paths of files that this resource only partly controls. Several resources can edit the same file. */
+    /** A short form of {@link #footprint}: the files that this resource only partly controls. */
     default Set<String> edits() {
         return Set.of();
     }

@@ -2,21 +2,16 @@ package dev.suil.cli.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.cli.ForeignJar;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.SuilCommand.Result;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import java.util.stream.Stream;
-import javax.tools.ToolProvider;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -155,34 +150,6 @@ class ForeignJarTest {
     }
 
     private void jar(Path jar, List<List<String>> services) throws IOException {
-        Path classes = Files.createDirectories(folder.resolve("classes"));
-        Path sources = Files.createDirectories(folder.resolve("sources"));
-        Files.writeString(sources.resolve("MarkType.java"), TYPE);
-        Files.writeString(sources.resolve("Marks.java"), MODULE);
-        ByteArrayOutputStream words = new ByteArrayOutputStream();
-        int status = ToolProvider.getSystemJavaCompiler()
-                .run(
-                        null,
-                        words,
-                        words,
-                        "-proc:none",
-                        "-d",
-                        classes.toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        sources.resolve("MarkType.java").toString(),
-                        sources.resolve("Marks.java").toString());
-        assertThat(status).as(words.toString(StandardCharsets.UTF_8)).isZero();
-        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
-                Stream<Path> files = Files.walk(classes)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                out.putNextEntry(new JarEntry(classes.relativize(file).toString()));
-                out.write(Files.readAllBytes(file));
-            }
-            for (List<String> service : services) {
-                out.putNextEntry(new JarEntry("META-INF/services/" + service.get(0)));
-                out.write(service.get(1).getBytes(StandardCharsets.UTF_8));
-            }
-        }
+        ForeignJar.write(jar, folder, Map.of("MarkType", TYPE, "Marks", MODULE), services);
     }
 }

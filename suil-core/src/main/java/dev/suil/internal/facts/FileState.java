@@ -2,7 +2,9 @@ package dev.suil.internal.facts;
 
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
+import dev.suil.resource.HostFile;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +26,8 @@ public record FileState(
         long size,
         @Nullable String sha256,
         @Nullable Bytes content,
-        @Nullable String target) {
+        @Nullable String target)
+        implements HostFile {
 
     /** The state of a path that does not exist. */
     public static final FileState ABSENT =
@@ -69,8 +72,44 @@ public record FileState(
     }
 
     /** True if something exists at the path, or may exist. */
+    @Override
     public boolean exists() {
         return type != Type.ABSENT;
+    }
+
+    @Override
+    public boolean isFile() {
+        return type == Type.FILE;
+    }
+
+    @Override
+    public boolean isDirectory() {
+        return type == Type.DIRECTORY;
+    }
+
+    @Override
+    public Optional<String> linkTarget() {
+        return Optional.ofNullable(type == Type.LINK ? target : null);
+    }
+
+    @Override
+    public String ownerName() {
+        return owner.shown();
+    }
+
+    @Override
+    public String groupName() {
+        return group.shown();
+    }
+
+    @Override
+    public boolean holds(Bytes bytes) {
+        return bytes.sha256().equals(sha256);
+    }
+
+    @Override
+    public Optional<Bytes> bytes() {
+        return Optional.ofNullable(content);
     }
 
     /** Returns a copy with {@code path} as the resolved target. */

@@ -3,8 +3,10 @@ package dev.suil.internal.plan;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Claim;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +29,12 @@ public final class DeclarationChecks {
             for (Desired.Item item : module.resources()) {
                 DeclaredResource declared = item.declared();
                 twice(first, declared, problems);
-                undone(filled, edited, declared, problems);
+                try {
+                    undone(filled, edited, declared, problems);
+                } catch (ResourceType.BadResource e) {
+                    problems.add(Problem.of(
+                            ProblemCode.MODULE_RESOURCE, declared.place(), item.id() + ": " + e.getMessage()));
+                }
                 for (String notify : declared.notifies()) {
                     if (handlers.find(module.module(), notify).isEmpty()) {
                         problems.add(handlers.unknown(module.module(), notify, declared.place()));
@@ -56,27 +63,33 @@ public final class DeclarationChecks {
         }
     }
 
-    /** Reports resources that undo each other: one sets a whole file that the other sets or edits too. */
+    /** Reports resources that undo each other: one claims a whole thing that the other claims too. */
     private static void undone(
             Map<String, DeclaredResource> filled,
             Map<String, DeclaredResource> edited,
             DeclaredResource declared,
             List<Problem> problems) {
         ResourceId id = declared.resource().id();
-        for (String path : declared.resource().fills()) {
-            @Nullable DeclaredResource before = filled.putIfAbsent(path, declared);
-            before = before == null ? edited.get(path) : before;
+        for (Claim claim : declared.resource().footprint().claims()) {
+            if (claim.share() == Claim.Share.SHARED) {
+                continue;
+            }
+            String thing = claim.toString();
+            boolean whole = claim.share() == Claim.Share.WHOLE;
+            @Nullable DeclaredResource before = filled.getOrDefault(thing, whole ? edited.get(thing) : null);
+            (whole ? filled : edited).putIfAbsent(thing, declared);
             if (before != null && !before.resource().id().equals(id)) {
-                problems.add(undone(declared, before));
+                problems.add(undone(declared, before).withHint(hint(claim)));
             }
         }
-        for (String path : declared.resource().edits()) {
-            @Nullable DeclaredResource before = filled.get(path);
-            if (before != null) {
-                problems.add(undone(declared, before));
-            }
-            edited.putIfAbsent(path, declared);
-        }
+    }
+
+    private static String hint(Claim claim) {
+        return switch (claim.kind()) {
+            case Claim.PATH -> Messages.text("DeclarationChecks.pathConflictHint");
+            case Claim.ENTRIES -> Messages.text("DeclarationChecks.entriesConflictHint", claim.name());
+            default -> Messages.text("DeclarationChecks.claimConflictHint", claim);
+        };
     }
 
     private static Problem undone(DeclaredResource declared, DeclaredResource before) {
@@ -87,7 +100,6 @@ public final class DeclarationChecks {
                                 "DeclarationChecks.undoEachOther",
                                 declared.resource().id(),
                                 before.resource().id()))
-                .withOther(before.place())
-                .withHint(Messages.text("DeclarationChecks.pathConflictHint"));
+                .withOther(before.place());
     }
 }

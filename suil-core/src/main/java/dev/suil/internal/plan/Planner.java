@@ -45,6 +45,7 @@ public final class Planner {
     private final List<Desired> desired;
     private final List<Part> parts;
     private final Handlers handlers;
+    private final ClaimedPaths claimed;
     private final List<Problem> problems = new ArrayList<>();
     private final List<Problem> warnings = new ArrayList<>();
     private final Map<ResourceId, Set<HandlerRef>> notifies = new LinkedHashMap<>();
@@ -89,6 +90,7 @@ public final class Planner {
         this.desired = desired;
         this.parts = parts(desired);
         this.handlers = new Handlers(desired);
+        this.claimed = new ClaimedPaths(desired);
         this.known = facts;
         this.open = facts;
         this.pending = pending;
@@ -107,6 +109,7 @@ public final class Planner {
             reads.addAll(module.reads());
             reads.addAll(module.needs());
         });
+        reads.addAll(new ClaimedPaths(desired).reads());
         return reads;
     }
 
@@ -233,9 +236,9 @@ public final class Planner {
     private Optional<PlannedResource> resource(Desired.Item item, boolean force, int position) {
         DeclaredResource shown = item.declared();
         ResourceId id = shown.resource().id();
-        Resource publicly = shown.resource().among(asked);
-        Resource privately = item.applied().among(asked);
         boolean secret = item.hasSecret();
+        Resource publicly = claimed.spared(shown.resource().among(asked), known);
+        Resource privately = secret ? claimed.spared(item.applied().among(asked), known) : publicly;
         Resource wanted = secret ? privately.confidential() : privately;
         refuse(publicly.reads());
         boolean settled = shown.resource().reads().stream().allMatch(fact -> isKnown(fact, open));

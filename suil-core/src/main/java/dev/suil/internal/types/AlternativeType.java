@@ -2,15 +2,18 @@ package dev.suil.internal.types;
 
 import dev.suil.internal.facts.Alternatives;
 import dev.suil.internal.facts.Alternatives.Group;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.Sh;
@@ -25,7 +28,7 @@ public record AlternativeType(
 
         @Description("The path of the program, or `auto` for the one with the highest priority. Default: `auto`.")
         Optional<String> path)
-        implements ResourceType, Resource {
+        implements ResourceType, BuiltInResource {
 
     public AlternativeType {
         if (!name.matches("(?!-)[^\\s/\\p{Cntrl}]+")) {
@@ -42,6 +45,13 @@ public record AlternativeType(
     @Override
     public Set<Fact<?, ?>> reads() {
         return Set.of(Alternatives.of(name));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.of(id())
+                        .saved(Backup.script(Bundled.script(AlternativeType.class, "alternative-backup.sh"), name)))
+                .and(BuiltInResource.using("/etc/alternatives/" + name));
     }
 
     @Override

@@ -8,8 +8,10 @@ import dev.suil.internal.facts.Trees;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
@@ -46,7 +48,7 @@ public record ArchiveResource(
         String checksum,
         Attributes attributes,
         Unpacking unpacking)
-        implements Resource {
+        implements BuiltInResource {
 
     /** The file that records which archive was unpacked last. */
     static final String STAMP = ".suil-archive";
@@ -64,6 +66,12 @@ public record ArchiveResource(
             reads.add(FilesSource.digest(compared));
         }
         return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.entriesOf(path).partly(), Claim.uses(stampPath()))
+                .and(Fetched.origin(url));
     }
 
     /**

@@ -2,9 +2,9 @@ package dev.suil.internal.types;
 
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param absent true to remove the key
  */
 public record AuthorizedKeyResource(KeyFile file, List<SshKey> keys, boolean exact, boolean absent)
-        implements Resource {
+        implements BuiltInResource {
 
     /** The file that sshd reads by default. */
     static final String DEFAULT = "authorized_keys";
@@ -47,8 +47,8 @@ public record AuthorizedKeyResource(KeyFile file, List<SshKey> keys, boolean exa
     }
 
     @Override
-    public Set<String> edits() {
-        return file.edits();
+    public Footprint footprint() {
+        return file.footprint();
     }
 
     @Override

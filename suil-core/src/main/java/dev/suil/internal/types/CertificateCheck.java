@@ -5,12 +5,13 @@ import dev.suil.internal.facts.Certificates.Certificate;
 import dev.suil.internal.facts.FileKey;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.util.List;
@@ -22,7 +23,7 @@ import java.util.Set;
  * operation only reports what is wrong. For example, an earlier file or command may have installed an unexpected
  * certificate.
  */
-public record CertificateCheck(String path, long days) implements Resource {
+public record CertificateCheck(String path, long days) implements BuiltInResource {
 
     @Override
     public ResourceId id() {
@@ -32,6 +33,11 @@ public record CertificateCheck(String path, long days) implements Resource {
     @Override
     public Set<Fact<?, ?>> reads() {
         return Set.of(fact());
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.uses(path));
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Validation shared by several resource types. Each error message says what would be valid. */
-final class Check {
+public final class Check {
 
     private static final Pattern SYSTEM = Pattern.compile(
             "/(bin|boot|dev|efi|etc|home|lib[0-9a-z]*|media|mnt|nix|opt|proc|root|run|sbin|srv|sys|tmp|usr|var)"
@@ -28,7 +28,7 @@ final class Check {
     private Check() {}
 
     /** Checks an absolute path. Each path has only one valid form, without empty, {@code .} or {@code ..} parts. */
-    static String path(String path) {
+    public static String path(String path) {
         if (!path.startsWith("/")) {
             throw new BadResource(Messages.text("Check.relativePath", path));
         }
@@ -53,13 +53,13 @@ final class Check {
     }
 
     /** The folder that contains {@code path}. */
-    static String parent(String path) {
+    public static String parent(String path) {
         int slash = path.lastIndexOf('/');
         return slash <= 0 ? "/" : path.substring(0, slash);
     }
 
     /** Checks a path that must not be the root folder. */
-    static String pathBelowRoot(String path) {
+    public static String pathBelowRoot(String path) {
         String checked = path(path);
         if (checked.equals("/")) {
             throw new BadResource(Messages.text("Check.rootPath"));
@@ -68,7 +68,7 @@ final class Check {
     }
 
     /** Checks the name or number of a user or group. */
-    static String account(String what, String name) {
+    public static String account(String what, String name) {
         if (!name.matches("[A-Za-z0-9_][A-Za-z0-9_.@\\\\-]{0,255}\\$?")) {
             throw new BadResource(Messages.text("Check.invalidName", name, what));
         }
@@ -122,7 +122,7 @@ final class Check {
     }
 
     /** Checks that {@code texts} can be used as shell words in a script. */
-    static List<String> noNul(List<String> texts) {
+    public static List<String> noNul(List<String> texts) {
         for (String text : texts) {
             if (text.indexOf('\0') >= 0) {
                 throw new BadResource(Messages.text("Check.containsNul"));

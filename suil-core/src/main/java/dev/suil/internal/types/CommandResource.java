@@ -7,13 +7,14 @@ import dev.suil.internal.facts.Triggers;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.Sh;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout the time limit; null to use the run's limit
  */
 public record CommandResource(
-        String name, CommandRun run, When when, @Nullable Duration timeout) implements Resource {
+        String name, CommandRun run, When when, @Nullable Duration timeout) implements BuiltInResource {
 
     private static final String QUIET = " </dev/null >/dev/null 2>&1";
 
@@ -107,6 +108,12 @@ public record CommandResource(
             reads.add(Triggers.of(name));
         }
         return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        Footprint command = Footprint.of(Claim.of(id()));
+        return when.creates() == null ? command : command.and(Claim.uses(when.creates()));
     }
 
     @Override

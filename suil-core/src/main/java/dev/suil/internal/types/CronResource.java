@@ -3,6 +3,7 @@ package dev.suil.internal.types;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A cron job, in its own file under {@code /etc/cron.d}. */
-public record CronResource(FileResource file) implements Resource {
+public record CronResource(FileResource file) implements BuiltInResource {
 
     private static final String FOLDER = "/etc/cron.d/";
 
@@ -36,16 +37,16 @@ public record CronResource(FileResource file) implements Resource {
     }
 
     @Override
+    public Footprint footprint() {
+        return file.footprint();
+    }
+
+    @Override
     public Resource confidential() {
         return file.absent()
                 ? this
                 : new CronResource(new FileResource(
                         file.path(), file.content(), new Attributes("root", "root", "0600"), false, null, true));
-    }
-
-    @Override
-    public Set<String> fills() {
-        return file.fills();
     }
 
     @Override

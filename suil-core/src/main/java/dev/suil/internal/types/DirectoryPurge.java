@@ -1,9 +1,5 @@
 package dev.suil.internal.types;
 
-import dev.suil.internal.facts.CommandCheck;
-import dev.suil.internal.facts.FileKey;
-import dev.suil.internal.facts.GitTrees;
-import dev.suil.internal.facts.Mounts;
 import dev.suil.internal.facts.OtherUsers;
 import dev.suil.internal.facts.Trees;
 import dev.suil.internal.text.Messages;
@@ -14,7 +10,6 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,24 +25,6 @@ final class DirectoryPurge {
 
     static Fact<Trees.Key, Trees.Entries> all(String path) {
         return new Fact<>(Trees.INSTANCE, Trees.Key.all(path));
-    }
-
-    /** The paths under {@code path} that resources ask about. They count as declared, so they are preserved. */
-    static Set<String> kept(String path, Set<Fact<?, ?>> asked) {
-        Set<String> kept = new HashSet<>();
-        for (Fact<?, ?> fact : asked) {
-            String about = fact.key() instanceof FileKey file
-                    ? file.path()
-                    : fact.key() instanceof GitTrees.Key tree
-                            ? tree.path()
-                            : fact.key() instanceof Mounts.Key mount
-                                    ? mount.path()
-                                    : fact.key() instanceof CommandCheck.Exists exists ? exists.path() : "";
-            if (about.startsWith(path + "/")) {
-                kept.add(about);
-            }
-        }
-        return kept;
     }
 
     static void plan(

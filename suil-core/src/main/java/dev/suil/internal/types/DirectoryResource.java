@@ -6,9 +6,12 @@ import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.facts.MountPoints;
 import dev.suil.internal.facts.Trees;
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
@@ -37,7 +40,7 @@ import java.util.Set;
  */
 public record DirectoryResource(
         String path, Attributes attributes, boolean absent, boolean recurse, boolean purge, Set<String> kept)
-        implements Resource {
+        implements BuiltInResource {
 
     private static final String NEW_MODE = "0755";
 
@@ -82,6 +85,15 @@ public record DirectoryResource(
         return reads;
     }
 
+    @Override
+    public Footprint footprint() {
+        if (purge) {
+            return Footprint.of(Claim.path(path).saved(Backup.Copy.TREE), Claim.entriesOf(path));
+        }
+        Backup content = absent ? Backup.Copy.TREE : Backup.Copy.OWNERS;
+        return Footprint.of(Claim.path(path).saved(recurse ? content : Backup.Copy.PATH));
+    }
+
     private Fact<Trees.Key, Trees.Entries> children() {
         return new Fact<>(Trees.INSTANCE, Trees.Key.children(path));
     }
@@ -89,17 +101,12 @@ public record DirectoryResource(
     @Override
     public Resource among(Set<Fact<?, ?>> asked) {
         return new DirectoryResource(
-                path,
-                absent || recurse ? attributes : attributes.in(path, asked),
-                absent,
-                recurse,
-                purge,
-                purge ? DirectoryPurge.kept(path, asked) : Set.of());
+                path, absent || recurse ? attributes : attributes.in(path, asked), absent, recurse, purge, kept);
     }
 
     @Override
-    public Set<String> fills() {
-        return Set.of(path);
+    public Resource sparing(Set<String> paths) {
+        return new DirectoryResource(path, attributes, absent, recurse, purge, paths);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package dev.suil.internal.types;
 
 import dev.suil.internal.facts.FilesSource;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
@@ -11,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A resource that manages part of a text file. */
-interface EditResource extends Resource {
+interface EditResource extends BuiltInResource {
 
     EditedFile file();
 
@@ -31,6 +33,11 @@ interface EditResource extends Resource {
     }
 
     @Override
+    default Footprint footprint() {
+        return Footprint.of(Claim.partOf(file().path()));
+    }
+
+    @Override
     default Resource confidential() {
         return in(file().confidential());
     }
@@ -38,11 +45,6 @@ interface EditResource extends Resource {
     @Override
     default Resource among(Set<Fact<?, ?>> asked) {
         return in(file().among(asked));
-    }
-
-    @Override
-    default Set<String> edits() {
-        return Set.of(file().path());
     }
 
     @Override

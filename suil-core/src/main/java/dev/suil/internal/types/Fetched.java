@@ -13,6 +13,7 @@ import dev.suil.resource.Change;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.PlanException;
@@ -82,6 +83,18 @@ record Fetched(String url, String checksum) implements FileContent {
     /** The path of the file, if it is on the node already. */
     private @Nullable String source() {
         return url.startsWith("file://") ? url.substring("file://".length()) : null;
+    }
+
+    /** Uses the file on the node that {@code url} names, if it names one. */
+    static Footprint origin(@Nullable String url) {
+        return url != null && url.startsWith("file://")
+                ? BuiltInResource.using(url.substring("file://".length()))
+                : Footprint.NONE;
+    }
+
+    @Override
+    public Footprint uses() {
+        return origin(url);
     }
 
     @Override

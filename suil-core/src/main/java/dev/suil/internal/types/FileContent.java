@@ -6,6 +6,7 @@ import dev.suil.resource.Change;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import java.util.List;
@@ -23,6 +24,11 @@ interface FileContent {
     /** Other facts that show whether the file at {@code path} has this content. */
     default Set<Fact<?, ?>> reads(String path) {
         return Set.of();
+    }
+
+    /** The files on the node that the content comes from. */
+    default Footprint uses() {
+        return Footprint.NONE;
     }
 
     /** The operation's prerequisites. */

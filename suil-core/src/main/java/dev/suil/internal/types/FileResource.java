@@ -6,11 +6,14 @@ import dev.suil.internal.facts.FileState.Type;
 import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.facts.FollowedFiles;
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
@@ -46,7 +49,7 @@ public record FileResource(
         @Nullable Command validate,
         boolean secret,
         Existing existing)
-        implements Resource {
+        implements BuiltInResource {
 
     /**
      * What happens to an existing file.
@@ -118,6 +121,15 @@ public record FileResource(
         return reads;
     }
 
+    @Override
+    public Footprint footprint() {
+        Claim claim = existing.follow() ? Claim.path(path).saved(Backup.Copy.TARGET) : Claim.path(path);
+        if (!absent && (wanted == null || existing.keep())) {
+            claim = existing.keep() || existing.follow() ? claim.partly() : claim.shared();
+        }
+        return wanted == null ? Footprint.of(claim) : wanted.uses().and(claim);
+    }
+
     private Fact<FileKey, FileState> fact() {
         FileKey key = wanted == null || existing.keep() ? FileKey.attributes(path) : wanted.key(path);
         return new Fact<>(existing.follow() ? FollowedFiles.INSTANCE : FilesSource.INSTANCE, key);
@@ -133,16 +145,6 @@ public record FileResource(
         return absent
                 ? this
                 : new FileResource(path, wanted, attributes.in(path, asked), false, validate, secret, existing);
-    }
-
-    @Override
-    public Set<String> fills() {
-        return wanted != null && !existing.keep() || absent ? Set.of(path) : Set.of();
-    }
-
-    @Override
-    public Set<String> edits() {
-        return existing.equals(Existing.REPLACED) || !fills().isEmpty() ? Set.of() : Set.of(path);
     }
 
     @Override

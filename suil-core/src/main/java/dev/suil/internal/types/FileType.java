@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 @Description("A regular file. Without content, an existing file keeps its content and a new file is empty.")
-record FileType(
+public record FileType(
         String path,
         ContentFields content,
         @Description(Fetched.URL) Optional<String> url,
@@ -45,12 +45,12 @@ record FileType(
             "A command that must succeed on the new file before it is put in place. `%s` is the path"
                     + " of the new file.";
 
-    FileType {
+    public FileType {
         path = Check.pathBelowRoot(path);
         checkValidate(validate);
     }
 
-    static void checkValidate(Optional<Command> validate) {
+    public static void checkValidate(Optional<Command> validate) {
         if (validate.isPresent() && validate.get().words().stream().noneMatch(word -> word.contains("%s"))) {
             throw new BadResource(Messages.text("FileType.missingPlaceholder"));
         }

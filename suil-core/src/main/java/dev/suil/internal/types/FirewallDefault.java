@@ -3,15 +3,18 @@ package dev.suil.internal.types;
 import dev.suil.internal.facts.CommandCheck;
 import dev.suil.internal.facts.CommandChecks;
 import dev.suil.internal.facts.FilesSource;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param policy what happens to all other packets, {@code drop} or {@code reject}; null to remove the firewall
  */
-public record FirewallDefault(@Nullable String policy) implements Resource {
+public record FirewallDefault(@Nullable String policy) implements BuiltInResource {
 
     /** The folder that holds the {@link FirewallRules} files. */
     static final String FOLDER = "/etc/suil/firewall";
@@ -113,8 +116,22 @@ public record FirewallDefault(@Nullable String policy) implements Resource {
     }
 
     @Override
-    public Set<String> fills() {
-        return Set.of(TABLE, UNIT_FILE, DROP_IN_FILE);
+    public Footprint footprint() {
+        return rules().and(
+                        Claim.path(TABLE),
+                        Claim.path(UNIT_FILE),
+                        Claim.path(DROP_IN_FOLDER).shared(),
+                        Claim.path(DROP_IN_FILE),
+                        Claim.unit(UNIT));
+    }
+
+    /** What every firewall resource changes: the rules in the kernel, and the folder of their files. */
+    static Footprint rules() {
+        Backup.Script backup = Backup.script(Bundled.script(FirewallDefault.class, "firewall-backup.sh"));
+        return Footprint.of(
+                Claim.of("firewall", "rules").shared().saved(backup.afterServices()),
+                Claim.path("/run/suil-firewall").shared(),
+                Claim.path(FOLDER).shared());
     }
 
     @Override

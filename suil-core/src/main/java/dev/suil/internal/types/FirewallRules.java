@@ -4,8 +4,10 @@ import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
@@ -23,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param limited true if only some senders may use the ports
  * @param enforced true if one of the node's modules declares a {@link FirewallDefault}
  */
-public record FirewallRules(String name, @Nullable Bytes rules, boolean limited, boolean enforced) implements Resource {
+public record FirewallRules(String name, @Nullable Bytes rules, boolean limited, boolean enforced)
+        implements BuiltInResource {
 
     @Override
     public ResourceId id() {
@@ -39,8 +42,8 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
     }
 
     @Override
-    public Set<String> fills() {
-        return file().fills();
+    public Footprint footprint() {
+        return FirewallDefault.rules().and(file().footprint()).and(Claim.uses(FirewallDefault.TABLE));
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.List;
  * moment, so a script never uses a path. It enters the folder once, so replacing a name later has no effect. It then
  * creates new files in a private folder there. Every type that writes, removes or changes owners uses these functions.
  */
-final class FolderScripts {
+public final class FolderScripts {
 
     /**
      * {@code suil_stage} creates a private folder in the current one and enters it: {@code ..} is then the folder that
@@ -28,13 +28,13 @@ final class FolderScripts {
      * script fails, the folders that it created for {@code $path} are removed again if they are empty.
      * {@code suil_unmake PATH} does so at once.
      */
-    static final String MAKE = STAGE + Bundled.script(FolderScripts.class, "make.sh");
+    public static final String MAKE = STAGE + Bundled.script(FolderScripts.class, "make.sh");
 
     /**
      * {@code suil_remove NAME} removes an entry of the current folder with everything in it, but only on the same file
      * system.
      */
-    static final String REMOVE = Bundled.script(FolderScripts.class, "remove.sh");
+    public static final String REMOVE = Bundled.script(FolderScripts.class, "remove.sh");
 
     private FolderScripts() {}
 

@@ -8,8 +8,10 @@ import dev.suil.internal.facts.OtherUsers;
 import dev.suil.internal.facts.Trees;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record GitResource(
         String path, String url, String version, boolean update, boolean force, Fetch fetch, Set<String> kept)
-        implements Resource {
+        implements BuiltInResource {
 
     /**
      * How a repository is read.
@@ -80,8 +82,14 @@ public record GitResource(
     }
 
     @Override
-    public Resource among(Set<Fact<?, ?>> asked) {
-        return new GitResource(path, url, version, update, force, fetch, DirectoryPurge.kept(path, asked));
+    public Footprint footprint() {
+        Footprint tree = Footprint.of(Claim.entriesOf(path).partly());
+        return fetch.keyFile() == null ? tree : tree.and(Claim.uses(fetch.keyFile()));
+    }
+
+    @Override
+    public Resource sparing(Set<String> paths) {
+        return new GitResource(path, url, version, update, force, fetch, paths);
     }
 
     @Override

@@ -7,13 +7,14 @@ import dev.suil.internal.facts.LocalUsers;
 import dev.suil.internal.facts.UserKey;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.Sh;
@@ -36,7 +37,7 @@ public record GroupResource(
         boolean system,
 
         @Description("Remove the group. Default: no.") boolean absent)
-        implements ResourceType, Resource {
+        implements ResourceType, BuiltInResource {
 
     public GroupResource {
         Check.newAccount(Messages.text("Check.group"), name);
@@ -51,6 +52,11 @@ public record GroupResource(
     @Override
     public Set<Fact<?, ?>> reads() {
         return Set.of(GroupsSource.of(name));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.group(name));
     }
 
     @Override

@@ -1,15 +1,18 @@
 package dev.suil.internal.types;
 
 import dev.suil.internal.facts.Hostnames;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.Sh;
@@ -18,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 
 @Description("The host name, changed immediately and in `/etc/hostname` for the next boot.")
-public record HostnameResource(@Description(single = true) String hostname) implements ResourceType, Resource {
+public record HostnameResource(@Description(single = true) String hostname) implements ResourceType, BuiltInResource {
 
     private static final String FILE = "/etc/hostname";
 
@@ -37,6 +40,13 @@ public record HostnameResource(@Description(single = true) String hostname) impl
     @Override
     public Set<Fact<?, ?>> reads() {
         return Set.of(Hostnames.FACT);
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(
+                Claim.path(FILE).shared(),
+                Claim.of(id()).saved(Backup.script(Bundled.script(HostnameResource.class, "hostname-backup.sh"))));
     }
 
     @Override

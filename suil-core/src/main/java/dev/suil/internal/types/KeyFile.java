@@ -7,10 +7,13 @@ import dev.suil.internal.facts.OtherUsers;
 import dev.suil.internal.facts.SshFiles;
 import dev.suil.internal.facts.UsersSource;
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
@@ -51,9 +54,8 @@ public record KeyFile(String user, String path) {
         return isInHome() ? Set.of(inHome(), UsersSource.of(user, false)) : Set.of(FilesSource.content(path, null));
     }
 
-    /** See {@link dev.suil.resource.Resource#edits}. */
-    Set<String> edits() {
-        return isInHome() ? Set.of() : Set.of(path);
+    Footprint footprint() {
+        return Footprint.of(Claim.partOf(shown()).saved(isInHome() ? Backup.Copy.PATH_AND_FOLDER : Backup.Copy.PATH));
     }
 
     /** The prerequisites for adding keys. Removing keys has none. */

@@ -2,9 +2,9 @@ package dev.suil.internal.types;
 
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -25,7 +25,7 @@ import javax.crypto.spec.SecretKeySpec;
  * @param host the host as in {@code known_hosts}, in lower case: {@code git.example.com} or {@code [git.example.com]:2222}
  * @param keys its keys; other keys of the same types are removed. Empty to remove all keys of the host
  */
-public record KnownHostResource(KeyFile file, String host, List<SshKey> keys) implements Resource {
+public record KnownHostResource(KeyFile file, String host, List<SshKey> keys) implements BuiltInResource {
 
     /** The system-wide file that every user's SSH client reads. */
     static final KeyFile GLOBAL = new KeyFile("root", "/etc/ssh/ssh_known_hosts");
@@ -47,8 +47,8 @@ public record KnownHostResource(KeyFile file, String host, List<SshKey> keys) im
     }
 
     @Override
-    public Set<String> edits() {
-        return file.edits();
+    public Footprint footprint() {
+        return file.footprint();
     }
 
     @Override

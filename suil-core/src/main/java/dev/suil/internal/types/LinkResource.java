@@ -5,8 +5,10 @@ import dev.suil.internal.facts.FileState.Type;
 import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param attributes owner and group of the link itself; null values are left unchanged
  */
 public record LinkResource(String path, @Nullable String target, boolean force, Attributes attributes)
-        implements Resource {
+        implements BuiltInResource {
 
     public LinkResource {
         if (target == null) {
@@ -58,8 +60,8 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
     }
 
     @Override
-    public Set<String> fills() {
-        return Set.of(path);
+    public Footprint footprint() {
+        return Footprint.of(Claim.path(path));
     }
 
     @Override

@@ -7,9 +7,11 @@ import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.facts.Locales;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.Need;
 import dev.suil.resource.NodeContext;
@@ -33,7 +35,7 @@ public record LocaleResource(
         boolean default_,
 
         @Description("Remove the locale. Default: no.") boolean absent)
-        implements ResourceType, Resource {
+        implements ResourceType, BuiltInResource {
 
     private static final String LIST = "/etc/locale.gen";
     private static final String DEBIAN_DEFAULT = "/etc/default/locale";
@@ -84,6 +86,13 @@ public record LocaleResource(
             reads.add(FilesSource.content(DEFAULT, null));
         }
         return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        Footprint generated =
+                locale.equals(BUILT_IN) ? Footprint.NONE : Footprint.of(Claim.of(id()), Claim.partOf(LIST));
+        return (default_ ? generated.and(Claim.partOf(DEBIAN_DEFAULT), Claim.partOf(DEFAULT)) : generated).shared();
     }
 
     @Override

@@ -4,12 +4,13 @@ import dev.suil.internal.facts.DatabaseEntries.Entry;
 import dev.suil.internal.facts.DatabaseEntries.Question;
 import dev.suil.internal.facts.DatabaseServer;
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import java.util.List;
@@ -29,7 +30,7 @@ public record MariadbDatabaseType(
         Optional<String> collation,
 
         DatabaseRemoval removal)
-        implements ResourceType, Resource {
+        implements ResourceType, BuiltInResource {
 
     private static final DatabaseServer SERVER = DatabaseServer.MARIADB;
 
@@ -71,6 +72,11 @@ public record MariadbDatabaseType(
     @Override
     public Set<Fact<?, ?>> reads() {
         return Set.of(fact());
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.of(id()));
     }
 
     @Override

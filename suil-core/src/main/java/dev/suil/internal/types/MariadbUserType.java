@@ -5,12 +5,13 @@ import dev.suil.internal.facts.DatabaseEntries.Question;
 import dev.suil.internal.facts.DatabaseServer;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import java.util.List;
@@ -34,7 +35,7 @@ public record MariadbUserType(
         Optional<Map<String, String>> privileges,
 
         @Description("Remove the user. Default: no.") boolean absent)
-        implements ResourceType, Resource {
+        implements ResourceType, BuiltInResource {
 
     private static final DatabaseServer SERVER = DatabaseServer.MARIADB;
 
@@ -89,6 +90,11 @@ public record MariadbUserType(
     @Override
     public Set<Fact<?, ?>> reads() {
         return Set.of(fact());
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.of(id()));
     }
 
     @Override

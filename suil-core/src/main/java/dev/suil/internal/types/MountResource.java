@@ -9,12 +9,13 @@ import dev.suil.internal.facts.Trees;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.resource.Sh;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param mounted true to mount the file system, false to unmount it
  */
 public record MountResource(
-        String path, @Nullable String entry, @Nullable Boolean mounted) implements Resource {
+        String path, @Nullable String entry, @Nullable Boolean mounted) implements BuiltInResource {
 
     private static final String FSTAB = "/etc/fstab";
 
@@ -79,6 +80,17 @@ public record MountResource(
         }
         reads.add(fact());
         return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        return footprint(id(), entry != null);
+    }
+
+    /** The footprint of a file system or swap space. The name of swap space need not be a path. */
+    static Footprint footprint(ResourceId id, boolean inFstab) {
+        Footprint mount = Footprint.of(Claim.of(id)).and(BuiltInResource.using(id.name()));
+        return inFstab ? mount.and(Claim.partOf(FSTAB).shared()) : mount;
     }
 
     /** The device must exist. udev has links to known devices; if the link is missing, findfs searches the devices. */

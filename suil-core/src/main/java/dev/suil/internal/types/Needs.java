@@ -137,7 +137,7 @@ public final class Needs {
     }
 
     /** One of {@code programs} must be installed. */
-    static Need program(String... programs) {
+    public static Need program(String... programs) {
         String all = String.join(" or ", programs);
         List<String> tests = new ArrayList<>();
         for (String program : programs) {

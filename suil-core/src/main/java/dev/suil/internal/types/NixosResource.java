@@ -8,13 +8,17 @@ import dev.suil.internal.facts.BuiltSystem;
 import dev.suil.internal.facts.NixosHosts;
 import dev.suil.internal.facts.NixosHosts.Systems;
 import dev.suil.internal.prepared.PreparedResource;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.NixosType.Goal;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
@@ -39,7 +43,7 @@ import java.util.stream.IntStream;
  * @param staged whether handlers run later; then the operation itself selects the system for the next boot
  */
 public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSystem system, boolean staged)
-        implements PreparedResource {
+        implements PreparedResource, BuiltInResource {
 
     /** Space for the Nix database and suil's state, in addition to the system's files. */
     private static final long RESERVE = 16L << 20;
@@ -98,6 +102,12 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
     @Override
     public Set<Fact<?, ?>> reads() {
         return Set.of(host());
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.of(id())
+                .saved(Backup.script(Bundled.script(NixosResource.class, "nixos-backup.sh"))));
     }
 
     @Override
@@ -215,7 +225,7 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
     }
 
     /** Ensures that the host runs the system's kernel. The operation only makes the reboot pending. */
-    public record Kernel(BuiltSystem system) implements Resource {
+    public record Kernel(BuiltSystem system) implements BuiltInResource {
 
         @Override
         public ResourceId id() {
@@ -225,6 +235,11 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
         @Override
         public Set<Fact<?, ?>> reads() {
             return Set.of(NixosHosts.of(system));
+        }
+
+        @Override
+        public Footprint footprint() {
+            return Footprint.NONE;
         }
 
         @Override

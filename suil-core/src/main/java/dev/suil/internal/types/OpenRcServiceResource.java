@@ -4,12 +4,13 @@ import dev.suil.internal.facts.OpenRcService;
 import dev.suil.internal.facts.OpenRcServices;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.resource.Sh;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param enabled true to start it at boot: it is added to the runlevel {@code default} if it is in none yet
  */
 public record OpenRcServiceResource(
-        String service, @Nullable Boolean running, @Nullable Boolean enabled) implements Resource {
+        String service, @Nullable Boolean running, @Nullable Boolean enabled) implements BuiltInResource {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.+@:-]*");
 
@@ -46,6 +47,11 @@ public record OpenRcServiceResource(
     @Override
     public Set<Fact<?, ?>> reads() {
         return Set.of(OpenRcServices.of(service));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.unit(service));
     }
 
     /** A desired property of the service, and the operation that sets it. */

@@ -8,14 +8,16 @@ import dev.suil.internal.facts.SystemdUnits;
 import dev.suil.internal.facts.Trees;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.PackageTransaction.Kind;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
@@ -37,7 +39,7 @@ import java.util.function.UnaryOperator;
  * @param options how they reach that state
  */
 public record PackageResource(PackageManager manager, List<String> names, PackageState wanted, PackageOptions options)
-        implements Resource {
+        implements BuiltInResource {
 
     /** The change reported when the package manager must first finish interrupted work. */
     static final Change INTERRUPTED = new Change.Attribute("dpkg", "interrupted", "configured");
@@ -118,6 +120,19 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         names.forEach(name -> reads.add(fact(name)));
         reads.addAll(manager.alsoReads(names, wanted, options));
         return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        List<Claim> claims = new ArrayList<>();
+        for (String name : names) {
+            claims.add(Claim.packageNamed(name));
+        }
+        if (options.purge()) {
+            String files = Messages.text("PackageResource.configurationFiles", String.join(", ", names));
+            claims.add(Claim.of(id()).saved(new Backup.Impossible(files)));
+        }
+        return new Footprint(claims).and(Fetched.origin(options.url().orElse(null)));
     }
 
     @Override

@@ -6,13 +6,14 @@ import dev.suil.internal.facts.DatabaseServer;
 import dev.suil.internal.facts.Locales;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ public record PostgresqlDatabaseType(
 
         PostgresqlPort port,
         DatabaseRemoval removal)
-        implements ResourceType, Resource {
+        implements ResourceType, BuiltInResource {
 
     private static final String QUERY = """
             WITH this AS (SELECT * FROM pg_database WHERE datname = current_database())
@@ -90,6 +91,11 @@ public record PostgresqlDatabaseType(
     @Override
     public Set<Fact<?, ?>> reads() {
         return Set.of(fact(server(), name));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.of(id()));
     }
 
     @Override

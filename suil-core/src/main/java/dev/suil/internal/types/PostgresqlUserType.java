@@ -5,12 +5,13 @@ import dev.suil.internal.facts.DatabaseEntries.Question;
 import dev.suil.internal.facts.DatabaseServer;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ public record PostgresqlUserType(
 
         @Description("Remove the role. Its privileges are removed too. Default: no.")
         boolean absent)
-        implements ResourceType, Resource {
+        implements ResourceType, BuiltInResource {
 
     private static final List<String> ATTRIBUTES =
             List.of("login", "superuser", "createdb", "createrole", "replication", "bypassrls");
@@ -131,6 +132,11 @@ public record PostgresqlUserType(
         Set<Fact<?, ?>> reads = new HashSet<>(Set.of(fact(server(), name)));
         inDatabases().forEach(one -> reads.add(one.fact()));
         return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.of(id()));
     }
 
     @Override

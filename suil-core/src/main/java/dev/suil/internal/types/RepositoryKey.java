@@ -6,12 +6,13 @@ import dev.suil.internal.facts.FileState.Type;
 import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.util.HashMap;
@@ -24,7 +25,7 @@ import java.util.Set;
  * URL or checksum replaces the key. A binary key is converted to armored form, since apt expects the format to match
  * the file name.
  */
-record RepositoryKey(String path, Fetched from) implements Resource {
+record RepositoryKey(String path, Fetched from) implements BuiltInResource {
 
     private static final Attributes ATTRIBUTES = new Attributes("root", "root", "0644");
 
@@ -65,8 +66,8 @@ record RepositoryKey(String path, Fetched from) implements Resource {
     }
 
     @Override
-    public Set<String> fills() {
-        return Set.of(path);
+    public Footprint footprint() {
+        return from.uses().and(Claim.path(path));
     }
 
     @Override

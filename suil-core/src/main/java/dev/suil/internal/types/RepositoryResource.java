@@ -7,6 +7,7 @@ import dev.suil.internal.facts.PackageUpgrades;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the file with the key; null if the key needs no file of its own
  * @param sources the file that describes the repository
  */
-public record RepositoryResource(String name, @Nullable Resource key, FileResource sources) implements Resource {
+public record RepositoryResource(String name, @Nullable Resource key, FileResource sources) implements BuiltInResource {
 
     @Override
     public ResourceId id() {
@@ -35,6 +36,12 @@ public record RepositoryResource(String name, @Nullable Resource key, FileResour
     @Override
     public Set<Fact<?, ?>> reads() {
         return Parts.reads(key == null ? List.of(sources) : List.of(folder(key), key, sources));
+    }
+
+    @Override
+    public Footprint footprint() {
+        Footprint ofKey = key == null ? Footprint.NONE : folder(key).footprint().and(key.footprint());
+        return ofKey.and(sources.footprint()).shared();
     }
 
     @Override

@@ -7,15 +7,15 @@ import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Set;
 
 /** Reboots the host if upgraded packages request it. The {@code reboot} handler does the work. */
-record RestartResource() implements Resource {
+record RestartResource() implements BuiltInResource {
 
     /** Debian's packages create this file to request a reboot. */
     private static final String ASKED = "/run/reboot-required";
@@ -31,6 +31,11 @@ record RestartResource() implements Resource {
     @Override
     public Set<Fact<?, ?>> reads() {
         return Set.of(FilesSource.attributes(ASKED), FilesSource.attributes(PENDING));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.NONE;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.suil.internal.facts.CommandCheck;
 import dev.suil.internal.facts.CommandChecks;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
  * A resource whose operations run as a user other than root. The commands that check the node for it run as this user
  * too. Operations that set their own user keep it.
  */
-public record RunAs(Resource resource, String user) implements Resource {
+public record RunAs(Resource resource, String user) implements BuiltInResource {
 
     @Override
     public ResourceId id() {
@@ -33,6 +34,11 @@ public record RunAs(Resource resource, String user) implements Resource {
     }
 
     @Override
+    public Footprint footprint() {
+        return resource.footprint();
+    }
+
+    @Override
     public List<Need> needs() {
         List<Need> needs = new ArrayList<>(resource.needs());
         needs.add(Needs.user(user));
@@ -40,18 +46,8 @@ public record RunAs(Resource resource, String user) implements Resource {
     }
 
     @Override
-    public Set<String> fills() {
-        return resource.fills();
-    }
-
-    @Override
     public List<String> notifies() {
         return resource.notifies();
-    }
-
-    @Override
-    public Set<String> edits() {
-        return resource.edits();
     }
 
     /** The fact to read instead of {@code fact}, which the resource asks for. */
@@ -82,6 +78,11 @@ public record RunAs(Resource resource, String user) implements Resource {
     @Override
     public Resource among(Set<Fact<?, ?>> asked) {
         return new RunAs(resource.among(asked), user);
+    }
+
+    @Override
+    public Resource sparing(Set<String> paths) {
+        return new RunAs(resource.sparing(paths), user);
     }
 
     @Override

@@ -2,13 +2,13 @@ package dev.suil.internal.types;
 
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.Set;
 
 /** A point between resources at which pending handlers run, as at the end of a module. It changes nothing itself. */
-public record RunHandlers() implements Resource {
+public record RunHandlers() implements BuiltInResource {
 
     @Override
     public ResourceId id() {
@@ -18,6 +18,11 @@ public record RunHandlers() implements Resource {
     @Override
     public Set<Fact<?, ?>> reads() {
         return Set.of();
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.NONE;
     }
 
     @Override

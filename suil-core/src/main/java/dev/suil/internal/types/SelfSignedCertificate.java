@@ -7,13 +7,14 @@ import dev.suil.internal.facts.FileState.Type;
 import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ import java.util.stream.Collectors;
  */
 public record SelfSignedCertificate(
         String path, String key, List<String> names, long days, long validDays, Attributes attributes)
-        implements Resource {
+        implements BuiltInResource {
 
     private static final String KEY_MODE = "0600";
     private static final String MODE = "0644";
@@ -50,8 +51,8 @@ public record SelfSignedCertificate(
     }
 
     @Override
-    public Set<String> fills() {
-        return Set.of(path, key);
+    public Footprint footprint() {
+        return Footprint.of(Claim.path(path), Claim.path(key));
     }
 
     @Override

@@ -6,10 +6,10 @@ import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param mounted true to use the swap area, false to stop using it
  */
 public record SwapResource(
-        String path, @Nullable String entry, @Nullable Boolean mounted) implements Resource {
+        String path, @Nullable String entry, @Nullable Boolean mounted) implements BuiltInResource {
 
     private static final String USED = FolderScripts.STAGE + """
             suil_used() {
@@ -47,6 +47,11 @@ public record SwapResource(
             reads.addAll(fstab(entry).reads());
         }
         return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        return MountResource.footprint(id(), entry != null);
     }
 
     private Fact<Mounts.Key, State> fact() {

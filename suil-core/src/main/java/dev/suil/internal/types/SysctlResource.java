@@ -3,16 +3,19 @@ package dev.suil.internal.types;
 import dev.suil.internal.facts.FileState;
 import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.facts.Sysctls;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Batch;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *     change the running kernel
  * @param file the file read at boot, which can have other settings too
  */
-public record SysctlResource(String path, @Nullable String value, String file) implements Resource {
+public record SysctlResource(String path, @Nullable String value, String file) implements BuiltInResource {
 
     /** The default file. Its name sorts after 99-sysctl.conf, which is /etc/sysctl.conf, so its values win. */
     static final String FILE = "/etc/sysctl.d/99-zz-suil.conf";
@@ -62,8 +65,10 @@ public record SysctlResource(String path, @Nullable String value, String file) i
     }
 
     @Override
-    public Set<String> edits() {
-        return line().edits();
+    public Footprint footprint() {
+        Footprint line = Footprint.of(Claim.partOf(file), Claim.path(oldFile()).shared());
+        Backup backup = Backup.script(Bundled.script(SysctlResource.class, "sysctl-backup.sh"), path);
+        return value == null ? line : line.and(Claim.of(id()).saved(backup));
     }
 
     @Override

@@ -4,13 +4,14 @@ import dev.suil.internal.facts.SystemdUnit;
 import dev.suil.internal.facts.SystemdUnits;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ public record SystemdServiceResource(
         String unit,
         @Nullable Boolean running,
         @Nullable Boolean enabled,
-        @Nullable Boolean masked) implements Resource {
+        @Nullable Boolean masked) implements BuiltInResource {
 
     /** The files from which systemd loads or generates its units. */
     private static final String[] UNIT_SOURCES = {
@@ -64,6 +65,11 @@ public record SystemdServiceResource(
     @Override
     public Set<Fact<?, ?>> reads() {
         return Set.of(SystemdUnits.of(unit));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.unit(unit));
     }
 
     @Override

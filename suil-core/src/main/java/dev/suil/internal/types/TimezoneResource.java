@@ -6,12 +6,13 @@ import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.Set;
 
 /** The zone is the target of {@code /etc/localtime} and, if it exists, the content of {@code /etc/timezone}. */
 @Description("The time zone, by its name in the time zone database.")
-public record TimezoneResource(@Description(single = true) String zone) implements ResourceType, Resource {
+public record TimezoneResource(@Description(single = true) String zone) implements ResourceType, BuiltInResource {
 
     private static final String LOCALTIME = "/etc/localtime";
     private static final String DATABASE = "/usr/share/zoneinfo/";
@@ -43,6 +44,13 @@ public record TimezoneResource(@Description(single = true) String zone) implemen
                 FilesSource.content(
                         name().path(),
                         name().content() == null ? null : name().content().sha256()));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return name().footprint()
+                .and(Claim.path(LOCALTIME), Claim.uses(DATABASE + zone))
+                .shared();
     }
 
     @Override

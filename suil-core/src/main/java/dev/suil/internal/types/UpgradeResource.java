@@ -3,13 +3,15 @@ package dev.suil.internal.types;
 import dev.suil.internal.facts.PackageStatus;
 import dev.suil.internal.facts.PackageUpgrades;
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +26,7 @@ import java.util.function.UnaryOperator;
  *
  * @param autoremove true to also remove dependencies that no package needs any more
  */
-record UpgradeResource(PackageManager manager, IndexFields index, boolean autoremove) implements Resource {
+record UpgradeResource(PackageManager manager, IndexFields index, boolean autoremove) implements BuiltInResource {
 
     @Override
     public ResourceId id() {
@@ -40,6 +42,11 @@ record UpgradeResource(PackageManager manager, IndexFields index, boolean autore
         Set<Fact<?, ?>> reads = new HashSet<>(Set.of(fact()));
         reads.addAll(manager.alsoReads(List.of(), new PackageState.Latest(), PackageOptions.NONE));
         return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.of(id()).saved(Backup.Copy.PACKAGES));
     }
 
     @Override

@@ -6,13 +6,15 @@ import dev.suil.internal.facts.GroupsSource.Group;
 import dev.suil.internal.facts.UserAccount;
 import dev.suil.internal.facts.UsersSource;
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +27,7 @@ import java.util.Set;
  * @param name the login name
  * @param removeHome true to remove the home folder and mail spool too
  */
-public record UserAbsent(String name, boolean removeHome) implements Resource {
+public record UserAbsent(String name, boolean removeHome) implements BuiltInResource {
 
     public UserAbsent {
         Check.newAccount(Messages.text("Check.user"), name);
@@ -39,6 +41,12 @@ public record UserAbsent(String name, boolean removeHome) implements Resource {
     @Override
     public Set<Fact<?, ?>> reads() {
         return Set.of(UsersSource.of(name, false));
+    }
+
+    @Override
+    public Footprint footprint() {
+        Footprint user = Footprint.of(Claim.user(name));
+        return removeHome ? user.and(Claim.path("~" + name).shared().saved(Backup.Copy.TREE)) : user;
     }
 
     @Override

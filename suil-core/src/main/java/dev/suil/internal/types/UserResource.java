@@ -6,20 +6,23 @@ import dev.suil.internal.facts.FileState;
 import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.facts.GroupsSource;
 import dev.suil.internal.facts.Ident;
+import dev.suil.internal.facts.Trees;
 import dev.suil.internal.facts.UserAccount;
 import dev.suil.internal.facts.UserKey;
 import dev.suil.internal.facts.UsersSource;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +61,7 @@ public record UserResource(
         @Nullable Bytes password,
         Create create,
         Expiry expiry)
-        implements Resource {
+        implements BuiltInResource {
 
     /**
      * Matches valid password fields in {@code /etc/shadow}, and the public form of a secret, which is never written
@@ -132,6 +135,12 @@ public record UserResource(
         Set<Fact<?, ?>> reads = new HashSet<>(expiry.reads(name));
         reads.add(fact());
         return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(
+                Claim.user(name).saved(new Backup.NewUser(home == null ? "" : home)), Claim.uses("~" + name));
     }
 
     @Override
@@ -262,6 +271,7 @@ public record UserResource(
             FilesSource.below(folder, facts).stream()
                     .filter(fact -> !facts.get(fact).exists())
                     .forEach(fact -> predicted.put(fact, FileState.UNKNOWN));
+            predicted.putAll(Trees.unsettled(folder, facts));
         }
         return predicted;
     }

@@ -7,10 +7,10 @@ import dev.suil.resource.Change;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.Sh;
@@ -31,7 +31,8 @@ import java.util.regex.Pattern;
  * @param seconds the maximum time to wait
  * @param programs the probe needs one of them; empty if it needs none
  */
-public record WaitForResource(ResourceId id, Command probe, long seconds, List<String> programs) implements Resource {
+public record WaitForResource(ResourceId id, Command probe, long seconds, List<String> programs)
+        implements BuiltInResource {
 
     private static final Pattern ADDRESS = Pattern.compile("(?:([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+]):)?([0-9]{1,5})");
     private static final Set<String> SELF = Set.of("", "localhost", "127.0.0.1", "[::1]");
@@ -50,6 +51,11 @@ public record WaitForResource(ResourceId id, Command probe, long seconds, List<S
     @Override
     public Set<Fact<?, ?>> reads() {
         return Set.of(fact());
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.NONE;
     }
 
     @Override

@@ -320,7 +320,7 @@ class FetchedOnNodeTest {
         shell(node, "touch -d 2001-01-01 t/f");
         assertThat(forced.plan(node.read(forced), false)).isEqualTo(Plan.nothing());
         Files.writeString(folder.resolve("t/f"), "by hand");
-        Resource declared = forced.among(Set.of(FilesSource.attributes(path("t/f"))));
+        Resource declared = forced.sparing(Set.of(path("t/f")));
         assertThat(declared.plan(node.read(declared), false)).isEqualTo(Plan.nothing());
         assertThat(forced.plan(node.read(forced), false).changes())
                 .containsExactly(new Change.Attribute("files", "f", "as in the commit"));

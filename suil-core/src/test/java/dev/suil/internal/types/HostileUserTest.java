@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import acme.NoteType;
 import dev.suil.internal.facts.FileKey;
 import dev.suil.internal.facts.FileState;
 import dev.suil.internal.facts.FilesSource;
@@ -177,6 +178,11 @@ class HostileUserTest {
                         file,
                         home -> new ReplaceResource(
                                 edited(home + "/passwd"), new ReplaceEdit("old", "new", null, null))),
+                work(
+                        "HostFiles",
+                        "write, in a type of another author",
+                        file,
+                        home -> new NoteType(home + "/passwd", "a secret of root")),
                 work("link", "make", file, home -> new LinkResource(home + "/passwd", "x", true, USERS)),
                 work("link", "remove", "ln -s x passwd", home -> new LinkResource(home + "/passwd", null, false)),
                 work("directory", "make", "", home -> DirectoryResource.of(home + "/new/conf/deep", USERS)),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.facts.CommandCheck;
 import dev.suil.internal.facts.CommandChecks;
+import dev.suil.internal.undo.Undo;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
@@ -47,8 +48,8 @@ class RunAsTest {
     void undoBackupDoesNotDependOnTheUser() {
         DirectoryResource removed = new DirectoryResource("/srv/x", Attributes.ANY, true, true);
 
-        assertThat(Undo.saving(new RunAs(removed, "ann")))
-                .isEqualTo(Undo.saving(removed))
+        assertThat(Undo.saving(new RunAs(removed, "ann").footprint()))
+                .isEqualTo(Undo.saving(removed.footprint()))
                 .containsExactly("tree /srv/x");
     }
 }

@@ -32,7 +32,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -269,12 +268,8 @@ class TreeOnNodeTest {
             Files.createFile(top.resolve(name));
         }
         Files.createSymbolicLink(top.resolve("link"), folder);
-        Resource file = FileResource.of(kept + "/file", Bytes.of("x"), Attributes.ANY);
-        Resource whole = DirectoryResource.of(top + "/a/whole", Attributes.ANY);
-        Set<Fact<?, ?>> asked = new HashSet<>(file.reads());
-        asked.addAll(whole.reads());
-        Resource purged =
-                new DirectoryResource(top.toString(), Attributes.ANY, false, false, true, Set.of()).among(asked);
+        Resource purged = new DirectoryResource(top.toString(), Attributes.ANY, false, false, true, Set.of())
+                .sparing(Set.of(kept + "/file", top + "/a/whole"));
         applyAndCheck(node, purged);
         try (Stream<Path> left = Files.walk(top)) {
             assertThat(left.map(path -> top.relativize(path).toString()))

@@ -5,7 +5,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.Undo;
+import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
@@ -242,7 +242,7 @@ final class Applier implements AutoCloseable {
 
     private static Set<String> saving(List<PlannedResource> resources) {
         return resources.stream()
-                .flatMap(resource -> Undo.saving(resource.declared().resource()).stream())
+                .flatMap(resource -> Undo.saving(resource.declared().resource().footprint()).stream())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
@@ -297,9 +297,18 @@ final class Applier implements AutoCloseable {
                 .map(other -> other.handler().toString())
                 .distinct()
                 .toList();
-        Set<String> saves = Undo.savingHandler(name, BuiltInHandlers.service(name));
+        Set<String> saves = saving(handler.handler());
         Request request = request(Request.Kind.HANDLER, handler.operation(), List.of(), completed, saves);
         return new Task(request.number(), module.module(), "handler " + name, List.of(), true, null, request);
+    }
+
+    private Set<String> saving(HandlerRef handler) {
+        if (Desired.isCheck(state.desired, handler)) {
+            return Set.of();
+        }
+        return Desired.owner(state.desired, handler)
+                .map(owner -> Undo.savingInsteadOfHandler(owner.footprint()))
+                .orElseGet(() -> Undo.savingHandler(BuiltInHandlers.service(handler.name())));
     }
 
     private Request request(

@@ -5,7 +5,7 @@ import dev.suil.internal.host.Section;
 import dev.suil.internal.host.Sections;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.Undo;
+import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;

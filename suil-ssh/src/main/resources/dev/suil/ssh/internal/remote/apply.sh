@@ -82,7 +82,7 @@ protect() {
 save() {
   [ -n "$undo" ] || protect
   [ -n "$undo" ] || { unsaved=$unsaved$b$nl; return 0; }
-  [ -z "$unsaved" ] || printf '%s' "$unsaved" | sed 's/$/: there was no room for a copy/' >>"$undo/others"
+  [ -z "$unsaved" ] || printf '%s' "$unsaved" | sed '/^not_again$/d; s/^scripted \(.*\) [0-9a-f]\{64\} .*/\1/; s/$/: there was no room for a copy/' >>"$undo/others"
   unsaved=
   saves=$((saves + 1))
   if [ "$k" = handler ]; then

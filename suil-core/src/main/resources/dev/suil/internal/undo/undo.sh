@@ -42,6 +42,11 @@ copy() {
   fi
 }
 
+file_and_folder() {
+  [ -z "${1%/*}" ] || file "${1%/*}"
+  file "$1"
+}
+
 # Saves the file to which a path leads.
 followed() {
   if real=$(suil_real "$1" && echo .); then file "${real%.}"; else other "file $1"; fi
@@ -121,16 +126,13 @@ user() {
   home=${2:-$(useradd -D | sed -n 's/^HOME=//p')/$1}
   suil_is "$home" || tree "$home"
 }
-user_with_home() {
-  accounts "$1"
-  home=$(home "$1")
-  [ -z "$home" ] || tree "$home"
-}
-# Saves a file such as ~ann/.ssh/known_hosts.
-ssh_file() {
-  name=${1#?}
-  home=$(home "${name%%/*}")
-  [ -z "$home" ] || { file "${home%/}/.ssh"; file "${home%/}/${name#*/}"; }
+# Saves a path such as ~ann/.ssh/known_hosts with the function $1.
+in_home() {
+  name=${2%%/*}
+  home=$(home "${name#?}")
+  [ -n "$home" ] || home=$(getent passwd -- "${name#?}" | cut -d : -f 6)
+  at=${home%/}${2#"$name"}
+  [ -z "$home" ] || [ -z "$at" ] || "$1" "$at"
 }
 
 # Saves a service under its own name. A socket and its service change each other's state, so both are saved.
@@ -185,34 +187,35 @@ install_again() {
   fi
 }
 
-sysctl() { [ ! -e "/proc/sys/$1" ] || printf '%s %s\n' "$1" "$(cat "/proc/sys/$1")" >>"$undo/sysctls"; }
-# What Debian's update-alternatives selects. Those of RPM systems cannot print it.
-alternative() {
-  selected=$(update-alternatives --get-selections | awk -v name="$1" '$1 == name')
-  if [ -n "$selected" ]; then echo "$selected" >>"$undo/alternatives"; else other "alternative $1"; fi
+# Saves the thing $1 with a resource's own script $4, once for the id $2. $3 says when it is restored.
+scripted() {
+  [ ! -e "$undo/$2.script" ] || return 0
+  if printf '%s\n' "$4" >"$undo/$2.script" && run_script "$2" save 120; then
+    printf '%s %s\n' "$2" "$1" >"$undo/$n.$((k = k + 1)).$3"
+  else
+    other "$1"
+  fi
 }
-# Saves the rules in the kernel, which may differ from those in the files.
-firewall() {
-  [ ! -e "$undo/firewall" ] || return 0
-  nft list table inet suil >"$undo/firewall"
-  file /run/suil-firewall
-}
-hostname_of_kernel() { [ -e "$undo/hostname" ] || uname -n >"$undo/hostname"; }
-profile=/nix/var/nix/profiles/system old_root=/nix/var/nix/gcroots/suil-undo
-
-# Saves the generation of a NixOS host and its active system. put_nixos activates that system, so the handler of the
-# apply must not run again.
-nixos() {
-  rm -f "$undo/$n.handler"
-  [ ! -e "$undo/nixos" ] || return 0
-  running=$(readlink /run/current-system) && ln -sfn "$running" "$old_root"
-  printf '%s\n' "$(readlink "$profile")" "$running" >"$undo/nixos"
+# Calls the function $2 of the script $1, for at most $3 seconds. A new shell hides the functions of this one.
+run_script() {
+  limit=$3
+  set -- /bin/sh -ec '
+    saved=$0/$1.saved suil_function=$2 booting=$3
+    left() { printf "%s\n" "$*" >>"$0/left"; }
+    save() { false; }
+    restore() { false; }
+    forget() { :; }
+    . "$0/$1.script"
+    "$suil_function" "$@"' "$undo" "$1" "$2" "$later"
+  ! has timeout || set -- timeout -k 10 "$limit" "$@"
+  "$@" </dev/null >/dev/null 2>&1
 }
 
 # Records a change that cannot be undone.
 other() { printf '%s\n' "$1" >>"$undo/others"; }
 # The apply itself saves its handlers: undoing the change notifies them again.
 handler() { :; }
+not_again() { rm -f "$undo/$n.handler"; }
 
 # ---- Undoing
 
@@ -309,11 +312,14 @@ put_files() {
     }
   done
   [ ! -e "$undo/accounts" ] || keep_accounts
-  [ ! -e "$undo/sysctls" ] || while read -r name value; do
-    echo "$value" >"/proc/sys/$name" || left "sysctl $name"
-  done <"$undo/sysctls"
-  [ ! -e "$undo/alternatives" ] || awk '!seen[$1]++' "$undo/alternatives" | update-alternatives --set-selections || left 'the alternatives'
-  [ ! -e "$undo/hostname" ] || hostname "$(cat "$undo/hostname")" || left 'the name of the host'
+}
+
+# Runs the scripts of resources that restore at the time $1. The last operation comes first.
+put_scripted() {
+  for at in $(saved "$1" | sort -t . -k 1,1nr -k 2,2n); do
+    read -r id what <"$undo/$at.$1"
+    run_script "$id" restore 1000 || left "$what"
+  done
 }
 
 # Runs the same handlers as after any other change of these files. While the host starts, they are left pending for its
@@ -404,32 +410,6 @@ put_services() {
   done <"$undo/services"
 }
 
-# Returns to the old system. The new generation is deleted, so that no rollback and no boot menu offers it.
-put_nixos() {
-  [ -e "$undo/nixos" ] || return 0
-  { read -r old; read -r running; } <"$undo/nixos"
-  old=$(echo "$old" | tr -cd 0-9) new=$(readlink "$profile" | tr -cd 0-9) goal=switch
-  [ -z "$later" ] || goal=boot
-  if [ "$old" != "$new" ]; then
-    nix-env -p "$profile" --switch-generation "$old" && nix-env -p "$profile" --delete-generations "$new" ||
-      left 'the NixOS generation'
-  fi
-  activate "$running" "$goal" || {
-    left "the NixOS system: its activation ended with status $?"
-    # This needs no boot loader, so it restores the network even if /boot is full.
-    [ -n "$later" ] || activate "$running" test
-  }
-  # The old generation may have been waiting for the next boot.
-  [ "$old" = "$new" ] || [ -z "$old" ] || [ "$profile" -ef "$running" ] || activate "$profile" boot || left 'the boot loader'
-} </dev/null
-
-activate() { NIXOS_NO_CHECK=1 timeout -k 10 300 "$1/bin/switch-to-configuration" "$2"; }
-
-put_firewall() {
-  [ -e "$undo/firewall" ] && has nft || return 0
-  { printf '%s table inet suil\n' add delete; cat "$undo/firewall"; } | nft -f - || left 'the firewall'
-}
-
 lost_packages() {
   installed >"$undo/now"
   awk 'NR == FNR { is[$1]; next } !($1 in is) { print $1 }' "$undo/now" "$undo/packages"
@@ -442,8 +422,10 @@ put_packages() {
     lost=$(lost_packages)
     rm -f "$undo/left" "$undo/keep"
     put_files
+    put_scripted early
     put_handlers
     put_services
+    put_scripted late
   fi
   for name in $lost; do left "package $name, which was removed"; done
   awk 'NR == FNR { was[$1] = $2; next } was[$1] != $2 {
@@ -463,11 +445,11 @@ put_back() {
   {
     stop_services
     put_files
-    put_nixos
+    put_scripted early
     ! has_systemd || systemctl daemon-reload
     put_handlers
     put_services
-    put_firewall
+    put_scripted late
     put_packages
     put_triggers
   } >/dev/null 2>&1
@@ -475,6 +457,7 @@ put_back() {
     [ ! -e "$undo/$file" ] || awk '!seen[$0]++' "$undo/$file"
   done
   if [ -e "$undo/keep" ]; then
+    forget_scripted
     mv "$undo" "$state/kept.${undo##*.}"
     echo "the old files are in $state/kept.${undo##*.}"
   fi
@@ -515,11 +498,19 @@ forget() {
   if read -r watcher 2>/dev/null <"$undo/watcher" && grep -qF "$undo" "/proc/$watcher/cmdline" 2>/dev/null; then
     kill -- "-$watcher" || kill "$watcher"
   fi
-  [ ! -e "$undo/nixos" ] || rm -f "$old_root"
+  forget_scripted
   rm -f "$boot_unit" "$boot_link"
   rmdir "${boot_link%/*}"
   rm -rf "$undo"
 } 2>/dev/null
+
+forget_scripted() {
+  set -- "$undo"/*.script
+  [ ! -e "$1" ] || grep -l forget "$@" | while IFS= read -r script; do
+    script=${script##*/}
+    run_script "${script%.script}" forget 20
+  done
+}
 
 # Starts to protect the apply whose shell has the process ID $1.
 begin() {
@@ -568,7 +559,8 @@ alone() {
 later=
 case $1 in
   save)
-    n=$2 k=0
+    n=$2 k=0 nl='
+'
     eval "$(cat)"
     ;;
   put)

@@ -1,0 +1,173 @@
+package dev.suil.internal.plan;
+
+import dev.suil.internal.facts.FileKey;
+import dev.suil.internal.facts.FileState;
+import dev.suil.internal.facts.FilesSource;
+import dev.suil.internal.facts.RealPaths;
+import dev.suil.internal.types.Check;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Resource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The paths that all modules of a node claim. Homes and links give a file several names, and a resource that clears a
+ * folder must spare it under each of them.
+ */
+final class ClaimedPaths {
+
+    /** The last part of each claimed path, such as {@code /motd}, by its folder. An empty part is the folder itself. */
+    private final Map<String, List<String>> claimed = new LinkedHashMap<>();
+
+    /** The folders whose entries a planned resource claims. */
+    private final Set<String> cleared = new LinkedHashSet<>();
+
+    /** The homes that users will get, by names such as {@code ~ann}. */
+    private final Map<String, String> homes = new HashMap<>();
+
+    ClaimedPaths(List<Desired> modules) {
+        for (Desired module : modules) {
+            for (Desired.Item item : module.resources()) {
+                for (Claim claim : item.declared().resource().footprint().claims()) {
+                    add(claim, module.touched());
+                }
+            }
+        }
+    }
+
+    private void add(Claim claim, boolean touched) {
+        String name = claim.name();
+        boolean entries = claim.kind().equals(Claim.ENTRIES);
+        if (claim.backup() instanceof Backup.NewUser user && !user.home().isEmpty()) {
+            homes.put("~" + name, user.home());
+        } else if ((entries || claim.kind().equals(Claim.PATH)) && (name.startsWith("/") || name.startsWith("~"))) {
+            int slash = name.lastIndexOf('/');
+            if (slash >= 0) {
+                add(Check.parent(name), name.substring(slash));
+            }
+            // The resource does not replace a link at such a path, so it depends on the link's target.
+            if (slash < 0 || claim.backup() == Backup.Copy.TARGET || claim.backup() == Backup.Copy.NOTHING) {
+                add(name, "");
+            }
+            if (entries && touched) {
+                cleared.add(name);
+            }
+        }
+    }
+
+    private void add(String folder, String part) {
+        claimed.computeIfAbsent(folder, any -> new ArrayList<>()).add(part);
+    }
+
+    /** The facts that {@link #spared} needs; none if no resource clears a folder. */
+    Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = new LinkedHashSet<>();
+        if (!cleared.isEmpty()) {
+            for (String folder : cleared) {
+                reads.add(RealPaths.of(folder));
+            }
+            for (String folder : claimed.keySet()) {
+                reads.add(RealPaths.of(folder));
+                reads.add(RealPaths.of(inNewHome(folder)));
+            }
+        }
+        return reads;
+    }
+
+    /** Returns {@code resource}, adapted to the claimed paths in the folders that it clears. */
+    Resource spared(Resource resource, Facts facts) {
+        if (cleared.isEmpty()) {
+            return resource;
+        }
+        Set<String> spared = new HashSet<>();
+        for (Claim claim : resource.footprint().claims()) {
+            if (claim.kind().equals(Claim.ENTRIES)) {
+                spared.addAll(below(claim.name(), facts));
+            }
+        }
+        return spared.isEmpty() ? resource : resource.sparing(Set.copyOf(spared));
+    }
+
+    /** The claimed paths in {@code top}, by names that start with {@code top}. */
+    private Set<String> below(String top, Facts facts) {
+        Set<String> tops = names(top, facts);
+        Set<String> below = new HashSet<>();
+        for (Map.Entry<String, List<String>> folder : claimed.entrySet()) {
+            for (String name : names(folder.getKey(), facts)) {
+                for (String above : tops) {
+                    if (name.equals(above) || name.startsWith(above + "/")) {
+                        for (String part : folder.getValue()) {
+                            below.add(top + name.substring(above.length()) + part);
+                        }
+                    }
+                }
+            }
+        }
+        below.remove(top);
+        return below;
+    }
+
+    /** The names of {@code path} now and after the operations planned so far. */
+    private Set<String> names(String path, Facts facts) {
+        Set<String> names = new HashSet<>();
+        for (String name : List.of(path, inNewHome(path))) {
+            names.add(name);
+            if (facts.has(RealPaths.of(name))) {
+                RealPaths.Names found = facts.get(RealPaths.of(name));
+                names.add(found.expanded());
+                names.add(found.real());
+            }
+        }
+        for (String name : List.copyOf(names)) {
+            // Links can form a circle. Linux follows 40.
+            String next = name;
+            for (int links = 0; next != null && links < 40; links++) {
+                names.add(next);
+                next = throughLink(next, facts);
+            }
+        }
+        return names;
+    }
+
+    private String inNewHome(String path) {
+        int end = (path + "/").indexOf('/');
+        String home = homes.get(path.substring(0, end));
+        return home == null ? path : home + path.substring(end);
+    }
+
+    /** Follows root's first link in {@code path} that the facts know or predict; null if there is none. */
+    private static @Nullable String throughLink(String path, Facts facts) {
+        String parts = path + "/";
+        for (int end = parts.indexOf('/', 1); end > 0; end = parts.indexOf('/', end + 1)) {
+            String link = path.substring(0, end);
+            Fact<FileKey, FileState> fact = FilesSource.attributes(link);
+            String target = facts.has(fact) ? facts.get(fact).linkTarget().orElse(null) : null;
+            if (target != null && facts.get(fact).owner().is("root")) {
+                return resolved(Check.parent(link), target + path.substring(end));
+            }
+        }
+        return null;
+    }
+
+    private static String resolved(String folder, String target) {
+        String path = target.startsWith("/") ? "/" : folder;
+        for (String part : target.split("/")) {
+            if (part.equals("..")) {
+                path = Check.parent(path);
+            } else if (!part.isEmpty() && !part.equals(".")) {
+                path = (path.equals("/") ? "/" : path + "/") + part;
+            }
+        }
+        return path;
+    }
+}

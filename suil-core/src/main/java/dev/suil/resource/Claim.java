@@ -1,0 +1,171 @@
+package dev.suil.resource;
+
+import dev.suil.internal.text.Messages;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One thing in a {@link Footprint}: what it is, how much of it the resource decides, and how it is saved.
+ *
+ * <p>A path is absolute, or starts with a user's home, as in {@code ~ann/.ssh/config}. The factories throw
+ * {@link ResourceType.BadResource} for any other path.
+ */
+public final class Claim {
+
+    /** The kind of a file, link or folder. {@code purge} keeps it, with everything below it. */
+    public static final String PATH = "path";
+
+    /** The kind of everything in a folder that no resource claims by its path. */
+    public static final String ENTRIES = "entries";
+
+    /** How much of a thing a resource decides. */
+    public enum Share {
+        /** All of it. It is an error if another resource claims it as a whole or in part. */
+        WHOLE,
+        /** A part, such as a line. Other resources can claim other parts. */
+        PART,
+        /** The resource uses or changes it, but never conflicts with another resource. */
+        SHARED
+    }
+
+    private final String kind;
+    private final String name;
+    private final Share share;
+    private final Backup backup;
+
+    private Claim(String kind, String name, Share share, Backup backup) {
+        this.kind = kind;
+        this.name = name;
+        this.share = share;
+        this.backup = backup;
+    }
+
+    /** A whole file, a link, or a folder without its content. A resource that removes a path claims it too. */
+    public static Claim path(String path) {
+        return new Claim(PATH, checked(path), Share.WHOLE, Backup.Copy.PATH);
+    }
+
+    /** A part of a file. The whole file is saved. */
+    public static Claim partOf(String path) {
+        return path(path).partly();
+    }
+
+    /** A path that must stay, but is not saved, such as a file that the resource only reads. */
+    public static Claim uses(String path) {
+        return new Claim(PATH, checked(path), Share.SHARED, Backup.Copy.NOTHING);
+    }
+
+    /** Everything in a folder that other resources do not claim. {@link Resource#sparing} gets their paths. */
+    public static Claim entriesOf(String folder) {
+        return new Claim(ENTRIES, checked(folder), Share.WHOLE, Backup.Copy.TREE);
+    }
+
+    /** A service, or another unit of systemd. */
+    public static Claim unit(String name) {
+        return new Claim("unit", name, Share.SHARED, Backup.Copy.UNIT);
+    }
+
+    public static Claim user(String name) {
+        return new Claim("user", name, Share.SHARED, Backup.Copy.ACCOUNTS);
+    }
+
+    public static Claim group(String name) {
+        return new Claim("group", name, Share.SHARED, Backup.Copy.ACCOUNTS);
+    }
+
+    /** A package of the host's package manager. */
+    public static Claim packageNamed(String name) {
+        return new Claim("package", name, Share.SHARED, Backup.Copy.PACKAGES);
+    }
+
+    /**
+     * The whole of any other thing, such as a database. An undo only lists it, unless it is {@link #saved}.
+     *
+     * @param kind a word of your choice. Claims with the same kind and name are about the same thing
+     */
+    public static Claim of(String kind, String name) {
+        return new Claim(kind, name, Share.WHOLE, new Backup.Impossible(kind + " " + name));
+    }
+
+    /** The thing that a resource's id names. Two resources with one id are compared anyway, so it is shared. */
+    public static Claim of(ResourceId id) {
+        return of(id.type(), id.name()).shared();
+    }
+
+    /** For {@link Resource#fills} and {@link Resource#edits}, which may return any text. */
+    static Claim unchecked(String path, Share share) {
+        String plain = path.replaceAll("/+", "/").replaceFirst("(?<=.)/\\z", "");
+        return isPath(plain)
+                ? new Claim(PATH, plain, share, Backup.Copy.PATH)
+                : new Claim(PATH, path, share, new Backup.Impossible(path));
+    }
+
+    /** Returns a copy with {@link Share#PART}. */
+    public Claim partly() {
+        return new Claim(kind, name, Share.PART, backup);
+    }
+
+    /** Returns a copy with {@link Share#SHARED}. */
+    public Claim shared() {
+        return new Claim(kind, name, Share.SHARED, backup);
+    }
+
+    /** Returns a copy that is saved and restored with {@code backup}. */
+    public Claim saved(Backup backup) {
+        boolean ofPath = backup instanceof Backup.Copy copy && copy.isOfPath();
+        return new Claim(kind, ofPath ? checked(name) : name, share, backup);
+    }
+
+    public String kind() {
+        return kind;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public Share share() {
+        return share;
+    }
+
+    public Backup backup() {
+        return backup;
+    }
+
+    private static String checked(String path) {
+        if (!isPath(path)) {
+            throw new ResourceType.BadResource(Messages.text("Claim.invalidPath", path));
+        }
+        return path;
+    }
+
+    private static boolean isPath(String path) {
+        String parts = path + "/";
+        return path.equals("/")
+                || (parts.startsWith("/") || parts.startsWith("~") && !parts.startsWith("~/"))
+                        && !path.isEmpty()
+                        && !parts.contains("//")
+                        && !parts.contains("/./")
+                        && !parts.contains("/../")
+                        && path.indexOf('\0') < 0;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Claim that
+                && kind.equals(that.kind)
+                && name.equals(that.name)
+                && share == that.share
+                && backup.equals(that.backup);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(kind, name, share);
+    }
+
+    @Override
+    public String toString() {
+        return kind + " " + name;
+    }
+}
