@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A NixOS system in the local store.
  *
  * @param path its store path
- * @param boot the parts that only a reboot replaces, as {@link NixosHosts#BOOT} prints them
+ * @param boot the parts that only a reboot replaces, as {@link NixosHosts#boot()} prints them
  * @param closure the size in bytes of each store path that it needs
  */
 public record BuiltSystem(String path, List<String> boot, Map<String, Long> closure) {

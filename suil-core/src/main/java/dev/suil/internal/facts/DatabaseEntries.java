@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
@@ -25,26 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class DatabaseEntries implements FactSource<DatabaseEntries.Question, DatabaseEntries.Entry> {
 
     public static final DatabaseEntries INSTANCE = new DatabaseEntries();
-
-    /**
-     * {@code suil_ask PRODUCT INSTANCE SQL} prints the rows, or a word without a server. {@code SHOW GRANTS} prints
-     * the password hash after {@code TO}, so that part stays on the host.
-     */
-    private static final String ASK = DatabaseServer.CLIENTS + """
-            suil_ask() {
-              case $1 in
-                postgresql) command -v psql && id -u postgres ;;
-                *) command -v mariadb || command -v mysql ;;
-              esac >/dev/null 2>&1 || { echo missing; return; }
-              answer=$(printf '%s\\n' "$3" | "suil_$1" "$2" 2>/dev/null) && status=0 || status=$?
-              case $status$answer in
-                0*) printf '%s\\n' "$answer" |
-                  sed -e '/^GRANT /!b' -e 's/ TO .* WITH GRANT OPTION$/ WITH GRANT OPTION/' -e t -e 's/ TO .*//' ;;
-                *answers*) echo "failed $(printf '%s\\n' "$3" | "suil_$1" "$2" 2>&1 >/dev/null | grep ERROR | head -n 1)" ;;
-                *) echo silent ;;
-              esac
-            }
-            """;
 
     private static final Pattern ESCAPED = Pattern.compile("\\\\(.)");
 
@@ -140,7 +121,8 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
 
     @Override
     public String script(List<Question> keys) {
-        StringBuilder script = new StringBuilder(ASK);
+        StringBuilder script =
+                new StringBuilder(DatabaseServer.CLIENTS + Bundled.script(DatabaseEntries.class, "database-ask.sh"));
         byServer(keys).forEach((server, questions) -> {
             StringBuilder sql = new StringBuilder("SELECT 'answers';\n").append(server.localOnly());
             for (Question question : questions) {

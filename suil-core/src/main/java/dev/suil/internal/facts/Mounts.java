@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
@@ -19,20 +20,6 @@ public final class Mounts implements FactSource<Mounts.Key, Mounts.State> {
     private static final List<String> FLAGS = List.of("ro", "noexec", "nosuid", "nodev");
 
     private static final Pattern OCTAL = Pattern.compile("\\\\([0-3][0-7]{2})");
-    private static final String FUNCTIONS = """
-            suil_mounted() {
-              type=- options=-
-              while read -r _ at is has _; do
-                [ "$at" != "$1" ] || { type=$is; options=$has; }
-              done </proc/self/mounts
-              bound=yes
-              [ -z "$3" ] || [ "$type" = - ] || [ "$3" -ef "$2" ] || bound=no
-              [ "$4" != swap ] || [ ! -e /proc/swaps ] || while read -r file _; do
-                [ ! "$file" -ef "$2" ] || type=swap
-              done </proc/swaps
-              printf '%s %s %s\\n' "$type" "$options" "$bound"
-            }
-            """;
 
     private Mounts() {}
 
@@ -98,7 +85,7 @@ public final class Mounts implements FactSource<Mounts.Key, Mounts.State> {
 
     @Override
     public String script(List<Key> keys) {
-        StringBuilder script = new StringBuilder(FUNCTIONS);
+        StringBuilder script = new StringBuilder(Bundled.script(Mounts.class, "mounts.sh"));
         for (Key key : keys) {
             List<String> words = List.of(field(key.path()), key.path(), key.bound(), key.field(2));
             script.append("suil_mounted ").append(Sh.words(words)).append('\n');

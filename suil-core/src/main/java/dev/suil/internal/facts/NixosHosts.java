@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
@@ -30,43 +31,6 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
 
     /** The parts of a system that only a reboot replaces. */
     public static final List<String> BOOT_PARTS = List.of("kernel", "initrd", "modules", "parameters", "init");
-
-    /** Defines {@code suil_boot SYSTEM}, which prints a line for each of {@link #BOOT_PARTS}. */
-    public static final String BOOT = """
-            suil_target() { if [ -e "$1" ]; then readlink -f "$1"; else echo; fi; }
-            suil_boot() {
-              for part in kernel initrd kernel-modules; do suil_target "$1/$part"; done
-              for part in kernel-params init-interface-version; do cat "$1/$part" 2>/dev/null | tr -d '\\n'; echo; done
-            }
-            """;
-
-    private static final String FUNCTIONS = BOOT + """
-            suil_if() { if "$@" >/dev/null 2>&1; then echo yes; else echo no; fi; }
-            suil_is_nixos() { [ -e /etc/NIXOS ] || grep -qE '^ID="?nixos' /etc/os-release; }
-            suil_pending() { grep -q "/$1\\$" "${SUIL_NODE_STATE:-/var/lib/suil}/owed"; }
-            suil_will_reboot() { suil_pending reboot && [ -e "${SUIL_NODE_STATE:-/run/suil}/reboot" ]; }
-            suil_nixos() {
-              wanted=$1 profile=$(suil_target %s) running=$(suil_target /run/current-system)
-              shift
-              nix=$(suil_if command -v nix-store)
-              echo "$nix"
-              suil_if suil_is_nixos
-              printf '%%s\\n' "$profile" "$running"
-              suil_boot /run/booted-system
-              suil_if suil_pending '%s'
-              suil_if suil_will_reboot
-              { df -Pk /nix/store || df -Pk /; } 2>/dev/null | { read -r _; read -r _ _ _ free _; echo "$free"; }
-              [ "$nix" = no ] || [ -z "$running" ] || [ "$running" = "$wanted" ] || nix-store -qR "$running" || exit
-              echo end
-              # Nix would create a store that does not exist yet.
-              if [ "$nix" = no ] || [ ! -d /nix/var/nix/db ]; then
-                for path do echo "$path"; done
-              elif [ "$profile" != "$wanted" ]; then
-                nix-store --check-validity --print-invalid "$@" || exit
-              fi
-              echo end
-            }
-            """.formatted(PROFILE, ACTIVATE);
 
     /**
      * The state of a host. A path is empty if there is no such system.
@@ -115,7 +79,8 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
 
     @Override
     public String script(List<BuiltSystem> keys) {
-        StringBuilder script = new StringBuilder(FUNCTIONS);
+        StringBuilder script = new StringBuilder(boot() + "system_profile=" + PROFILE + " activation="
+                + Sh.quote(ACTIVATE) + "\n" + Bundled.script(NixosHosts.class, "nixos-host.sh"));
         for (BuiltSystem key : keys) {
             List<String> call = new ArrayList<>(List.of("suil_nixos", key.path()));
             call.addAll(key.closure().keySet());
@@ -168,5 +133,10 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
     @Override
     public Object shown(Systems host) {
         return new TreeMap<>(Map.of("profile", host.profile(), "running", host.running(), "booted", host.booted()));
+    }
+
+    /** Defines {@code suil_boot SYSTEM}, which prints a line for each of {@link #BOOT_PARTS}. */
+    public static String boot() {
+        return Bundled.script(NixosHosts.class, "nixos-boot.sh");
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
@@ -11,18 +12,6 @@ import java.util.Map;
 public final class Sysctls implements FactSource<String, Sysctls.Setting> {
 
     public static final Sysctls INSTANCE = new Sysctls();
-
-    private static final String FUNCTIONS = """
-            suil_sysctl() {
-              if [ ! -e "/proc/sys/$1" ]; then echo absent; return; fi
-              may=fixed
-              [ ! -w "/proc/sys/$1" ] || may=open
-              set -f
-              set -- $(cat "/proc/sys/$1" 2>/dev/null)
-              set +f
-              printf '%s %s\\n' "$may" "$*"
-            }
-            """;
 
     private Sysctls() {}
 
@@ -50,7 +39,7 @@ public final class Sysctls implements FactSource<String, Sysctls.Setting> {
 
     @Override
     public String script(List<String> keys) {
-        StringBuilder script = new StringBuilder(FUNCTIONS);
+        StringBuilder script = new StringBuilder(Bundled.script(Sysctls.class, "sysctls.sh"));
         keys.forEach(key -> script.append("suil_sysctl ").append(Sh.quote(key)).append('\n'));
         return script.toString();
     }

@@ -1,5 +1,6 @@
 package dev.suil.internal.facts;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
@@ -14,20 +15,6 @@ import java.util.Map;
 public final class SystemdUnits implements FactSource<String, SystemdUnit> {
 
     public static final SystemdUnits INSTANCE = new SystemdUnits();
-
-    /** systemctl show reports a script in /etc/init.d as generated; only is-enabled reports if it starts at boot. */
-    private static final String SCRIPT = """
-            LC_ALL=C; export LC_ALL
-            set -- %s
-            units=$(systemctl show --no-pager -p LoadState,ActiveState,SubState,UnitFileState -- "$@") || exit 1
-            printf '%%s\\n\\n' "$units" | while IFS= read -r line; do
-              case $line in
-                '') shift;;
-                UnitFileState=generated) line=UnitFileState=$(systemctl is-enabled -- "$1" 2>/dev/null) || :;;
-              esac
-              printf '%%s\\n' "$line"
-            done
-            """;
 
     private SystemdUnits() {}
 
@@ -54,7 +41,7 @@ public final class SystemdUnits implements FactSource<String, SystemdUnit> {
 
     @Override
     public String script(List<String> keys) {
-        return SCRIPT.formatted(Sh.words(keys));
+        return "set -- " + Sh.words(keys) + "\n" + Bundled.script(SystemdUnits.class, "systemd-units.sh");
     }
 
     /** Parses {@code Name=value} lines and an empty line for each unit, in the order of {@code keys}. */

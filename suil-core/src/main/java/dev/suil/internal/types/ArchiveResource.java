@@ -5,6 +5,7 @@ import dev.suil.internal.facts.FileState;
 import dev.suil.internal.facts.FileState.Type;
 import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.facts.Trees;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
@@ -199,15 +200,7 @@ public record ArchiveResource(
         return "path=" + Sh.quote(path) + "\n"
                 + FolderScripts.MAKE
                 + TreeMerge.FUNCTIONS
-                + """
-                ! suil_is "$path" || suil_is_folder "$path" || suil_fail "$path exists and is not a directory"
-                moving=
-                suil_undo() {
-                  [ -z "$moving" ] || (cd -P "$own/.."; suil_restore_tree '') ||
-                    echo "a part of the archive is left in $path" >&2
-                }
-                suil_make "$path"
-                suil_enter "$path"
+                + Bundled.script(ArchiveResource.class, "archive-start.sh") + """
                 if [ -n "$missing" ]; then
                   :
                 """
@@ -222,12 +215,7 @@ public record ArchiveResource(
                 + "{ printf '%s\\n' \"$version\"; printf %s " + Sh.quote(unpacking.choices())
                 + "; } > stamp\nchmod 644 stamp\nmv -f stamp new/" + STAMP + "\n"
                 + attributesScript()
-                + """
-                cd -P ..
-                suil_save_tree ''
-                moving=yes
-                suil_move_tree ''
-                """;
+                + Bundled.script(ArchiveResource.class, "archive-move.sh");
     }
 
     /** Script lines that write the archive to the file {@code archive}, and set {@code version}. */

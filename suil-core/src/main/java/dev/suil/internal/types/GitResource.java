@@ -6,6 +6,7 @@ import dev.suil.internal.facts.GitTrees;
 import dev.suil.internal.facts.GitTrees.Tree;
 import dev.suil.internal.facts.OtherUsers;
 import dev.suil.internal.facts.Trees;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
@@ -175,13 +176,9 @@ public record GitResource(
 
     /** Creates the folder. The user who owns it does the rest. */
     private String script() {
-        return "path=" + Sh.quote(path) + "\n" + FolderScripts.MAKE + OtherUsers.IN_TREE + """
-                command -v git >/dev/null 2>&1 || suil_fail 'git is not installed'
-                ! suil_is "$path" || suil_is_folder "$path" || suil_fail "$path exists and is not a directory"
-                suil_make "$path"
-                suil_enter "$path"
-                """ + "suil_in_tree "
-                + Sh.quote(treeScript()) + " </dev/null\n";
+        return "path=" + Sh.quote(path) + "\n" + FolderScripts.MAKE + OtherUsers.IN_TREE
+                + Bundled.script(GitResource.class, "git-folder.sh") + "suil_in_tree " + Sh.quote(treeScript())
+                + " </dev/null\n";
     }
 
     /** Arguments that let git read a repository on the same host that belongs to another user. */
@@ -208,85 +205,7 @@ public record GitResource(
                 + "\n"
                 // Not for root, which must never read a repository that could belong to another user.
                 + "set --\n" + (uploadPack().isEmpty() ? "" : "[ \"$(id -u)\" = 0 ] || set -- " + uploadPack() + "\n")
-                + """
-                tree() { git -C "$at" "$@"; }
-                fetch_all() {
-                  [ "$(tree rev-parse --is-shallow-repository)" != true ] || set -- --unshallow "$@"
-                  tree fetch -q --prune --tags --force "$@" origin || exit 1
-                  [ "$version" != HEAD ] || tree remote set-head origin --auto >/dev/null
-                }
-                fetch_one() {
-                  what=$1
-                  shift
-                  tree fetch -q --force --no-tags --depth "$depth" "$@" origin "$what"
-                }
-                fetch_version() {
-                  branch=refs/heads/$version tag=refs/tags/$version:refs/tags/$version
-                  [ "$version" != HEAD ] || branch=HEAD
-                  ! fetch_one "$branch:refs/remotes/origin/$version" "$@" 2>/dev/null || return 0
-                  case $version in
-                    *[!0-9a-f]*) fetch_one "$tag" "$@" ;;
-                    # Not every server sends a single commit.
-                    *) fetch_one "$tag" "$@" 2>/dev/null || fetch_one "$version" "$@" 2>/dev/null || fetch_all "$@" ;;
-                  esac
-                }
-                check_out() {
-                  tree config remote.origin.url "$url"
-                  tree config remote.origin.fetch '+refs/heads/*:refs/remotes/origin/*'
-                  if [ -n "$depth" ]; then fetch_version "$@"; else fetch_all "$@"; fi
-                  commit=$(tree rev-parse -q --verify "refs/remotes/origin/$version^{commit}" ||
-                    tree rev-parse -q --verify "refs/tags/$version^{commit}" ||
-                    tree rev-parse -q --verify "$version^{commit}") ||
-                    { echo "the repository has no $version" >&2; exit 1; }
-                  tree checkout -q $force --detach "$commit"
-                  [ -z "$submodules" ] || [ ! -e "$at/.gitmodules" ] || {
-                    tree submodule -q sync --recursive
-                    tree submodule -q update --init --recursive $force
-                  }
-                }
-                tmp=
-                trap 'exit 1' HUP INT TERM
-                if [ ! -e .git ]; then
-                  [ -z "$(ls -A)" ] || { echo "$path exists and is neither empty nor a Git work tree" >&2; exit 1; }
-                  trap 'rm -rf "$tmp"' EXIT
-                  tmp=$(mktemp -d "$PWD/.suil.XXXXXX")
-                  at=$tmp/tree
-                  git init -q "$at"
-                  check_out "$@"
-                  for file in "$at"/* "$at"/.[!.]* "$at"/..?*; do
-                    [ "$file" = "$at/.git" ] || { [ ! -e "$file" ] && [ ! -L "$file" ]; } || mv -f -- "$file" ./
-                  done
-                  mv "$at/.git" ./
-                else
-                  at=.
-                  git=$(git rev-parse --git-dir)
-                  kept='HEAD config index packed-refs refs logs shallow FETCH_HEAD ORIG_HEAD'
-                  suil_back() {
-                    set +e
-                    if [ "$(tree rev-parse -q --verify HEAD)" != "$was" ] || [ -n "$clean" ]; then
-                      tree checkout -q $clean --detach "$was" 2>/dev/null ||
-                        echo "some files in $path are of $version, and the others of $was" >&2
-                      [ -z "$submodules" ] || [ ! -e .gitmodules ] || tree submodule -q update --recursive $clean 2>/dev/null
-                    fi
-                    [ -n "$modules" ] || rm -rf "$git/modules"
-                    for file in $kept; do
-                      rm -rf "${git:?}/$file"
-                      [ ! -e "$tmp/$file" ] || mv "$tmp/$file" "$git/"
-                    done
-                  }
-                  trap 'status=$?; [ $status = 0 ] || [ -z "$tmp" ] || suil_back; rm -rf "$tmp"; exit $status' EXIT
-                  was=$(tree rev-parse -q --verify HEAD || :)
-                  clean= modules=
-                  ! tree diff-index --quiet HEAD -- 2>/dev/null || clean=--force
-                  [ ! -e "$git/modules" ] || modules=yes
-                  keep=$(mktemp -d "$git/suil.XXXXXX")
-                  for file in $kept; do
-                    [ ! -e "$git/$file" ] || cp -a "$git/$file" "$keep/"
-                  done
-                  tmp=$keep
-                  check_out "$@"
-                fi
-                """;
+                + Bundled.script(GitResource.class, "git-checkout.sh");
     }
 
     private String removeScript() {

@@ -69,10 +69,6 @@ public record HostnameResource(@Description(single = true) String hostname) impl
     }
 
     private String script() {
-        return "name=" + Sh.quote(hostname) + "\n" + """
-                if command -v hostname >/dev/null 2>&1; then hostname "$name"
-                else printf '%s\\n' "$name" > /proc/sys/kernel/hostname
-                fi
-                """;
+        return "name=" + Sh.quote(hostname) + "\n" + Bundled.script(HostnameResource.class, "hostname-set.sh");
     }
 }

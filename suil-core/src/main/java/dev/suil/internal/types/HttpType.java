@@ -1,5 +1,6 @@
 package dev.suil.internal.types;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Command;
 import dev.suil.resource.Description;
@@ -26,31 +27,6 @@ record HttpType(
         @Description(WaitForType.TIMEOUT) Optional<Long> timeout)
         implements ResourceType {
 
-    /** Sets {@code $is} to the status, including any redirect URL, and {@code $body} to the rest of the response. */
-    private static final String ASK = """
-            if command -v curl >/dev/null 2>&1; then
-              answer=$(curl -gsS -m 10 -w '\\n%{http_code} %{redirect_url}' -- "$url" 2>&1) || {
-                printf '%s\\n' "$answer" | sed -n '/^curl: /{p;q;}'
-                exit 1
-              }
-              is=${answer##*"$nl"} body=${answer%"$nl"*}
-            else
-              case $url in https:*)
-                wget --version >/dev/null 2>&1 || {
-                  echo 'the wget of BusyBox cannot check certificates: install curl'
-                  exit 1
-                }
-              esac
-              answer=$(timeout 10 wget -S -O /dev/null -- "$url" 2>&1) || :
-              is=$(printf '%s\\n' "$answer" | sed -n '/^ *HTTP\\/[0-9.]* /{s///p;q;}')
-              if [ -z "$is" ]; then
-                printf '%s\\n' "$answer" | grep '^ERROR: ' || printf '%s\\n' "$answer"
-                exit 1
-              fi
-              [ -z "$text" ] || body=$(timeout 10 wget -q -O - -- "$url" 2>/dev/null) || :
-            fi
-            """;
-
     HttpType {
         if (!url.matches("https?://[!-~]+")) {
             throw new BadResource(Messages.text("HttpType.invalidUrl", url));
@@ -74,13 +50,10 @@ record HttpType(
 
     private String probe() {
         List<String> valid = status.orElse(List.of("200"));
-        return "url=" + Sh.quote(url) + " text=" + Sh.quote(contains.orElse("")) + " body= nl='\n'\n" + ASK
+        return "url=" + Sh.quote(url) + " text=" + Sh.quote(contains.orElse("")) + " body= nl='\n'\n"
+                + Bundled.script(HttpType.class, "http-ask.sh")
                 + "case ${is%% *} in " + String.join("|", valid) + ") ;; *)\n"
                 + "  echo \"it answers with ${is% }, not with " + String.join(" or ", valid) + "\"; exit 1 ;;\nesac\n"
-                + """
-                case $body in *"$text"*) ;; *)
-                  echo "it answers with ${is% }, but without the string in 'contains'"; exit 1 ;;
-                esac
-                """;
+                + Bundled.script(HttpType.class, "http-contains.sh");
     }
 }

@@ -6,6 +6,7 @@ import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.facts.OtherUsers;
 import dev.suil.internal.facts.SshFiles;
 import dev.suil.internal.facts.UsersSource;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
@@ -128,29 +129,11 @@ public record KeyFile(String user, String path) {
     }
 
     private String giveBack() {
-        return variables() + OtherUsers.ENTER + """
-                suil_enter "$home/.ssh"
-                chown -h -- "$user" .
-                [ ! -e "$name" ] || chown -h -- "$user" "$name"
-                """;
+        return variables() + OtherUsers.ENTER + Bundled.script(KeyFile.class, "keys-give-back.sh");
     }
 
     private String script(KeysEdit edit) {
-        return variables() + """
-                if [ -z "$home" ] || ! cd "$home"; then echo "$user has no home" >&2; exit 1; fi
-                umask 077
-                if [ -L .ssh ] || [ -L ".ssh/$name" ]; then
-                  echo ".ssh or .ssh/$name in $home is a link" >&2
-                  exit 1
-                fi
-                made= tmp=
-                trap 'rm -f "$tmp"; [ -z "$made" ] || rmdir .ssh 2>/dev/null || :' EXIT
-                trap 'exit 1' HUP INT TERM
-                [ -d .ssh ] || { mkdir .ssh && made=yes; }
-                chmod go-w .ssh
-                tmp=$(mktemp .ssh/.suil.XXXXXX)
-                in=- old=.ssh/$name
-                [ -e "$old" ] || old=/dev/null
-                """ + edit.script() + "mv -f \"$tmp\" \".ssh/$name\"\n";
+        return variables() + Bundled.script(KeyFile.class, "keys-start.sh") + edit.script()
+                + "mv -f \"$tmp\" \".ssh/$name\"\n";
     }
 }

@@ -3,6 +3,7 @@ package dev.suil.internal.types;
 import dev.suil.internal.facts.FileState;
 import dev.suil.internal.facts.FileState.Type;
 import dev.suil.internal.facts.FilesSource;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
@@ -129,13 +130,7 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
     /** Renames a new link over the old one, so that the link always exists. */
     private String linkScript(String target) {
         return FileScripts.enter(path) + "target=" + Sh.quote(target) + " replace=" + (force ? "yes" : "no") + "\n"
-                + """
-                ! suil_is_folder "./$name" || suil_fail "$path is a directory"
-                [ -L "./$name" ] || [ ! -e "./$name" ] || [ "$replace" = yes ] ||
-                  suil_fail "$path exists and is not a link; force: true replaces it"
-                suil_stage
-                ln -s -- "$target" "./new/$name"
-                """
+                + Bundled.script(LinkResource.class, "link.sh")
                 + attributes.script("\"./new/$name\"")
                 + "suil_place \"$name\"\n";
     }

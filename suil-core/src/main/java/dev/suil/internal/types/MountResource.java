@@ -6,6 +6,7 @@ import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.facts.Mounts;
 import dev.suil.internal.facts.Mounts.State;
 import dev.suil.internal.facts.Trees;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
@@ -273,18 +274,7 @@ public record MountResource(
 
     /** Mounts the file system only for a test. If the host supports it, no other process sees the mount. */
     private String tryScript() {
-        return variables() + FolderScripts.MAKE + ABOVE + """
-                suil_try() {
-                  if unshare -m true 2>/dev/null; then
-                    unshare -m mount "$path"
-                  else
-                    mount "$path" && umount "$path"
-                  fi
-                }
-                suil_make "$path"
-                suil_try ||
-                  suil_fail "$path cannot be mounted, so the next boot would fail: add nofail or noauto to its options"
-                """;
+        return variables() + FolderScripts.MAKE + ABOVE + Bundled.script(MountResource.class, "mount-try.sh");
     }
 
     private String undo(boolean wasMounted) {

@@ -186,14 +186,10 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
     private Operation activation() {
         return Operation.of(
                 NixosHosts.ACTIVATE,
-                NixosHosts.BOOT + """
-                system=$(readlink -f %s) goal=%s
-                if [ "$goal" = auto ]; then
-                  goal=switch
-                  [ "$(suil_boot "$system")" = "$(suil_boot /run/booted-system)" ] || goal=boot
-                fi
-                "$system/bin/switch-to-configuration" "$goal" || { status=$?; [ "$status" = 100 ] || exit "$status"; }
-                """.formatted(NixosHosts.PROFILE, goal.name().toLowerCase(Locale.ROOT)));
+                NixosHosts.boot()
+                        + "system=$(readlink -f %s) goal=%s\n"
+                                .formatted(NixosHosts.PROFILE, goal.name().toLowerCase(Locale.ROOT))
+                        + Bundled.script(NixosResource.class, "nixos-activate.sh"));
     }
 
     /**
@@ -201,14 +197,7 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
      * failed.
      */
     private static Operation unitCheck() {
-        return Operation.of(NixosHosts.CHECK, """
-                systemctl is-system-running --wait >/dev/null || true
-                units=$(systemctl list-units --state=failed,auto-restart --plain --no-legend) failed=
-                for unit in $(printf '%s\\n' "$units" | cut -d ' ' -f 1); do
-                  [ ! -e "/run/current-system/etc/systemd/system/$unit" ] || failed="$failed $unit"
-                done
-                [ -z "$failed" ] || { echo "failed units:$failed"; exit 4; }
-                """);
+        return Operation.of(NixosHosts.CHECK, Bundled.script(NixosResource.class, "nixos-units.sh"));
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.suil.internal.types;
 
 import dev.suil.internal.facts.OpenRcService;
 import dev.suil.internal.facts.OpenRcServices;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
@@ -115,35 +116,26 @@ public record OpenRcServiceResource(
 
     private Operation enable(boolean on) {
         return on
-                ? Operation.of(Messages.text("Operation.enable", service), """
-                        service=%s
-                        for link in /etc/runlevels/*/"$service"; do [ ! -L "$link" ] || exit 0; done
-                        rc-update -q add "$service" default
-                        """.formatted(Sh.quote(service)))
-                : Operation.of(Messages.text("Operation.disable", service), """
-                        service=%s
-                        for link in /etc/runlevels/*/"$service"; do
-                          [ -L "$link" ] || continue
-                          runlevel=${link#/etc/runlevels/}
-                          rc-update -q del "$service" "${runlevel%%/*}"
-                        done
-                        """.formatted(Sh.quote(service)));
+                ? Operation.of(
+                        Messages.text("Operation.enable", service),
+                        variable() + Bundled.script(OpenRcServiceResource.class, "openrc-enable.sh"))
+                : Operation.of(
+                        Messages.text("Operation.disable", service),
+                        variable() + Bundled.script(OpenRcServiceResource.class, "openrc-disable.sh"));
     }
 
     /** OpenRC counts a crashed service as started until {@code zap} resets it, and a missing one as stopped. */
     private Operation start(boolean on) {
         return on
-                ? Operation.of(Messages.text("Operation.start", service), """
-                        service=%s
-                        status=0
-                        rc-service -q "$service" status >/dev/null 2>&1 </dev/null || status=$?
-                        [ $status != 32 ] || rc-service "$service" zap </dev/null
-                        rc-service "$service" start </dev/null
-                        """.formatted(Sh.quote(service)))
-                : Operation.of(Messages.text("Operation.stop", service), """
-                        service=%s
-                        rc-service --exists "$service" || exit 0
-                        rc-service "$service" stop </dev/null
-                        """.formatted(Sh.quote(service)));
+                ? Operation.of(
+                        Messages.text("Operation.start", service),
+                        variable() + Bundled.script(OpenRcServiceResource.class, "openrc-start.sh"))
+                : Operation.of(
+                        Messages.text("Operation.stop", service),
+                        variable() + Bundled.script(OpenRcServiceResource.class, "openrc-stop.sh"));
+    }
+
+    private String variable() {
+        return "service=" + Sh.quote(service) + "\n";
     }
 }

@@ -4,6 +4,7 @@ import dev.suil.internal.facts.CommandChecks;
 import dev.suil.internal.facts.FileState;
 import dev.suil.internal.facts.FileState.Type;
 import dev.suil.internal.facts.FilesSource;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
@@ -28,22 +29,6 @@ import java.util.Set;
 record RepositoryKey(String path, Fetched from) implements BuiltInResource {
 
     private static final Attributes ATTRIBUTES = new Attributes("root", "root", "0644");
-
-    private static final String ARMOURED = """
-            {
-              if grep -q '^-----BEGIN PGP PUBLIC KEY BLOCK' raw; then
-                sed -n '/^-----BEGIN/,$p' raw
-              else
-                printf '%s\\n\\n' '-----BEGIN PGP PUBLIC KEY BLOCK-----'
-                base64 raw
-                echo '-----END PGP PUBLIC KEY BLOCK-----'
-              fi
-            } | {
-              IFS= read -r begin
-              printf '%s\\n' "$begin" "$comment"
-              cat
-            } >"$tmp"
-            """;
 
     @Override
     public ResourceId id() {
@@ -89,7 +74,8 @@ record RepositoryKey(String path, Fetched from) implements BuiltInResource {
                         ATTRIBUTES,
                         ATTRIBUTES,
                         null,
-                        from.script("raw") + "comment=" + Sh.quote(comment()) + "\n" + ARMOURED));
+                        from.script("raw") + "comment=" + Sh.quote(comment()) + "\n"
+                                + Bundled.script(RepositoryKey.class, "armoured-key.sh")));
         Map<Fact<?, ?>, Object> predicted =
                 new HashMap<>(FilesSource.predict(path, ATTRIBUTES.predict(Type.FILE, is, "0644")));
         predicted.put(isFrom(), true);

@@ -2,6 +2,7 @@ package dev.suil.internal.types;
 
 import dev.suil.internal.facts.Mounts;
 import dev.suil.internal.facts.Mounts.State;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
@@ -27,13 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record SwapResource(
         String path, @Nullable String entry, @Nullable Boolean mounted) implements BuiltInResource {
-
-    private static final String USED = FolderScripts.STAGE + """
-            suil_used() {
-              while read -r file _; do [ ! "$file" -ef "$path" ] || return 0; done </proc/swaps
-              return 1
-            }
-            """;
 
     @Override
     public ResourceId id() {
@@ -88,7 +82,8 @@ public record SwapResource(
     private String script(boolean use) {
         String[] fields = entry == null ? new String[0] : entry.split(" ", -1);
         boolean plain = fields.length < 4 || fields[3].equals("defaults");
-        return "path=" + Sh.quote(path) + "\n" + USED
+        return "path=" + Sh.quote(path) + "\n" + FolderScripts.STAGE
+                + Bundled.script(SwapResource.class, "swap-used.sh")
                 + (use
                         ? "suil_alone \"$path\" 'put it elsewhere'\nsuil_used || swapon "
                                 + (plain ? "" : "-o " + Sh.quote(fields[3]) + " ") + "\"$path\"\n"

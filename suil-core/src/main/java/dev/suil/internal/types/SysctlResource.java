@@ -163,63 +163,6 @@ public record SysctlResource(String path, @Nullable String value, String file) i
      */
     private record Settings(String file, List<SysctlResource> settings) implements Batch {
 
-        /** Writes a value to the file only after the kernel has accepted it. */
-        private static final String START = FolderScripts.MAKE + """
-                status=0
-                suil_refused() { echo "$1" >&2; status=1; }
-                suil_set() {
-                  setting=/proc/sys/$2
-                  if [ ! -e "$setting" ]; then
-                    suil_refused "$1: the kernel has no such setting: is a module missing?"
-                    return
-                  fi
-                  set -f
-                  old=$(set -- $(cat "$setting" 2>/dev/null); printf '%s' "$*")
-                  set +f
-                  # In a container many settings are the host's.
-                  if [ "$old" != "$3" ] && [ -w "$setting" ]; then
-                    printf '%s\n' "$3" 2>/dev/null >"$setting" || {
-                      suil_refused "$1: the kernel refuses '$3' and keeps '$old'"
-                      return
-                    }
-                    printf '%s %s\n' "$setting" "$old" >>changed
-                  fi
-                  [ -z "$(tail -c 1 lines)" ] || echo >>lines
-                  line=$(grep -n -E -e "$4" lines | tail -n 1 | cut -d : -f 1)
-                  if [ -z "$line" ]; then
-                    printf '%s = %s\n' "$2" "$3" >>lines
-                  else
-                    { head -n $((line - 1)) lines; printf '%s = %s\n' "$2" "$3"; tail -n +$((line + 1)) lines; } >edited
-                    mv edited lines
-                  fi
-                }
-                suil_unset() {
-                  grep -v -E -e "$1" lines >edited || [ $? = 1 ]
-                  mv edited lines
-                }
-                suil_make "$path"
-                suil_enter "$path"
-                suil_stage
-                : >changed
-                suil_undo() { while read -r setting old; do printf '%s\n' "$old" >"$setting"; done <changed; }
-                was=/dev/null
-                if suil_is "../$name"; then
-                  suil_pin "$name"
-                  [ -f "$was" ] && [ ! -L "$was" ] || suil_fail "$path/$name is not a regular file, so it cannot be edited"
-                fi
-                cat "$was" >lines
-                """;
-
-        private static final String END = """
-                if [ "$(cat lines; echo .)" != "$(cat "$was"; echo .)" ]; then
-                  mv lines "./new/$name"
-                  [ "$was" = /dev/null ] || suil_keep "$was" "./new/$name"
-                  suil_place "$name"
-                fi
-                : >changed
-                exit $status
-                """;
-
         @Override
         public Optional<Batch> and(Batch next) {
             return next instanceof Settings other && other.file.equals(file)
@@ -233,7 +176,8 @@ public record SysctlResource(String path, @Nullable String value, String file) i
         @Override
         public Operation operation() {
             StringBuilder script = new StringBuilder("path=" + Sh.quote(Check.parent(file)) + " name="
-                    + Sh.quote(file.substring(file.lastIndexOf('/') + 1)) + "\n" + START);
+                    + Sh.quote(file.substring(file.lastIndexOf('/') + 1)) + "\n" + FolderScripts.MAKE
+                    + Bundled.script(SysctlResource.class, "sysctl-start.sh"));
             for (SysctlResource setting : settings) {
                 String value = setting.value;
                 script.append(
@@ -249,7 +193,8 @@ public record SysctlResource(String path, @Nullable String value, String file) i
                             ? Messages.text("SysctlResource.unset", setting.id().name())
                             : Messages.text("SysctlResource.set", setting.id().name(), setting.value))
                     .collect(Collectors.joining(", "));
-            return Operation.of(names, script + END).withBatch(this);
+            return Operation.of(names, script + Bundled.script(SysctlResource.class, "sysctl-end.sh"))
+                    .withBatch(this);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.suil.internal.types;
 
 import dev.suil.internal.facts.CommandCheck;
 import dev.suil.internal.facts.CommandChecks;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Change;
 import dev.suil.resource.Command;
@@ -115,12 +116,6 @@ public record WaitForResource(ResourceId id, Command probe, long seconds, List<S
 
     private static String reachable(String host, int port) {
         String plain = Sh.quote(host.replaceAll("[\\[\\]]", ""));
-        return "host=" + plain + " port=" + port + "\n" + """
-                if command -v nc >/dev/null 2>&1; then nc -z -w 3 "$host" "$port"
-                elif command -v bash >/dev/null 2>&1; then
-                  timeout 3 bash -c ': < "/dev/tcp/$0/$1"' "$host" "$port"
-                else exit 1
-                fi
-                """;
+        return "host=" + plain + " port=" + port + "\n" + Bundled.script(WaitForResource.class, "port-reachable.sh");
     }
 }

@@ -129,7 +129,7 @@ public record NixBuild(NixProgram program) {
                 .lines()
                 .map(line -> line.split("\\s+"))
                 .forEach(words -> closure.put(words[0].intern(), Long.valueOf(words[1])));
-        String boot = program.run(new ProcessBuilder("sh", "-c", NixosHosts.BOOT + "suil_boot " + Sh.quote(path)));
+        String boot = program.run(new ProcessBuilder("sh", "-c", NixosHosts.boot() + "suil_boot " + Sh.quote(path)));
         return new BuiltSystem(path, boot.lines().toList(), Collections.unmodifiableMap(closure));
     }
 }
