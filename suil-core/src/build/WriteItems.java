@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -37,12 +38,14 @@ public final class WriteItems {
     private static final String PACKAGE = "dev.suil.module";
     private static final int WIDTH = 120;
 
-    private final Path records;
+    private final Map<String, Path> records = new HashMap<>();
     private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     private final Map<String, Optional<ClassTree>> read = new HashMap<>();
 
-    private WriteItems(Path records) {
-        this.records = records;
+    private WriteItems(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            files.forEach(file -> records.put(file.getFileName().toString(), file));
+        }
     }
 
     private record Field(String name, String type, String description, boolean required) {}
@@ -195,8 +198,8 @@ public final class WriteItems {
     /** The class with that name; empty if its source is not among the records. */
     private Optional<ClassTree> parse(String name) throws IOException {
         if (!read.containsKey(name)) {
-            Path file = records.resolve(name + ".java");
-            read.put(name, name.contains("<") || !Files.exists(file) ? Optional.empty() : Optional.of(parse(file)));
+            Path file = records.get(name + ".java");
+            read.put(name, file == null ? Optional.empty() : Optional.of(parse(file)));
         }
         return read.get(name);
     }

@@ -1,6 +1,6 @@
 package dev.suil.resource;
 
-import dev.suil.internal.facts.CommandChecks;
+import dev.suil.internal.types.base.CommandChecks;
 
 /** Yes-or-no facts that any resource type can use. */
 public final class HostChecks {

@@ -1,17 +1,17 @@
 package dev.suil.resource;
 
-import dev.suil.internal.facts.CommandCheck;
-import dev.suil.internal.facts.FileKey;
-import dev.suil.internal.facts.FilesSource;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.Anchor;
-import dev.suil.internal.types.Check;
-import dev.suil.internal.types.DirectoryResource;
-import dev.suil.internal.types.EditedFile;
-import dev.suil.internal.types.FileResource;
-import dev.suil.internal.types.FileType;
-import dev.suil.internal.types.LineResource;
-import dev.suil.internal.types.LinkResource;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.CommandCheck;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.edit.Anchor;
+import dev.suil.internal.types.edit.EditedFile;
+import dev.suil.internal.types.edit.LineResource;
+import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.file.FileType;
+import dev.suil.internal.types.file.LinkResource;
 import java.util.List;
 import java.util.Optional;
 

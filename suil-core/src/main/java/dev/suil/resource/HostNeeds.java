@@ -1,7 +1,7 @@
 package dev.suil.resource;
 
-import dev.suil.internal.types.Check;
-import dev.suil.internal.types.Needs;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.Needs;
 
 /** Common prerequisites for {@link Resource#needs}. What earlier resources will create counts as present. */
 public final class HostNeeds {

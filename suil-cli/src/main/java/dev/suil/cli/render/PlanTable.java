@@ -1,9 +1,9 @@
 package dev.suil.cli.render;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.facts.FileState;
 import dev.suil.internal.problem.Harmless;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.FileState;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.ShownChange;
 import java.util.ArrayList;

@@ -73,8 +73,8 @@ final class VaultSite {
                 import dev.suil.module.Module;
                 import dev.suil.module.Resources;
                 import dev.suil.resource.Bytes;
-                import dev.suil.internal.types.Attributes;
-                import dev.suil.internal.types.FileResource;
+                import dev.suil.internal.types.base.Attributes;
+                import dev.suil.internal.types.file.FileResource;
 
                 public final class Java implements Module<Java.Configuration> {
 

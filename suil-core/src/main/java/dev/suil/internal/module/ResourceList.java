@@ -6,7 +6,7 @@ import dev.suil.data.Value;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.RunAs;
+import dev.suil.internal.types.base.RunAs;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.DeclaredResource;

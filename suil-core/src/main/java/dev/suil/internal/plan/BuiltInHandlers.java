@@ -1,6 +1,6 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.types.SystemdScripts;
+import dev.suil.internal.types.service.SystemdScripts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.facts.FileKey;
-import dev.suil.internal.facts.FileState;
-import dev.suil.internal.facts.FilesSource;
-import dev.suil.internal.facts.RealPaths;
-import dev.suil.internal.types.Check;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.RealPaths;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;

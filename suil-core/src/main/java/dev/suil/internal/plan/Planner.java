@@ -1,9 +1,9 @@
 package dev.suil.internal.plan;
 
 import dev.suil.SuilException;
-import dev.suil.internal.facts.FileState;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.RunHandlers;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;

@@ -1,9 +1,9 @@
 package dev.suil.internal.undo;
 
-import dev.suil.internal.facts.OtherUsers;
 import dev.suil.internal.text.Bundled;
-import dev.suil.internal.types.FolderScripts;
-import dev.suil.internal.types.SystemdScripts;
+import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.service.SystemdScripts;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;

@@ -2,9 +2,9 @@ package dev.suil.internal.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.types.Attributes;
-import dev.suil.internal.types.DirectoryResource;
-import dev.suil.internal.types.GitResource;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.source.GitResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.DeclaredResource;

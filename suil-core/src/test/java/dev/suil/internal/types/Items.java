@@ -22,14 +22,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Declares module items from plain Java values. Lists are passed as lists, and maps as {@code NAME=value} lines. */
-final class Items {
+public final class Items {
 
     private static final Origin PLACE = Origin.file("module.yaml");
 
     private Items() {}
 
     /** Returns an item's resources, or throws its first problem. */
-    static List<Resource> declare(String type, List<String> names, Map<String, Object> fields, NodeContext node) {
+    public static List<Resource> declare(String type, List<String> names, Map<String, Object> fields, NodeContext node) {
         TypeRecord found = TypeRecord.installed().stream()
                 .filter(any -> any.name().equals(type))
                 .findFirst()

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** This machine as a node: scripts run directly in one of its shells. */
-record LocalNode(String name, List<String> shell, String searchPath) {
+public record LocalNode(String name, List<String> shell, String searchPath) {
 
     private static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
@@ -52,7 +52,7 @@ record LocalNode(String name, List<String> shell, String searchPath) {
     }
 
     /** Reads the facts for the resources in a real shell. */
-    Facts read(Resource... resources) {
+    public Facts read(Resource... resources) {
         Set<Fact<?, ?>> facts = new LinkedHashSet<>();
         for (Resource resource : resources) {
             facts.addAll(resource.reads());
@@ -60,7 +60,7 @@ record LocalNode(String name, List<String> shell, String searchPath) {
         return read(facts);
     }
 
-    Facts read(Set<? extends Fact<?, ?>> facts) {
+    public Facts read(Set<? extends Fact<?, ?>> facts) {
         Map<FactSource<?, ?>, List<Object>> bySource = new LinkedHashMap<>();
         facts.forEach(fact -> bySource.computeIfAbsent(fact.source(), source -> new ArrayList<>())
                 .add(fact.key()));
@@ -80,14 +80,14 @@ record LocalNode(String name, List<String> shell, String searchPath) {
     }
 
     /** Reads the facts, plans and applies. */
-    Plan apply(Resource resource) {
+    public Plan apply(Resource resource) {
         Plan plan = resource.plan(read(resource), false);
         run(plan);
         return plan;
     }
 
     /** Runs the operations of a plan, which must not fail. */
-    void run(Plan plan) {
+    public void run(Plan plan) {
         for (Operation operation : plan.operations()) {
             Output output = run(operation);
             if (output.status() != 0) {
@@ -96,7 +96,7 @@ record LocalNode(String name, List<String> shell, String searchPath) {
         }
     }
 
-    Output run(Operation operation) {
+    public Output run(Operation operation) {
         String script = "LC_ALL=C; export LC_ALL\numask 022\n(set -e\n" + operation.script() + "\n)\nexit $?\n";
         byte[] input = operation.input();
         return run(script, input == null ? new byte[0] : input);
@@ -154,7 +154,7 @@ record LocalNode(String name, List<String> shell, String searchPath) {
     }
 
     /** The result of a script. */
-    record Output(int status, byte[] out, String err) {
+    public record Output(int status, byte[] out, String err) {
         @Override
         public String toString() {
             return "status " + status + ", printed: " + new String(out, UTF_8) + err;

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The nodes that this machine can simulate. They are detected once. */
-final class Nodes {
+public final class Nodes {
 
     private static final List<LocalNode> ALL = LocalNode.all(toolFolder());
 
     private Nodes() {}
 
-    static Stream<LocalNode> nodes() {
+    public static Stream<LocalNode> nodes() {
         return ALL.stream();
     }
 

@@ -14,4 +14,4 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedTest
 @Tag("slow")
 @MethodSource("dev.suil.internal.types.Nodes#nodes")
-@interface OnEveryNode {}
+public @interface OnEveryNode {}

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.suil.internal.facts.FileState;
-import dev.suil.internal.facts.FollowedFiles;
-import dev.suil.internal.types.FileResource.Existing;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FollowedFiles;
+import dev.suil.internal.types.file.FileOnNodeTest;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.file.FileResource.Existing;
+import dev.suil.internal.types.file.GivenContent;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

@@ -3,38 +3,77 @@ package dev.suil.internal.types;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.suil.internal.facts.Alternatives;
-import dev.suil.internal.facts.AptDependents;
-import dev.suil.internal.facts.AptKey;
-import dev.suil.internal.facts.AptPackages;
-import dev.suil.internal.facts.AptUnlisted;
-import dev.suil.internal.facts.AptUpgrades;
-import dev.suil.internal.facts.Certificates;
-import dev.suil.internal.facts.Certificates.Certificate;
-import dev.suil.internal.facts.CommandChecks;
-import dev.suil.internal.facts.DpkgInterrupted;
-import dev.suil.internal.facts.FileKey;
-import dev.suil.internal.facts.FileState;
-import dev.suil.internal.facts.FilesSource;
-import dev.suil.internal.facts.FollowedFiles;
-import dev.suil.internal.facts.GroupsSource;
-import dev.suil.internal.facts.Ident;
-import dev.suil.internal.facts.Locales;
-import dev.suil.internal.facts.Mounts;
-import dev.suil.internal.facts.OpenRcService;
-import dev.suil.internal.facts.OpenRcServices;
-import dev.suil.internal.facts.PackageIndex;
-import dev.suil.internal.facts.PackageStatus;
-import dev.suil.internal.facts.PackageUpgrades;
-import dev.suil.internal.facts.ShadowSource;
-import dev.suil.internal.facts.ShadowSource.Days;
-import dev.suil.internal.facts.ShadowSource.Password;
-import dev.suil.internal.facts.SshFiles;
-import dev.suil.internal.facts.Sysctls;
-import dev.suil.internal.facts.SystemdUnit;
-import dev.suil.internal.facts.SystemdUnits;
-import dev.suil.internal.facts.UserAccount;
-import dev.suil.internal.facts.UsersSource;
+import dev.suil.internal.types.account.AuthorizedKeyResource;
+import dev.suil.internal.types.account.Expiry;
+import dev.suil.internal.types.account.GroupResource;
+import dev.suil.internal.types.account.GroupsSource;
+import dev.suil.internal.types.account.KeyFile;
+import dev.suil.internal.types.account.KnownHostResource;
+import dev.suil.internal.types.account.ShadowSource;
+import dev.suil.internal.types.account.ShadowSource.Days;
+import dev.suil.internal.types.account.ShadowSource.Password;
+import dev.suil.internal.types.account.SshFiles;
+import dev.suil.internal.types.account.SshKey;
+import dev.suil.internal.types.account.UserAbsent;
+import dev.suil.internal.types.account.UserAccount;
+import dev.suil.internal.types.account.UserResource;
+import dev.suil.internal.types.account.UsersSource;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.Fetched;
+import dev.suil.internal.types.base.FileContent;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.FollowedFiles;
+import dev.suil.internal.types.base.Ident;
+import dev.suil.internal.types.base.Mounts;
+import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.edit.EditedFile;
+import dev.suil.internal.types.edit.LineResource;
+import dev.suil.internal.types.edit.LineRewrite;
+import dev.suil.internal.types.edit.ReplaceEdit;
+import dev.suil.internal.types.edit.ReplaceResource;
+import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.file.GivenContent;
+import dev.suil.internal.types.file.LinkResource;
+import dev.suil.internal.types.network.Certificates;
+import dev.suil.internal.types.network.Certificates.Certificate;
+import dev.suil.internal.types.network.FirewallRules;
+import dev.suil.internal.types.network.SelfSignedCertificate;
+import dev.suil.internal.types.packages.Apt;
+import dev.suil.internal.types.packages.AptDependents;
+import dev.suil.internal.types.packages.AptKey;
+import dev.suil.internal.types.packages.AptPackages;
+import dev.suil.internal.types.packages.AptUnlisted;
+import dev.suil.internal.types.packages.AptUpgrades;
+import dev.suil.internal.types.packages.DpkgInterrupted;
+import dev.suil.internal.types.packages.IndexFields;
+import dev.suil.internal.types.packages.PackageIndex;
+import dev.suil.internal.types.packages.PackageResource;
+import dev.suil.internal.types.packages.PackageState;
+import dev.suil.internal.types.packages.PackageStatus;
+import dev.suil.internal.types.packages.PackageUpgrades;
+import dev.suil.internal.types.packages.RepositoryKey;
+import dev.suil.internal.types.packages.RestartResource;
+import dev.suil.internal.types.packages.UpgradeResource;
+import dev.suil.internal.types.service.OpenRcService;
+import dev.suil.internal.types.service.OpenRcServiceResource;
+import dev.suil.internal.types.service.OpenRcServices;
+import dev.suil.internal.types.service.SystemdServiceResource;
+import dev.suil.internal.types.service.SystemdUnit;
+import dev.suil.internal.types.service.SystemdUnits;
+import dev.suil.internal.types.source.ArchiveResource;
+import dev.suil.internal.types.source.Unpacking;
+import dev.suil.internal.types.system.AlternativeType;
+import dev.suil.internal.types.system.Alternatives;
+import dev.suil.internal.types.system.LocaleResource;
+import dev.suil.internal.types.system.Locales;
+import dev.suil.internal.types.system.MountResource;
+import dev.suil.internal.types.system.SwapResource;
+import dev.suil.internal.types.system.SysctlResource;
+import dev.suil.internal.types.system.Sysctls;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Command;
@@ -58,7 +97,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests expected plans. Each case has a name, a resource, facts, the changes as text, and the operation summaries. */
-class PlanCasesTest {
+public class PlanCasesTest {
 
     private static final Attributes MODE = new Attributes(null, null, "0600");
     private static final SystemdUnit STATIC = new SystemdUnit("loaded", "active", "running", "static");
@@ -933,7 +972,7 @@ class PlanCasesTest {
                 file.type(), file.mode(), file.owner(), file.group(), 3, file.sha256(), file.content(), path);
     }
 
-    static FileState regular(int mode, String text) {
+    public static FileState regular(int mode, String text) {
         Ident root = new Ident("root", 0L);
         return new FileState(FileState.Type.FILE, mode, root, root, 0, null, null, null).withContent(Bytes.of(text));
     }

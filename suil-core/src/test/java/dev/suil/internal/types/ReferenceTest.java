@@ -28,11 +28,11 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** The reference matches the resource types, and its examples are valid. */
-class ReferenceTest {
+public class ReferenceTest {
 
     private static final Path PAGE = Path.of("..", "docs", "reference", "resources.md");
 
-    static final NodeContext DEBIAN =
+    public static final NodeContext DEBIAN =
             new NodeContext("n", "r", new OsFacts("debian", "12", "debian", "bookworm", null), Map.of());
 
     static Stream<TypeRecord> types() {

@@ -8,7 +8,6 @@ import dev.suil.internal.problem.Problems;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.VariableNames;
 import dev.suil.internal.template.Variables;
-import dev.suil.internal.types.HostQuery;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;

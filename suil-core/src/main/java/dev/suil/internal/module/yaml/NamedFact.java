@@ -9,7 +9,6 @@ import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Variables;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.HostQuery;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Command;

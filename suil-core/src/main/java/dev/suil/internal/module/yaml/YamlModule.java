@@ -16,7 +16,7 @@ import dev.suil.internal.problem.Problems;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Variables;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.CommandRun;
+import dev.suil.internal.types.command.CommandRun;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;

@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.nix;
 
-import dev.suil.internal.facts.BuiltSystem;
-import dev.suil.internal.facts.NixosHosts;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.nixos.BuiltSystem;
+import dev.suil.internal.types.nixos.NixosHosts;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.internal.nix.NixProgram.NixException;
 import java.nio.file.Files;

@@ -15,7 +15,7 @@ import dev.suil.data.Value;
 import dev.suil.internal.json.PublicTree;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.NixosResource;
+import dev.suil.internal.types.nixos.NixosResource;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;

@@ -2,13 +2,13 @@ package dev.suil.ssh.internal.nix;
 
 import dev.suil.Directory;
 import dev.suil.Node;
-import dev.suil.internal.facts.BuiltSystem;
-import dev.suil.internal.facts.NixosHosts;
 import dev.suil.internal.json.PublicTree;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.prepared.PreparedResource;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.NixosResource;
+import dev.suil.internal.types.nixos.BuiltSystem;
+import dev.suil.internal.types.nixos.NixosHosts;
+import dev.suil.internal.types.nixos.NixosResource;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;

@@ -6,7 +6,7 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.resolve.ResolvedNode;
-import dev.suil.internal.types.RunHandlers;
+import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.plan.NodePlan;
 import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.RunEvent.NodeResult;

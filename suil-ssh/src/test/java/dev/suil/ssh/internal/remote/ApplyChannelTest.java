@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.internal.facts.Triggers;
-import dev.suil.internal.facts.Triggers.Recorded;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
+import dev.suil.internal.types.base.Triggers;
+import dev.suil.internal.types.base.Triggers.Recorded;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;

@@ -3,8 +3,8 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.plan.Declarations;
-import dev.suil.internal.types.Attributes;
-import dev.suil.internal.types.FileResource;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Batch;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;

@@ -2,9 +2,9 @@ package dev.suil.ssh.internal.run;
 
 import dev.suil.Run;
 import dev.suil.internal.plan.Declarations;
-import dev.suil.internal.types.Attributes;
-import dev.suil.internal.types.CommandResource;
-import dev.suil.internal.types.FileResource;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.DeclaredResource;

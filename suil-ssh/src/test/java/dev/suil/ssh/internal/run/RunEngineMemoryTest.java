@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.types.CommandResource;
+import dev.suil.internal.types.command.CommandResource;
 import dev.suil.resource.Command;
 import dev.suil.resource.Resource;
 import dev.suil.ssh.LogEntry;

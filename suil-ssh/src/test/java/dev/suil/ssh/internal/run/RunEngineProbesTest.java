@@ -2,8 +2,8 @@ package dev.suil.ssh.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.facts.CommandChecks;
 import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.RunEvent.NodeResult;

@@ -2,8 +2,8 @@ package dev.suil.ssh.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.types.CommandResource;
-import dev.suil.internal.types.WaitForResource;
+import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.command.WaitForResource;
 import dev.suil.resource.Command;
 import dev.suil.resource.Resource;
 import dev.suil.ssh.RunEvent.NodeResult;

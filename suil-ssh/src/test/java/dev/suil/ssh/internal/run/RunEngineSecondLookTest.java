@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.suil.internal.plan.Declarations;
-import dev.suil.internal.types.Attributes;
-import dev.suil.internal.types.CommandResource;
-import dev.suil.internal.types.DirectoryResource;
-import dev.suil.internal.types.FileResource;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.DeclaredResource;

@@ -8,7 +8,7 @@ import dev.suil.data.Secret;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Recipients;
-import dev.suil.internal.types.CommandResource;
+import dev.suil.internal.types.command.CommandResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Operation;

@@ -1,0 +1,123 @@
+package dev.suil.internal.types.account;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.account.GroupsSource.Group;
+import dev.suil.internal.types.base.Accounts;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Description;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+@Description("A local group. To add a user to it, use `groups` of the `user`.")
+public record GroupResource(
+        String name,
+
+        @Description(value = "The numeric group ID. Default: the next free one.", single = true)
+        Optional<Long> gid,
+
+        @Description("Choose the ID of a new group from the system range. Default: no.")
+        boolean system,
+
+        @Description("Remove the group. Default: no.") boolean absent)
+        implements ResourceType, BuiltInResource {
+
+    public GroupResource {
+        Check.newAccount(Messages.text("Check.group"), name);
+        gid.ifPresent(number -> Check.id("gid", number));
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("group", name);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(GroupsSource.of(name));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.group(name));
+    }
+
+    @Override
+    public List<Need> needs() {
+        List<Need> needs = new ArrayList<>(List.of(Needs.accountPrograms()));
+        if (absent) {
+            needs.add(isNotPrimary());
+        }
+        gid.ifPresent(number -> needs.add(Needs.free(Accounts.Kind.GROUP, name, number)));
+        return needs;
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Group is = facts.get(GroupsSource.of(name));
+        List<Change> changes = new ArrayList<>();
+        if (is.exists() == absent) {
+            changes.add(new Change.Attribute("group", Check.presence(is.exists()), Check.presence(!absent)));
+        }
+        if (gid.isPresent() && !absent && !gid.get().equals(is.gid())) {
+            changes.add(new Change.Attribute(
+                    "gid",
+                    is.gid() == null ? null : is.gid().toString(),
+                    gid.get().toString()));
+        }
+        if (changes.isEmpty() && !force) {
+            return Plan.nothing();
+        }
+        Group then = absent ? Group.ABSENT : new Group(true, gid.orElse(is.gid()));
+        String summary = absent
+                ? Messages.text("GroupResource.remove", name)
+                : is.exists() ? Messages.text("GroupResource.change", name) : Messages.text("GroupResource.add", name);
+        Map<Fact<?, ?>, Object> predicted =
+                new HashMap<>(Accounts.predict(Accounts.Kind.GROUP, name, !absent, is.gid(), then.gid()));
+        predicted.put(GroupsSource.of(name), then);
+        return new Plan(changes, List.of(Operation.of(summary, script())), predicted);
+    }
+
+    /** The primary group of a user cannot be removed. */
+    private Need isNotPrimary() {
+        Fact<String, Group> group = GroupsSource.of(name);
+        return new Need(
+                Set.of(group, LocalUsers.ALL),
+                facts -> facts.get(LocalUsers.ALL).stream()
+                        .noneMatch(user ->
+                                Objects.equals(user.get("gid"), facts.get(group).gid())),
+                Messages.text("GroupResource.primaryGroup"),
+                changed -> changed.key() instanceof UserKey);
+    }
+
+    /** Checks again whether the group exists, since an earlier operation may have added or removed it. */
+    private String script() {
+        String word = Sh.quote(name);
+        String there = "if grep -q " + Sh.quote("^" + name.replace(".", "\\.").replace("$", "\\$") + ":")
+                + " /etc/group; then\n";
+        if (absent) {
+            return there + "  groupdel -- " + word + "\nfi\n";
+        }
+        String number = gid.map(one -> " -g " + one).orElse("");
+        return there
+                + (gid.isEmpty() ? "  :\n" : "  groupmod" + number + " -- " + word + "\n")
+                + "else\n  groupadd" + (system ? " -r" : "") + number + " -- " + word + "\nfi\n";
+    }
+}

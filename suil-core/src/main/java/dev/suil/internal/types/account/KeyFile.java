@@ -1,0 +1,143 @@
+package dev.suil.internal.types.account;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.edit.EditedFile;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * A file with one public key per line, which only root and one user can write. A file in the user's home is changed as
+ * that user, so that a link there can only lead to files that the user could write anyway.
+ *
+ * @param user the user who can write the file
+ * @param path an absolute path, or the name of a file in the user's {@code .ssh} folder
+ */
+public record KeyFile(String user, String path) {
+
+    /** The attributes to set on a file that was writable by another user. */
+    private static final Attributes SAFE = new Attributes("root", "root", "0644");
+
+    private boolean isInHome() {
+        return !path.startsWith("/");
+    }
+
+    private Fact<String, SshFiles.Content> inHome() {
+        return SshFiles.of(user, path);
+    }
+
+    /** The file as shown to the user. */
+    String shown() {
+        return isInHome() ? inHome().key() : path;
+    }
+
+    Set<Fact<?, ?>> reads() {
+        return isInHome() ? Set.of(inHome(), UsersSource.of(user, false)) : Set.of(FilesSource.content(path, null));
+    }
+
+    Footprint footprint() {
+        return Footprint.of(Claim.partOf(shown()).saved(isInHome() ? Backup.Copy.PATH_AND_FOLDER : Backup.Copy.PATH));
+    }
+
+    /** The prerequisites for adding keys. Removing keys has none. */
+    List<Need> needs() {
+        return isInHome() ? List.of(Needs.user(user)) : List.of(Needs.user(user), Needs.folderOf(path));
+    }
+
+    /** @param edit returns the change for the lines of the file, without comments */
+    Plan plan(Function<List<String>, KeysEdit> edit, Facts facts, boolean force) {
+        return isInHome() ? planInHome(edit, facts, force) : planAtPath(edit, facts, force);
+    }
+
+    private static KeysEdit edit(Function<List<String>, KeysEdit> edit, Bytes content) {
+        return edit.apply(TextLines.of(content).all().stream()
+                .filter(line -> !KeysEdit.isComment(line))
+                .toList());
+    }
+
+    private Plan planAtPath(Function<List<String>, KeysEdit> wanted, Facts facts, boolean force) {
+        FileState is = facts.get(FilesSource.content(path, null));
+        Bytes content = is.content() == null ? Bytes.of("") : is.content();
+        KeysEdit edit = edit(wanted, content);
+        Plan plan = new EditedFile(path, true, null, false).plan(edit, facts, force);
+        boolean known = plan.changes().stream().anyMatch(Change.Content.class::isInstance);
+        Parts parts = new Parts(facts, force)
+                .add("", known ? new Plan(edit.changes(content), plan.operations(), plan.predicted()) : plan);
+        if (is.type() == Type.FILE && isOpen(is)) {
+            FileState then = SAFE.predict(Type.FILE, is, "0644").withContent(edit.apply(content));
+            Operation safe = Operation.of(
+                    Messages.text("Operation.setAttributes", path), FileScripts.attributes(path, SAFE, SAFE));
+            parts.add("", new Plan(SAFE.changes(is), List.of(safe), FilesSource.predict(path, then)));
+        }
+        return parts.plan();
+    }
+
+    private boolean isOpen(FileState is) {
+        return (is.mode() & 022) != 0 || !is.owner().is("root") && !is.owner().is(user);
+    }
+
+    private Plan planInHome(Function<List<String>, KeysEdit> wanted, Facts facts, boolean force) {
+        SshFiles.Content is = facts.get(inHome());
+        if (is.link()) {
+            throw new PlanException(Messages.text("KeyFile.isLink", shown()));
+        } else if (is.bytes().size() > SshFiles.LIMIT) {
+            throw new PlanException(Messages.text("EditedFile.tooLarge", shown(), SshFiles.LIMIT / 1024));
+        }
+        KeysEdit edit = edit(wanted, is.bytes());
+        if (edit.removes() && !facts.get(UsersSource.of(user, false)).exists()) {
+            return Plan.nothing();
+        }
+        List<Change> changes = edit.changes(is.bytes());
+        List<Operation> operations = new ArrayList<>();
+        if (is.open() && (!edit.removes() || !changes.isEmpty())) {
+            changes.add(0, new Change.Attribute("who may write", "others", user));
+            operations.add(Operation.of(Messages.text("KeyFile.restoreOwner", user), giveBack()));
+        }
+        if (changes.isEmpty() && !force) {
+            return Plan.nothing();
+        }
+        operations.add(Operation.of(Messages.text("Operation.edit", shown()), script(edit))
+                .withInput(edit.input().toArray())
+                .as(user));
+        return new Plan(
+                changes, operations, Map.of(inHome(), new SshFiles.Content(edit.apply(is.bytes()), false, false)));
+    }
+
+    private String variables() {
+        return "user=" + Sh.quote(user) + " name=" + Sh.quote(path) + "\n"
+                + "home=$(awk -F : -v name=\"$user\" '$1 == name { print $6; exit }' /etc/passwd)\n";
+    }
+
+    private String giveBack() {
+        return variables() + OtherUsers.ENTER + Bundled.script(KeyFile.class, "keys-give-back.sh");
+    }
+
+    private String script(KeysEdit edit) {
+        return variables() + Bundled.script(KeyFile.class, "keys-start.sh") + edit.script()
+                + "mv -f \"$tmp\" \".ssh/$name\"\n";
+    }
+}

@@ -1,0 +1,101 @@
+package dev.suil.internal.types.account;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.TextLines;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Adds and removes whole lines in a key file. Comments are preserved. As in {@link TextLines}, each character is one
+ * byte.
+ *
+ * @param removed the lines to remove
+ * @param added the lines that the file must have
+ * @param exact true to remove all other lines too
+ */
+record KeysEdit(List<String> removed, List<String> added, boolean exact) implements FileEdit {
+
+    @Override
+    public TextLines apply(TextLines old) {
+        TextLines kept = old.without(this::isUnwanted);
+        List<String> missing =
+                added.stream().filter(line -> kept.last(line::equals) < 0).toList();
+        return kept.replace(kept.size(), kept.size(), missing);
+    }
+
+    private boolean isUnwanted(String line) {
+        return removed.contains(line) || exact && !added.contains(line) && !isComment(line);
+    }
+
+    static boolean isComment(String line) {
+        return line.isBlank() || line.strip().startsWith("#");
+    }
+
+    /** The differences between {@code old} and the result, key by key. */
+    List<Change> changes(Bytes old) {
+        List<String> before = TextLines.of(old).all();
+        List<String> after = TextLines.of(apply(old)).all();
+        List<String> more = new ArrayList<>(after);
+        more.removeAll(before);
+        List<Change> changes = new ArrayList<>();
+        for (String line : before) {
+            if (!after.contains(line)) {
+                Optional<String> changed =
+                        more.stream().filter(other -> isSameKey(line, other)).findFirst();
+                changed.ifPresent(more::remove);
+                changes.add(
+                        changed.isPresent()
+                                ? new Change.Attribute("key line", text(line), text(changed.get()))
+                                : new Change.Attribute("key", shown(line), null));
+            }
+        }
+        more.forEach(line -> changes.add(new Change.Attribute("key", null, shown(line))));
+        return changes;
+    }
+
+    private static boolean isSameKey(String line, String other) {
+        Optional<String> blob = SshKey.find(line).map(SshKey::blob);
+        return blob.isPresent() && blob.equals(SshKey.find(other).map(SshKey::blob));
+    }
+
+    private static String shown(String line) {
+        return SshKey.find(text(line)).map(SshKey::shown).orElse("...");
+    }
+
+    private static String text(String line) {
+        return new String(line.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public String script() {
+        return Bundled.script(KeysEdit.class, "keys-edit.sh");
+    }
+
+    @Override
+    public Bytes input() {
+        StringBuilder lines = new StringBuilder(exact ? "exact\n" : "\n");
+        removed.forEach(line -> lines.append('-').append(line).append('\n'));
+        added.forEach(line -> lines.append('+').append(line).append('\n'));
+        return Bytes.of(lines.toString().getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    @Override
+    public boolean removes() {
+        return added.isEmpty();
+    }
+
+    @Override
+    public String type() {
+        return "key";
+    }
+
+    @Override
+    public String name() {
+        return "all";
+    }
+}

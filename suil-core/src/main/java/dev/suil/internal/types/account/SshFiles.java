@@ -1,0 +1,80 @@
+package dev.suil.internal.types.account;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactSource;
+import dev.suil.resource.Sh;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Files in users' {@code .ssh} folders, by names such as {@code ~ann/.ssh/authorized_keys}. */
+public final class SshFiles implements FactSource<String, SshFiles.Content> {
+
+    public static final SshFiles INSTANCE = new SshFiles();
+
+    /** The largest file that is read, in bytes. */
+    public static final int LIMIT = 256 * 1024;
+
+    private SshFiles() {}
+
+    /**
+     * The content of a file; empty if the file does not exist.
+     *
+     * @param open true if another user owns the file or its folder, or can write there; sshd then ignores the file
+     * @param link true if the file or its folder is a link, which is not followed
+     */
+    public record Content(Bytes bytes, boolean open, boolean link) {
+
+        /** No such file. */
+        public static final Content NONE = new Content(Bytes.of(""), false, false);
+    }
+
+    /** The fact for the file {@code name} in a user's {@code .ssh} folder. */
+    public static Fact<String, Content> of(String user, String name) {
+        return new Fact<>(INSTANCE, "~" + user + "/.ssh/" + name);
+    }
+
+    @Override
+    public String name() {
+        return "ssh";
+    }
+
+    @Override
+    public String script(List<String> keys) {
+        StringBuilder script = new StringBuilder(
+                OtherUsers.ENTER + "limit=" + (LIMIT + 1) + "\n" + Bundled.script(SshFiles.class, "ssh-files.sh"));
+        keys.forEach(
+                key -> script.append("suil_ssh_file ").append(Sh.quote(key)).append('\n'));
+        return script.toString();
+    }
+
+    @Override
+    public Map<String, Content> parse(byte[] output, List<String> keys) {
+        AnswerReader answer = new AnswerReader(name(), output);
+        Map<String, Content> files = new LinkedHashMap<>();
+        for (String key : keys) {
+            String line = answer.next();
+            if (!line.matches("(own|open|link) .*")) {
+                throw answer.wrong();
+            }
+            try {
+                Bytes content = Bytes.of(Base64.getDecoder().decode(line.substring(line.indexOf(' ') + 1)));
+                files.put(key, new Content(content, line.startsWith("open"), line.startsWith("link")));
+            } catch (IllegalArgumentException e) {
+                throw answer.wrong();
+            }
+        }
+        answer.end();
+        return files;
+    }
+
+    @Override
+    public Object shown(Content file) {
+        return Map.of("size", file.bytes().size());
+    }
+}

@@ -1,0 +1,39 @@
+package dev.suil.internal.types.account;
+
+import dev.suil.internal.types.base.Ident;
+import java.util.Collections;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A user in the node's own files. A null value is not known: the user does not exist, or is only predicted.
+ *
+ * @param exists if false, the other values have no meaning
+ * @param group the primary group
+ * @param groups the other groups, by name
+ * @param passwordDigest the SHA-256, in hex, of the password field in {@code /etc/shadow}; null if it was not requested
+ */
+public record UserAccount(
+        boolean exists,
+        @Nullable Long uid,
+        @Nullable Ident group,
+        Set<String> groups,
+        @Nullable String comment,
+        @Nullable String home,
+        @Nullable String shell,
+        @Nullable String passwordDigest) {
+
+    /** No such user. */
+    public static final UserAccount ABSENT = new UserAccount(false, null, null, Set.of(), null, null, null, null);
+
+    public UserAccount {
+        groups = Collections.unmodifiableSet(new TreeSet<>(groups));
+    }
+
+    /** Does not show the password's digest. */
+    @Override
+    public String toString() {
+        return exists ? "user " + uid : "no user";
+    }
+}

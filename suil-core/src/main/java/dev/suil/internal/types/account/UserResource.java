@@ -1,0 +1,288 @@
+package dev.suil.internal.types.account;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Accounts;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Ident;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Trees;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType.BadResource;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A local user on the node. Null values are left unchanged; for a new user, the node chooses them.
+ *
+ * @param name the login name
+ * @param group the primary group, by name or number
+ * @param groups the other groups the user must be in, by name
+ * @param exact true to remove the user from all other groups
+ * @param password as in {@code /etc/shadow}: a crypt hash, or {@code *} if no password is valid
+ * @param create the options for a new user
+ * @param expiry the expiry settings
+ */
+public record UserResource(
+        String name,
+        @Nullable Long uid,
+        @Nullable String group,
+        Set<String> groups,
+        boolean exact,
+        @Nullable String comment,
+        @Nullable String home,
+        @Nullable String shell,
+        @Nullable Bytes password,
+        Create create,
+        Expiry expiry)
+        implements BuiltInResource {
+
+    /**
+     * Matches valid password fields in {@code /etc/shadow}, and the public form of a secret, which is never written
+     * there.
+     */
+    private static final String PASSWORD = "!|!?(\\*|\\$[0-9a-z-]+\\$[!-9;-~]+|sha256:[0-9a-f]{64})";
+
+    /**
+     * The options for a new user.
+     *
+     * @param home true to create the home folder
+     * @param system true to choose the user ID from the system range
+     * @param password the initial password, as in {@code /etc/shadow}; null for none
+     */
+    public record Create(
+            boolean home, boolean system, @Nullable Bytes password) {
+        public Create {
+            checkPassword("initial_password", password);
+        }
+
+        public Create(boolean home, boolean system) {
+            this(home, system, null);
+        }
+    }
+
+    public UserResource {
+        Check.newAccount(Messages.text("Check.user"), name);
+        groups = Collections.unmodifiableSet(new TreeSet<>(groups));
+        groups.forEach(other -> Check.newAccount(Messages.text("Check.group"), other));
+        checkPassword("password", password);
+    }
+
+    /** A user whose password and account expiry are left unchanged. */
+    public UserResource(
+            String name,
+            @Nullable Long uid,
+            @Nullable String group,
+            Set<String> groups,
+            boolean exact,
+            @Nullable String comment,
+            @Nullable String home,
+            @Nullable String shell,
+            @Nullable Bytes password,
+            Create create) {
+        this(name, uid, group, groups, exact, comment, home, shell, password, create, Expiry.UNCHANGED);
+    }
+
+    /** Reports its own problem with a message that omits the value, so the message can be shown even for a secret. */
+    private static void checkPassword(String field, @Nullable Bytes password) {
+        if (password != null && !new String(password.toArray(), StandardCharsets.UTF_8).matches(PASSWORD)) {
+            String message = Messages.text("UserResource.passwordNotHashed", field);
+            throw new BadResource(
+                    message,
+                    List.of(Problem.of(
+                            ProblemCode.MODULE_RESOURCE, null, Messages.text("UserResource.user", message))));
+        }
+    }
+
+    /** A user who only has to exist. */
+    public static UserResource of(String name) {
+        return new UserResource(name, null, null, Set.of(), false, null, null, null, null, new Create(true, false));
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("user", name);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = new HashSet<>(expiry.reads(name));
+        reads.add(fact());
+        return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(
+                Claim.user(name).saved(new Backup.NewUser(home == null ? "" : home)), Claim.uses("~" + name));
+    }
+
+    @Override
+    public List<Need> needs() {
+        List<Need> needs = new ArrayList<>(List.of(Needs.accountPrograms()));
+        groups.forEach(other -> needs.add(Needs.group(other)));
+        if (group != null) {
+            needs.add(Needs.group(group));
+        }
+        if (uid != null) {
+            needs.add(Needs.free(Accounts.Kind.USER, name, uid));
+        }
+        return needs;
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        UserAccount is = facts.get(fact());
+        List<Change> changes = changes(is);
+        List<Operation> operations = new ArrayList<>();
+        if (!changes.isEmpty() || force) {
+            operations.add(Operation.of(
+                    is.exists() ? Messages.text("UserResource.change", name) : Messages.text("UserResource.add", name),
+                    UserScripts.addOrChange(this)));
+        }
+        boolean otherPassword = password != null && !password.sha256().equals(is.passwordDigest());
+        if (otherPassword) {
+            changes.add(new Change.Attribute(
+                    "password", is.exists() ? "another" : null, Messages.text("Change.asDeclared")));
+        }
+        Bytes toSet = password != null && (otherPassword || force) ? password : is.exists() ? null : create.password();
+        if (toSet != null) {
+            operations.add(Operation.of(Messages.text("UserResource.setPassword", name), UserScripts.PASSWORD)
+                    .withInput(UserScripts.passwordLine(name, toSet)));
+        }
+        Plan expires = expiry.plan(name, facts, force);
+        changes.addAll(expires.changes());
+        operations.addAll(expires.operations());
+        if (operations.isEmpty()) {
+            return Plan.nothing();
+        }
+        Map<Fact<?, ?>, Object> predicted = predict(is, facts);
+        predicted.putAll(expires.predicted());
+        return new Plan(changes, is.exists() ? operations : List.of(joined(operations)), predicted);
+    }
+
+    /**
+     * Joins the operations for a new user, so the user never exists without the password. Only one of them has input.
+     */
+    private static Operation joined(List<Operation> operations) {
+        String script = operations.stream().map(Operation::script).collect(Collectors.joining());
+        Operation all = Operation.of(operations.get(0).summary(), script);
+        return operations.stream()
+                .map(Operation::input)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(all::withInput)
+                .orElse(all);
+    }
+
+    private List<Change> changes(UserAccount is) {
+        List<Change> changes = new ArrayList<>();
+        if (!is.exists()) {
+            changes.add(new Change.Attribute("user", Check.presence(false), Check.presence(true)));
+        }
+        compare(changes, "uid", is.uid(), uid);
+        if (group != null && (is.group() == null || !is.group().is(group))) {
+            changes.add(new Change.Attribute(
+                    "group", is.group() == null ? null : is.group().shown(), group));
+        }
+        Set<String> wantedGroups = groupsThen(is);
+        if (!wantedGroups.equals(is.groups())) {
+            changes.add(new Change.Attribute(
+                    "groups", is.exists() ? String.join(",", is.groups()) : null, String.join(",", wantedGroups)));
+        }
+        compare(changes, "comment", is.comment(), comment);
+        compare(changes, "home", is.home(), home);
+        compare(changes, "shell", is.shell(), shell);
+        return changes;
+    }
+
+    private static void compare(List<Change> changes, String what, @Nullable Object is, @Nullable Object wanted) {
+        if (wanted != null && !wanted.equals(is)) {
+            changes.add(new Change.Attribute(what, is == null ? null : is.toString(), wanted.toString()));
+        }
+    }
+
+    private Set<String> groupsThen(UserAccount is) {
+        Set<String> then = new TreeSet<>(exact ? Set.of() : is.groups());
+        then.addAll(groups);
+        // The primary group is not one of the supplementary groups, even if it was requested as one.
+        Ident primary = predictGroup(is);
+        if (primary != null && primary.name() != null) {
+            then.remove(primary.name());
+        }
+        return then;
+    }
+
+    private Map<Fact<?, ?>, Object> predict(UserAccount before, Facts facts) {
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(UsersSource.known(
+                name,
+                facts,
+                is -> new UserAccount(
+                        true,
+                        uid != null ? uid : is.uid(),
+                        predictGroup(is),
+                        groupsThen(is),
+                        comment != null ? comment : is.comment(),
+                        home != null ? home : is.home(),
+                        shell != null ? shell : is.shell(),
+                        password != null ? password.sha256() : is.passwordDigest())));
+        predicted.putAll(
+                Accounts.predict(Accounts.Kind.USER, name, true, before.uid(), uid != null ? uid : before.uid()));
+        if (!before.exists() && group == null) {
+            predicted.put(Accounts.of(Accounts.Kind.GROUP, name), new Accounts.Entry(name, ""));
+        }
+        Fact<?, ?> own = GroupsSource.of(name);
+        if (!before.exists()
+                && group == null
+                && facts.has(own)
+                && !facts.get(GroupsSource.of(name)).exists()) {
+            predicted.put(own, new GroupsSource.Group(true, null));
+        }
+        if (!before.exists() && create.home()) {
+            String folder = home != null ? home : "/home/" + name;
+            predicted.put(CommandChecks.exists(folder), true);
+            // A new home is not empty: it contains the files from /etc/skel.
+            FilesSource.below(folder, facts).stream()
+                    .filter(fact -> !facts.get(fact).exists())
+                    .forEach(fact -> predicted.put(fact, FileState.UNKNOWN));
+            predicted.putAll(Trees.unsettled(folder, facts));
+        }
+        return predicted;
+    }
+
+    private @Nullable Ident predictGroup(UserAccount is) {
+        if (group == null) {
+            return is.exists() ? is.group() : new Ident(name, null);
+        }
+        return is.group() != null && is.group().is(group) ? is.group() : Ident.of(group);
+    }
+
+    private Fact<UserKey, UserAccount> fact() {
+        return UsersSource.of(name, password != null);
+    }
+}

@@ -1,0 +1,139 @@
+package dev.suil.internal.types.base;
+
+import dev.suil.resource.Change;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Mode;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The desired owner, group and mode. Null values are left unchanged.
+ *
+ * @param owner a user's name or number
+ * @param group a group's name or number
+ * @param mode four octal digits, or a change such as {@code u+x}, as in {@link Mode}
+ */
+public record Attributes(
+        @Nullable String owner,
+        @Nullable String group,
+        @Nullable String mode) {
+
+    /** Leaves everything unchanged. */
+    public static final Attributes ANY = new Attributes(null, null, null);
+
+    /**
+     * Returns these attributes with inherited values filled in. A missing owner or group comes from the nearest
+     * directory above {@code path} that has {@code recurse}: its owner and group apply to everything in it, including
+     * new files.
+     */
+    public Attributes in(String path, Set<Fact<?, ?>> asked) {
+        Trees.Key above = asked.stream()
+                .map(Fact::key)
+                .filter(Trees.Key.class::isInstance)
+                .map(Trees.Key.class::cast)
+                .filter(tree -> !tree.test().isEmpty() && path.startsWith(tree.path() + "/"))
+                .max(Comparator.comparingInt(tree -> tree.path().length()))
+                .orElse(null);
+        return above == null
+                ? this
+                : new Attributes(owner != null ? owner : above.owner(), group != null ? group : above.group(), mode);
+    }
+
+    /**
+     * Returns a copy with the mode resolved to octal digits, relative to {@code before} or, for a new path, to
+     * {@code newMode}.
+     */
+    public Attributes on(FileState before, FileState.Type type, String newMode) {
+        if (mode == null) {
+            return this;
+        }
+        int is = before.type() == type ? before.mode() : Integer.parseInt(newMode, 8);
+        int then = new Mode(mode).of(is, type == FileState.Type.DIRECTORY);
+        return new Attributes(owner, group, FileState.modeText(then));
+    }
+
+    /** Returns these attributes, using {@code mode} if no mode is set. */
+    public Attributes or(String mode) {
+        return this.mode != null ? this : new Attributes(owner, group, mode);
+    }
+
+    /**
+     * The differences from {@code state}. The mode must be in octal digits. For a missing path, every attribute
+     * differs.
+     */
+    public List<Change> changes(FileState state) {
+        List<Change> changes = new ArrayList<>();
+        boolean is = state.exists();
+        if (mode != null && !(is && state.modeText().equals(mode))) {
+            changes.add(new Change.Attribute("mode", is ? state.modeText() : null, mode));
+        }
+        if (owner != null && !(is && state.owner().is(owner))) {
+            changes.add(new Change.Attribute("owner", is ? state.owner().shown() : null, owner));
+        }
+        if (group != null && !(is && state.group().is(group))) {
+            changes.add(new Change.Attribute("group", is ? state.group().shown() : null, group));
+        }
+        return changes;
+    }
+
+    /** Script lines that set these attributes for {@code word}, a shell word. */
+    public String script(String word) {
+        StringBuilder script = new StringBuilder();
+        if (owner != null || group != null) {
+            String owners = (owner == null ? "" : owner) + (group == null ? "" : ":" + group);
+            script.append("chown -h ")
+                    .append(Sh.quote(owners))
+                    .append(' ')
+                    .append(word)
+                    .append('\n');
+        }
+        if (mode != null) {
+            // chmod runs after chown, because chown may clear the set-user-id bit. For a directory, chmod with four
+            // digits keeps special bits that are already set. Five digits set all bits exactly.
+            script.append("chmod 0").append(mode).append(' ').append(word).append('\n');
+        }
+        return script.toString();
+    }
+
+    /**
+     * Predicts the state after these attributes are applied to {@code before}, or to a new path with {@code newMode}.
+     */
+    public FileState predict(FileState.Type type, FileState before, String newMode) {
+        boolean kept = before.type() == type;
+        String predicted = mode != null ? mode : kept ? before.modeText() : newMode;
+        Ident root = new Ident("root", 0L);
+        return new FileState(
+                type,
+                Integer.parseInt(predicted, 8),
+                owner != null ? known(owner, before.owner(), kept) : kept ? before.owner() : root,
+                group != null ? known(group, before.group(), kept) : kept ? before.group() : root,
+                kept ? before.size() : 0,
+                kept ? before.sha256() : null,
+                kept ? before.content() : null,
+                null);
+    }
+
+    /** The state of an entry after these attributes are applied recursively. The mode applies only to folders. */
+    public FileState over(FileState is) {
+        int predicted =
+                mode != null && is.type() == FileState.Type.DIRECTORY ? new Mode(mode).of(is.mode(), true) : is.mode();
+        return new FileState(
+                is.type(),
+                predicted,
+                owner != null ? known(owner, is.owner(), true) : is.owner(),
+                group != null ? known(group, is.group(), true) : is.group(),
+                is.size(),
+                is.sha256(),
+                is.content(),
+                is.target());
+    }
+
+    /** Both name and number are known only if the owner does not change. */
+    private static Ident known(String wanted, Ident before, boolean kept) {
+        return kept && before.is(wanted) ? before : Ident.of(wanted);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.suil.internal.types.base;
+
+import dev.suil.resource.Claim;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceType;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** A resource of suil itself. It must state its footprint, from which {@link #fills} and {@link #edits} follow. */
+public interface BuiltInResource extends Resource {
+
+    @Override
+    Footprint footprint();
+
+    @Override
+    default Set<String> fills() {
+        return paths(Claim.Share.WHOLE);
+    }
+
+    @Override
+    default Set<String> edits() {
+        return paths(Claim.Share.PART);
+    }
+
+    /** Uses the path in {@code text}, a value that was not checked; no claim if it is not a plain absolute path. */
+    static Footprint using(String text) {
+        try {
+            return Footprint.of(Claim.uses(Check.path(text)));
+        } catch (ResourceType.BadResource e) {
+            return Footprint.NONE;
+        }
+    }
+
+    private Set<String> paths(Claim.Share share) {
+        return footprint().claims().stream()
+                .filter(claim -> claim.kind().equals(Claim.PATH) && claim.share() == share)
+                .map(Claim::name)
+                .filter(path -> path.startsWith("/"))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}

@@ -1,0 +1,45 @@
+package dev.suil.internal.types.base;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.resource.Command;
+import org.jspecify.annotations.Nullable;
+
+/** A yes-or-no question about a node. */
+public sealed interface CommandCheck {
+
+    /** Asks if an absolute path exists. Links are followed. */
+    record Exists(String path) implements CommandCheck {
+        @Override
+        public String toString() {
+            return Messages.text("CommandCheck.exists", path);
+        }
+    }
+
+    /**
+     * Asks if a shell condition is true. It runs in the shell that reads all facts. This saves a process, but the
+     * condition must not exit that shell.
+     *
+     * @param question describes the condition for the user
+     */
+    record Holds(String question, String condition) implements CommandCheck {
+        @Override
+        public String toString() {
+            return question;
+        }
+    }
+
+    /**
+     * Asks if a command exits with status 0.
+     *
+     * @param user runs the command; null for root. If the user does not exist, root runs it
+     */
+    record Succeeds(Command command, @Nullable String user) implements CommandCheck {
+        @Override
+        public String toString() {
+            String line = String.join(" ", command.words());
+            return user == null
+                    ? Messages.text("CommandCheck.succeeds", line)
+                    : Messages.text("CommandCheck.succeedsAs", line, user);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.suil.internal.types.base;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.resource.Command;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactException;
+import dev.suil.resource.FactSource;
+import dev.suil.resource.Sh;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The output of read-only commands. A command that fails has no output. A command that times out or prints too much is
+ * an error, since its complete output is unknown.
+ */
+public final class CommandOutput implements FactSource<Command, CommandOutput.Output> {
+
+    public static final CommandOutput INSTANCE = new CommandOutput();
+
+    private static final int SECONDS = 30;
+    private static final int LONGEST = 1024 * 1024;
+
+    private static final String TIMED_OUT = "124";
+
+    /**
+     * What a command printed.
+     *
+     * @param text null if it failed
+     */
+    public record Output(@Nullable String text) {
+        public static final Output NONE = new Output(null);
+    }
+
+    private CommandOutput() {}
+
+    /** The fact for what {@code command} prints. */
+    public static Fact<Command, Output> of(Command command) {
+        return new Fact<>(INSTANCE, command);
+    }
+
+    @Override
+    public String name() {
+        return "output";
+    }
+
+    @Override
+    public String script(List<Command> keys) {
+        StringBuilder script = new StringBuilder("suil_seconds=" + SECONDS + " suil_longest=" + LONGEST + "\n"
+                + Bundled.script(CommandOutput.class, "command-output.sh"));
+        for (Command key : keys) {
+            script.append("suil_output sh -c ").append(Sh.quote(key.isolated())).append('\n');
+        }
+        return script.toString();
+    }
+
+    @Override
+    public Map<Command, Output> parse(byte[] output, List<Command> keys) {
+        AnswerReader answer = new AnswerReader(name(), output);
+        Map<Command, Output> outputs = new LinkedHashMap<>();
+        for (Command key : keys) {
+            outputs.put(key, output(key, answer));
+        }
+        answer.end();
+        return outputs;
+    }
+
+    private static Output output(Command command, AnswerReader answer) {
+        String text;
+        try {
+            text = new String(Base64.getDecoder().decode(answer.next()), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException e) {
+            throw answer.wrong();
+        }
+        int end = text.lastIndexOf('\n');
+        String status = text.substring(end + 1);
+        if (text.getBytes(StandardCharsets.UTF_8).length >= LONGEST) {
+            throw new FactException(Messages.text("CommandOutput.tooLarge", command.line(), LONGEST));
+        } else if (status.equals(TIMED_OUT)) {
+            throw new FactException(Messages.text("CommandOutput.timedOut", command.line(), SECONDS));
+        } else if (end < 0 || !status.matches("\\d{1,3}")) {
+            throw answer.wrong();
+        }
+        return status.equals("0") ? new Output(text.substring(0, end)) : Output.NONE;
+    }
+
+    @Override
+    public @Nullable Object shown(Output value) {
+        return value.text();
+    }
+}

@@ -1,0 +1,42 @@
+package dev.suil.internal.types.base;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies the state of a path.
+ *
+ * <p>{@code known} is only a hint, to avoid sending content that is not needed. It is not part of equality: the private
+ * rendering of a resource with a secret asks for the same fact as the public one.
+ *
+ * @param path absolute
+ * @param digest true if the content of a regular file matters; only then is its digest computed
+ * @param known the SHA-256, in hex, of content that need not be sent; {@code *} for any, null for none
+ */
+public record FileKey(String path, boolean digest, @Nullable String known) {
+
+    /** Asks for everything except the content. */
+    public static FileKey attributes(String path) {
+        return new FileKey(path, false, null);
+    }
+
+    /** Asks for the content too. It is not sent if its digest is {@code known}. */
+    public static FileKey content(String path, @Nullable String known) {
+        return new FileKey(path, true, known);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof FileKey that && path.equals(that.path) && digest == that.digest;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(path, digest);
+    }
+
+    @Override
+    public String toString() {
+        return path;
+    }
+}

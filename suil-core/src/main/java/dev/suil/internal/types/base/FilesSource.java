@@ -1,0 +1,379 @@
+package dev.suil.internal.types.base;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactSource;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Sh;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the state of paths: type, mode, owner, group, size, digest, and the content if it differs from the desired
+ * content. A path through a link that another user can change is refused, as for writing. Otherwise a diff could show
+ * one of root's private files.
+ *
+ * <p>One {@code stat} and one {@code sha256sum} read up to a hundred paths. Their answers are matched by order, not by
+ * name: a name may contain a line break, and {@code sha256sum} escapes some names. The script first prints the numbers
+ * of the existing paths, and the answers follow in that order.
+ */
+public final class FilesSource implements FactSource<FileKey, FileState> {
+
+    public static final FilesSource INSTANCE = new FilesSource();
+
+    /** The largest content that is sent, in bytes. */
+    public static final int CONTENT_LIMIT = 256 * 1024;
+
+    /** The total limit in bytes for content that is sent only for diffs. A host's answer has a maximum size. */
+    private static final int DIFF_LIMIT = 8 << 20;
+
+    private static final int CHUNK = 100;
+
+    private FilesSource() {}
+
+    /** The fact for everything except the content of {@code path}. */
+    public static Fact<FileKey, FileState> attributes(String path) {
+        return new Fact<>(INSTANCE, FileKey.attributes(path));
+    }
+
+    /** The fact for {@code path} with its content. The content is not sent if its digest is {@code known}. */
+    public static Fact<FileKey, FileState> content(String path, @Nullable String known) {
+        return new Fact<>(INSTANCE, FileKey.content(path, known));
+    }
+
+    /** The fact for {@code path} with the digest of its content, which is not sent. */
+    public static Fact<FileKey, FileState> digest(String path) {
+        return content(path, "*");
+    }
+
+    /**
+     * Predicts the missing paths after a package is installed. They become unknown, since the package may create any of
+     * them. A resource that wants such a path to be absent then checks it on the node.
+     */
+    public static Map<Fact<?, ?>, Object> unsettled(Facts facts) {
+        Map<Fact<?, ?>, Object> unsettled = new HashMap<>();
+        for (Fact<?, ?> fact : facts.all()) {
+            if (facts.get(fact) instanceof FileState state && !state.exists()) {
+                unsettled.put(fact, FileState.UNKNOWN);
+            }
+        }
+        return unsettled;
+    }
+
+    /** Predicts the paths under {@code path} after new content is put there. That content may include any of them. */
+    public static Map<Fact<?, ?>, Object> unsettled(String path, Facts facts) {
+        Map<Fact<?, ?>, Object> unsettled = new HashMap<>();
+        for (Fact<?, ?> fact : facts.all()) {
+            if (fact.key() instanceof FileKey key && key.path().startsWith(path + "/")) {
+                unsettled.put(fact, FileState.UNKNOWN);
+            }
+        }
+        return unsettled;
+    }
+
+    /** Predicts the facts for {@code path} after it gets {@code state}. */
+    public static Map<Fact<?, ?>, Object> predict(String path, FileState state) {
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(Map.of(attributes(path), state, content(path, null), state));
+        if (state.type() != Type.LINK) {
+            predicted.put(FollowedFiles.attributes(path), state);
+            predicted.put(FollowedFiles.digest(path), state);
+        }
+        return predicted;
+    }
+
+    /** The known facts for {@code path}, each changed by {@code change}. */
+    public static Map<Fact<?, ?>, Object> known(String path, Facts facts, UnaryOperator<FileState> change) {
+        return facts.known(List.of(attributes(path), content(path, null)), change);
+    }
+
+    /** The known facts for paths under {@code path}, except facts that follow links. */
+    public static Set<Fact<FileKey, FileState>> below(String path, Facts facts) {
+        Set<Fact<FileKey, FileState>> below = new HashSet<>();
+        for (Fact<?, ?> fact : facts.all()) {
+            if (fact.source() == INSTANCE
+                    && fact.key() instanceof FileKey key
+                    && key.path().startsWith(path + "/")) {
+                below.add(new Fact<>(INSTANCE, key));
+            }
+        }
+        return below;
+    }
+
+    @Override
+    public String name() {
+        return "file";
+    }
+
+    @Override
+    public String script(List<FileKey> keys) {
+        StringBuilder script = new StringBuilder(functions()).append(ways(folders(keys)));
+        for (List<FileKey> chunk : chunks(keys)) {
+            script.append("suil_states ").append(paths(chunk)).append('\n');
+        }
+        for (List<FileKey> chunk : digests(keys)) {
+            script.append(printDigests(chunk, isOdd(chunk.get(0)) ? "suil_sums" : "sha256sum", paths(chunk)));
+        }
+        return script.append("echo end\n").toString();
+    }
+
+    /**
+     * Script lines that print the digests of {@code keys}, and the content that must be sent.
+     *
+     * @param program the function {@code suil_sums}, or {@code sha256sum}, which cannot print every name
+     * @param paths the paths of the keys, as shell words
+     */
+    static String printDigests(List<FileKey> keys, String program, String paths) {
+        return "suil_known() { case $1 in " + known(keys) + " esac; return 1; }\nsuil_digests " + program + " " + paths
+                + "\n";
+    }
+
+    /** The parent folders of the paths in {@code keys}. */
+    private static List<String> folders(List<FileKey> keys) {
+        return keys.stream().map(key -> parent(key.path())).distinct().toList();
+    }
+
+    private static String parent(String path) {
+        return path.substring(0, Math.max(1, path.lastIndexOf('/')));
+    }
+
+    /**
+     * Checks the path to each folder for links that other users can change. Skips the check if only root can write to
+     * the folders and their parents.
+     */
+    private static String ways(List<String> folders) {
+        Set<String> all = new TreeSet<>(List.of("/"));
+        for (String folder : folders) {
+            for (String above = folder; all.add(above); above = parent(above)) {}
+        }
+        return "[ -z \"$(find " + Sh.words(List.copyOf(all))
+                + " -prune '(' ! -type d -o ! -user 0 -o -perm -020 -o -perm -002 ')' 2>/dev/null)\" ] || suil_ways "
+                + Sh.words(folders) + "\n";
+    }
+
+    @Override
+    public Map<FileKey, FileState> parse(byte[] output, List<FileKey> keys) {
+        AnswerReader answer = new AnswerReader(name(), output);
+        Map<String, FileState> refused = readRefused(answer, folders(keys));
+        Map<FileKey, FileState> states = new LinkedHashMap<>();
+        for (List<FileKey> chunk : chunks(keys)) {
+            readStates(answer, chunk, states);
+        }
+        for (List<FileKey> chunk : digests(keys)) {
+            readDigests(answer, chunk, states);
+        }
+        answer.next("end");
+        answer.end();
+        states.replaceAll((key, state) -> refused.getOrDefault(parent(key.path()), state));
+        return states;
+    }
+
+    private static Map<String, FileState> readRefused(AnswerReader answer, List<String> folders) {
+        Map<String, FileState> refused = new HashMap<>();
+        for (String line = answer.peek(); line != null && line.startsWith("refused "); line = answer.peek()) {
+            String[] part = answer.next().split(" ", -1);
+            try {
+                refused.put(folders.get(Integer.parseInt(part[1])), FileState.refused(text(decode(part[2]))));
+            } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+                throw answer.wrong();
+            }
+        }
+        return refused;
+    }
+
+    @Override
+    public boolean isKnown(FileState state) {
+        return state.type() != Type.UNKNOWN;
+    }
+
+    @Override
+    public Object shown(FileState state) {
+        Map<String, Object> shown = new LinkedHashMap<>();
+        shown.put("type", state.type().toString());
+        if (state.exists() && isKnown(state)) {
+            shown.put("mode", state.modeText());
+            shown.put("owner", state.owner().shown());
+            shown.put("group", state.group().shown());
+        }
+        if (state.type() == Type.FILE) {
+            shown.put("size", state.size());
+        }
+        if (state.sha256() != null) {
+            shown.put("sha256", state.sha256());
+        }
+        if (state.type() == Type.LINK && state.target() != null) {
+            shown.put("target", state.target());
+        }
+        return shown;
+    }
+
+    static void readStates(AnswerReader answer, List<FileKey> chunk, Map<FileKey, FileState> states) {
+        chunk.forEach(key -> states.put(key, FileState.ABSENT));
+        List<FileKey> there = numbered(answer, answer.next("there"), chunk);
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < there.size(); i++) {
+            String line = answer.next();
+            if (line.equals("again")) {
+                lines.clear();
+                i = -1;
+            } else {
+                lines.add(line);
+            }
+            // stat may print all answers and still fail, because a path was replaced in the meantime.
+            if (i == there.size() - 1 && "again".equals(answer.peek())) {
+                answer.next();
+                lines.clear();
+                i = -1;
+            }
+        }
+        for (int i = 0; i < there.size(); i++) {
+            if (!lines.get(i).equals("gone")) {
+                states.put(there.get(i), state(answer, lines.get(i)));
+            }
+        }
+    }
+
+    private static FileState state(AnswerReader answer, String line) {
+        String[] part = line.split(":", -1);
+        if (part.length != 6) {
+            throw answer.wrong();
+        }
+        try {
+            int raw = Integer.parseInt(part[0], 16);
+            Type type = type(raw);
+            Ident owner = ident(part[4], part[1]);
+            Ident group = ident(part[5], part[2]);
+            String target = type == Type.LINK ? text(decode(answer.next("link "))) : null;
+            return new FileState(
+                    type, raw & 07777, owner, group, Long.parseLong(part[3]), null, null, withoutBreak(target));
+        } catch (IllegalArgumentException e) {
+            throw answer.wrong();
+        }
+    }
+
+    static void readDigests(AnswerReader answer, List<FileKey> chunk, Map<FileKey, FileState> states) {
+        for (FileKey key : numbered(answer, answer.next("files"), chunk)) {
+            String sum = answer.next();
+            String following = answer.peek();
+            Bytes content = null;
+            if (following != null && following.startsWith("content ")) {
+                content = Bytes.of(decode(answer.next("content ")));
+            } else if (following != null && following.startsWith("refused ")) {
+                states.put(key, FileState.refused(text(decode(answer.next("refused ")))));
+                continue;
+            }
+            FileState state = states.get(key);
+            if (!sum.matches("[0-9a-f]{64}") || state == null || state.type() != Type.FILE) {
+                throw answer.wrong();
+            }
+            states.put(
+                    key,
+                    new FileState(
+                            state.type(),
+                            state.mode(),
+                            state.owner(),
+                            state.group(),
+                            state.size(),
+                            sum,
+                            content,
+                            null));
+        }
+    }
+
+    private static List<FileKey> numbered(AnswerReader answer, String numbers, List<FileKey> chunk) {
+        List<FileKey> keys = new ArrayList<>();
+        try {
+            for (String number :
+                    numbers.isEmpty() ? new String[0] : numbers.substring(1).split(" ")) {
+                keys.add(chunk.get(Integer.parseInt(number)));
+            }
+        } catch (NumberFormatException | IndexOutOfBoundsException e) {
+            throw answer.wrong();
+        }
+        return keys;
+    }
+
+    private static Type type(int raw) {
+        return switch (raw & 0170000) {
+            case 0100000 -> Type.FILE;
+            case 0040000 -> Type.DIRECTORY;
+            case 0120000 -> Type.LINK;
+            default -> Type.SPECIAL;
+        };
+    }
+
+    private static Ident ident(String name, String id) {
+        return new Ident(name.equals("UNKNOWN") ? null : name, Long.valueOf(id));
+    }
+
+    static byte[] decode(String base64) {
+        return Base64.getDecoder().decode(base64);
+    }
+
+    static String text(byte[] bytes) {
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** Removes the newline that {@code readlink} prints. */
+    private static @Nullable String withoutBreak(@Nullable String target) {
+        return target != null && target.endsWith("\n") ? target.substring(0, target.length() - 1) : target;
+    }
+
+    private static String paths(List<FileKey> chunk) {
+        return Sh.words(chunk.stream().map(FileKey::path).toList());
+    }
+
+    /**
+     * The cases in which content is not sent: it is already correct, or it is only for a diff and the limit was
+     * reached.
+     */
+    private static String known(List<FileKey> chunk) {
+        StringBuilder cases = new StringBuilder();
+        for (int i = 0; i < chunk.size(); i++) {
+            String known = chunk.get(i).known();
+            if (known != null) {
+                cases.append(i).append(':').append(known).append(") return 0;; ");
+                cases.append(i).append(":*) [ \"$left\" -le 0 ]; return;; ");
+            }
+        }
+        return cases.append("none) ;;").toString();
+    }
+
+    /** The keys that need a digest: first those with names that sha256sum prints unchanged, then the others. */
+    private static List<List<FileKey>> digests(List<FileKey> keys) {
+        Map<Boolean, List<FileKey>> byOdd = new HashMap<>(
+                keys.stream().filter(FileKey::digest).collect(Collectors.partitioningBy(FilesSource::isOdd)));
+        List<List<FileKey>> chunks = new ArrayList<>(chunks(byOdd.getOrDefault(false, List.of())));
+        chunks.addAll(chunks(byOdd.getOrDefault(true, List.of())));
+        return chunks;
+    }
+
+    private static boolean isOdd(FileKey key) {
+        return key.path().chars().anyMatch(c -> c == '\\' || c < ' ');
+    }
+
+    private static List<List<FileKey>> chunks(List<FileKey> keys) {
+        List<List<FileKey>> chunks = new ArrayList<>();
+        for (int from = 0; from < keys.size(); from += CHUNK) {
+            chunks.add(keys.subList(from, Math.min(keys.size(), from + CHUNK)));
+        }
+        return chunks;
+    }
+
+    static String functions() {
+        return OtherUsers.ENTER + "content_limit=" + CONTENT_LIMIT + " left=" + DIFF_LIMIT + "\n"
+                + Bundled.script(FilesSource.class, "files.sh");
+    }
+}

@@ -1,0 +1,90 @@
+package dev.suil.internal.types.base;
+
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A resource whose operations run as a user other than root. The commands that check the node for it run as this user
+ * too. Operations that set their own user keep it.
+ */
+public record RunAs(Resource resource, String user) implements BuiltInResource {
+
+    @Override
+    public ResourceId id() {
+        return resource.id();
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return resource.reads().stream().map(this::asked).collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Override
+    public Footprint footprint() {
+        return resource.footprint();
+    }
+
+    @Override
+    public List<Need> needs() {
+        List<Need> needs = new ArrayList<>(resource.needs());
+        needs.add(Needs.user(user));
+        return needs;
+    }
+
+    @Override
+    public List<String> notifies() {
+        return resource.notifies();
+    }
+
+    /** The fact to read instead of {@code fact}, which the resource asks for. */
+    private Fact<?, ?> asked(Fact<?, ?> fact) {
+        return fact.key() instanceof CommandCheck.Succeeds root && root.user() == null
+                ? new Fact<>(CommandChecks.INSTANCE, new CommandCheck.Succeeds(root.command(), user))
+                : fact;
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Map<Fact<?, ?>, Object> answers = new HashMap<>();
+        for (Fact<?, ?> fact : resource.reads()) {
+            Fact<?, ?> asked = asked(fact);
+            if (!asked.equals(fact)) {
+                answers.put(fact, facts.get(asked));
+            }
+        }
+        Plan plan = resource.plan(answers.isEmpty() ? facts : facts.with(answers), force);
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>();
+        plan.predicted().forEach((fact, answer) -> predicted.put(asked(fact), answer));
+        List<Operation> operations = plan.operations().stream()
+                .map(operation -> operation.user() == null ? operation.as(user) : operation)
+                .toList();
+        return new Plan(plan.changes(), operations, predicted, plan.unforeseen());
+    }
+
+    @Override
+    public Resource among(Set<Fact<?, ?>> asked) {
+        return new RunAs(resource.among(asked), user);
+    }
+
+    @Override
+    public Resource sparing(Set<String> paths) {
+        return new RunAs(resource.sparing(paths), user);
+    }
+
+    @Override
+    public Resource confidential() {
+        return new RunAs(resource.confidential(), user);
+    }
+}

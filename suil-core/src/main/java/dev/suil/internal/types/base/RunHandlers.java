@@ -1,0 +1,32 @@
+package dev.suil.internal.types.base;
+
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Plan;
+import dev.suil.resource.ResourceId;
+import java.util.Set;
+
+/** A point between resources at which pending handlers run, as at the end of a module. It changes nothing itself. */
+public record RunHandlers() implements BuiltInResource {
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("run_handlers", "here");
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of();
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.NONE;
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        return Plan.nothing();
+    }
+}

@@ -1,0 +1,182 @@
+package dev.suil.internal.types.base;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactSource;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Mode;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The content of directories, at any depth. Links and other file systems are not entered. */
+public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
+
+    public static final Trees INSTANCE = new Trees();
+
+    /** The file that records what was last unpacked into a directory. */
+    public static final String STAMP = ".suil-archive";
+
+    private Trees() {}
+
+    /** The key of a fact about a directory whose files are not known one by one. */
+    public interface Filled {}
+
+    /**
+     * Asks for the entries of a directory. If an owner, group or mode is set, only entries that differ in one of them
+     * are found.
+     *
+     * @param path absolute
+     * @param owner null for any
+     * @param group null for any
+     * @param mode a {@link Mode}, compared only for folders; null for any
+     * @param deep true to find the entries of subfolders too
+     */
+    public record Key(
+            String path,
+            @Nullable String owner,
+            @Nullable String group,
+            @Nullable String mode,
+            boolean deep) {
+
+        /** The entries at any depth that differ in owner, group or mode. */
+        public Key(String path, @Nullable String owner, @Nullable String group, @Nullable String mode) {
+            this(path, owner, group, mode, true);
+        }
+
+        /** All entries, at any depth. */
+        public static Key all(String path) {
+            return new Key(path, null, null, null);
+        }
+
+        /** Only the direct entries, not those of subfolders. */
+        public static Key children(String path) {
+            return new Key(path, null, null, null, false);
+        }
+
+        /** The {@code find} test that selects these entries, as shell words; empty to select all. */
+        public String test() {
+            List<String> tests = new ArrayList<>();
+            if (owner != null) {
+                tests.add("! -user " + Sh.quote(owner));
+            }
+            if (group != null) {
+                tests.add("! -group " + Sh.quote(group));
+            }
+            if (mode != null) {
+                tests.add(Sh.words(otherMode(mode)));
+            }
+            return tests.isEmpty() ? "" : "'(' " + String.join(" -o ", tests) + " ')'";
+        }
+
+        @Override
+        public String toString() {
+            return path;
+        }
+    }
+
+    /**
+     * The entries of a directory.
+     *
+     * @param paths the paths, with each folder before its entries
+     * @param settled false if planned operations may add more entries
+     */
+    public record Entries(List<String> paths, boolean settled) {
+
+        /** No entries. */
+        public static final Entries NONE = new Entries(List.of(), true);
+
+        public Entries {
+            paths = List.copyOf(paths);
+        }
+    }
+
+    /** The {@code find} arguments that select the folders that {@code mode} would change. */
+    public static List<String> otherMode(String mode) {
+        int set = new Mode(mode).of(0, true);
+        int kept = new Mode(mode).of(07777, true);
+        List<String> words = new ArrayList<>(List.of("-type", "d", "(", "!", "-perm", "-" + FileState.modeText(set)));
+        for (int bit = 1; bit <= 04000; bit *= 2) {
+            if ((kept & bit) == 0) {
+                words.addAll(List.of("-o", "-perm", "-" + FileState.modeText(bit)));
+            }
+        }
+        words.add(")");
+        return words;
+    }
+
+    /** Predicts directories after a package is installed, which may add entries to them. */
+    public static Map<Fact<?, ?>, Object> unsettled(Facts facts) {
+        return unsettled("", facts);
+    }
+
+    /** Predicts directories after content that only the node knows is put at {@code path}. */
+    public static Map<Fact<?, ?>, Object> unsettled(String path, Facts facts) {
+        Map<Fact<?, ?>, Object> unsettled = new HashMap<>();
+        for (Fact<?, ?> fact : facts.all()) {
+            if (fact.key() instanceof Key tree
+                    && overlap(tree.path(), path)
+                    && facts.get(fact) instanceof Entries entries) {
+                unsettled.put(fact, new Entries(entries.paths(), false));
+            }
+        }
+        return unsettled;
+    }
+
+    private static boolean overlap(String one, String other) {
+        return (one + "/").startsWith(other + "/") || (other + "/").startsWith(one + "/");
+    }
+
+    @Override
+    public String name() {
+        return "tree";
+    }
+
+    @Override
+    public String script(List<Key> keys) {
+        StringBuilder script = new StringBuilder(OtherUsers.ENTER + Bundled.script(Trees.class, "trees.sh"));
+        for (Key key : keys) {
+            script.append("suil_tree ")
+                    .append(Sh.quote(key.path()))
+                    .append(key.deep() ? " '' " : " '-maxdepth 1' ")
+                    .append(key.test())
+                    .append('\n');
+        }
+        return script.toString();
+    }
+
+    @Override
+    public Map<Key, Entries> parse(byte[] output, List<Key> keys) {
+        AnswerReader answer = new AnswerReader(name(), output);
+        Map<Key, Entries> trees = new LinkedHashMap<>();
+        for (Key key : keys) {
+            List<String> names = answer.names("in ");
+            if (!names.stream().allMatch(name -> name.startsWith("./"))) {
+                throw answer.wrong();
+            }
+            trees.put(
+                    key,
+                    new Entries(
+                            names.stream()
+                                    .map(name -> key.path() + name.substring(1))
+                                    .toList(),
+                            true));
+        }
+        answer.end();
+        return trees;
+    }
+
+    @Override
+    public boolean isKnown(Entries entries) {
+        return entries.settled();
+    }
+
+    @Override
+    public Object shown(Entries entries) {
+        return Map.of("entries", entries.paths().size());
+    }
+}

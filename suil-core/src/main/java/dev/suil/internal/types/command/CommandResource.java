@@ -1,0 +1,175 @@
+package dev.suil.internal.types.command;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.base.Triggers;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Command;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType;
+import dev.suil.resource.Sh;
+import dev.suil.resource.Trigger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command that runs unless it is already done.
+ *
+ * @param name identifies the command
+ * @param timeout the time limit; null to use the run's limit
+ */
+public record CommandResource(
+        String name, CommandRun run, When when, @Nullable Duration timeout) implements BuiltInResource {
+
+    private static final String QUIET = " </dev/null >/dev/null 2>&1";
+
+    /**
+     * The conditions that decide whether a command runs. The command is done if {@code creates} exists or
+     * {@code unless} succeeds. It runs again if the triggers change. If only triggers are set, they alone decide. If
+     * only {@code onlyIf} is set, it must fail once the command is done.
+     *
+     * @param creates an absolute path that exists once the command is done
+     * @param unless a command that succeeds once this command is done
+     * @param onlyIf a command that must succeed; otherwise this command does not run, even if the other conditions
+     *     allow it
+     * @param triggers the values that the command depends on, which may be secrets; null for none
+     */
+    public record When(
+            @Nullable String creates,
+            @Nullable Command unless,
+            @Nullable Command onlyIf,
+            @Nullable Bytes triggers) {
+        public When {
+            if (creates == null && unless == null && onlyIf == null && triggers == null) {
+                throw new ResourceType.BadResource(Messages.text("CommandResource.missingGuard"));
+            }
+            if (unless != null && unless.equals(onlyIf)) {
+                throw new ResourceType.BadResource(Messages.text("CommandResource.identicalGuards"));
+            }
+        }
+
+        /** Maps each fact to its value once the command is done. One match is enough. */
+        private Map<Fact<?, ?>, Object> done() {
+            Map<Fact<?, ?>, Object> done = new HashMap<>();
+            if (creates != null) {
+                done.put(CommandChecks.exists(creates), true);
+            }
+            if (unless != null) {
+                done.put(CommandChecks.succeeds(unless), true);
+            }
+            if (onlyIf != null && done.isEmpty() && triggers == null) {
+                done.put(CommandChecks.succeeds(onlyIf), false);
+            }
+            return done;
+        }
+    }
+
+    /** A command without triggers or variables. */
+    public CommandResource(
+            String name,
+            Command command,
+            @Nullable String creates,
+            @Nullable Command unless,
+            @Nullable Command onlyIf,
+            @Nullable String folder,
+            @Nullable Bytes input,
+            @Nullable Duration timeout) {
+        this(name, new CommandRun(command, folder, Map.of(), input), new When(creates, unless, onlyIf, null), timeout);
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("command", name);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = new HashSet<>(when.done().keySet());
+        if (when.onlyIf() != null) {
+            reads.add(CommandChecks.succeeds(when.onlyIf()));
+        }
+        if (when.triggers() != null) {
+            reads.add(Triggers.of(name));
+        }
+        return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        Footprint command = Footprint.of(Claim.of(id()));
+        return when.creates() == null ? command : command.and(Claim.uses(when.creates()));
+    }
+
+    @Override
+    public List<Need> needs() {
+        List<Need> needs = new ArrayList<>();
+        if (run.folder() != null) {
+            needs.add(Needs.exists(run.folder()));
+        }
+        if (!run.environment().containsKey("PATH")) {
+            needs.addAll(Needs.programOf(run.command()));
+        }
+        return needs;
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Map<Fact<?, ?>, Object> done = when.done();
+        boolean isDone = done.isEmpty()
+                || done.entrySet().stream()
+                        .anyMatch(entry -> facts.get(entry.getKey()).equals(entry.getValue()));
+        Trigger trigger = when.triggers() == null ? null : new Trigger(name, when.triggers());
+        Triggers.Recorded recorded = trigger == null ? Triggers.Recorded.NONE : facts.get(Triggers.of(name));
+        boolean triggered = trigger != null && !recorded.matches(trigger);
+        boolean mayRun = when.onlyIf() == null || facts.get(CommandChecks.succeeds(when.onlyIf()));
+        boolean due = mayRun && (triggered || !isDone);
+        if (!due && !force) {
+            return Plan.nothing();
+        }
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(FilesSource.unsettled(facts));
+        predicted.putAll(Trees.unsettled(facts));
+        predicted.putAll(done);
+        Operation operation = run.operation(Messages.text("CommandResource.run", name), unlessDone(mayRun));
+        operation = timeout == null ? operation : operation.withTimeout(timeout);
+        if (trigger != null) {
+            predicted.put(Triggers.of(name), Triggers.Recorded.of(trigger));
+            operation = operation.withTrigger(trigger);
+        }
+        boolean again = isDone && !recorded.equals(Triggers.Recorded.NONE);
+        Change change = new Change.Attribute(
+                "command",
+                again ? Messages.text("CommandResource.otherTriggers") : Messages.text("CommandResource.notDone"),
+                "done");
+        return new Plan(due ? List.of(change) : List.of(), List.of(operation), predicted, true);
+    }
+
+    /**
+     * Script lines that exit if the command is done by now: an earlier operation may have done it. A forced command
+     * checks all conditions, since it must not run twice. A command with triggers skips {@code creates} and
+     * {@code unless}, since the triggers may have changed; it must be safe to run again.
+     */
+    private String unlessDone(boolean mayRun) {
+        boolean again = when.triggers() != null;
+        return (when.creates() == null || again ? "" : "[ ! -e " + Sh.quote(when.creates()) + " ] || exit 0\n")
+                + (when.unless() == null || again ? "" : "! " + when.unless().isolated() + QUIET + " || exit 0\n")
+                + (when.onlyIf() == null || mayRun ? "" : when.onlyIf().isolated() + QUIET + " || exit 0\n");
+    }
+}

@@ -1,0 +1,80 @@
+package dev.suil.internal.types.command;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Check;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Command;
+import dev.suil.resource.Description;
+import dev.suil.resource.ModuleFiles;
+import dev.suil.resource.NodeContext;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+@Description("A command: a string for `sh -c`, or a list of words that runs without a shell. It needs"
+        + " `creates`, `unless`, `only_if` or `triggers`, because nothing else shows whether it is done.")
+record CommandType(
+        Command command,
+
+        @Description("A path. If it exists, the command is done.")
+        Optional<String> creates,
+
+        @Description("A command without side effects. If it succeeds, the command is done.")
+        Optional<Command> unless,
+
+        @Description(
+                "A command without side effects. If it fails, there is nothing to do. If it is the only condition, it must"
+                        + " fail once the command is done.")
+        Optional<Command> onlyIf,
+
+        @Description(
+                "One or more values that the command depends on; they may be secrets. It runs again when one of them"
+                        + " changes, even if `creates` or `unless` says that it is done.")
+        Optional<List<String>> triggers,
+
+        @Description("The name in the output. Required if two commands have the same words. Default: the command"
+                + " itself.")
+        Optional<String> name,
+
+        @Description("The folder to run in. Default: `/`.") Optional<String> chdir,
+
+        @Description(
+                "Variables for the command, as a mapping or as lines of `NAME=value`. They may be secrets; `unless` and"
+                        + " `only_if` do not get them.")
+        Optional<Map<String, String>> environment,
+
+        @Description("The standard input of the command. Can contain secrets. Default: empty.")
+        Optional<Bytes> stdin,
+
+        @Description("The time limit in seconds. Default: the limit of the run.")
+        Optional<Long> timeout)
+        implements ResourceType {
+
+    CommandType {
+        if (timeout.orElse(1L) < 1) {
+            throw new BadResource(Messages.text("CommandType.invalidTimeout"));
+        }
+    }
+
+    @Override
+    public List<Resource> resources(NodeContext node, ModuleFiles files) {
+        CommandResource.When when = new CommandResource.When(
+                creates.map(Check::path).orElse(null),
+                unless.orElse(null),
+                onlyIf.orElse(null),
+                triggers.map(values -> Bytes.of(String.join("\0", values))).orElse(null));
+        CommandRun run = new CommandRun(
+                command,
+                chdir.map(Check::path).orElse(null),
+                CommandRun.environment(environment.orElse(Map.of())),
+                stdin.orElse(null));
+        return List.of(new CommandResource(
+                name.orElseGet(() -> String.join(" ", command.words())),
+                run,
+                when,
+                timeout.map(Duration::ofSeconds).orElse(null)));
+    }
+}

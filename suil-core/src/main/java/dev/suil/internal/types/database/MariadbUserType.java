@@ -1,0 +1,131 @@
+package dev.suil.internal.types.database;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.database.DatabaseEntries.Entry;
+import dev.suil.internal.types.database.DatabaseEntries.Question;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Description;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Plan;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+@Description("A MariaDB user, on the server of the same host. The value is the name and the host from which the user"
+        + " connects: `shop@10.0.0.%`. Without a host it is `localhost`.")
+public record MariadbUserType(
+        String name,
+
+        @Description(
+                "The password, or its hash as MariaDB stores it. Never shown. Default for a new user: none is valid, and"
+                        + " only the Linux user with the same name can log in.")
+        Optional<Bytes> password,
+
+        @Description(
+                "All privileges of the user, by database or table: `shop.*: ALL`, or `*.*: PROCESS, RELOAD` for the whole"
+                        + " server.")
+        Optional<Map<String, String>> privileges,
+
+        @Description("Remove the user. Default: no.") boolean absent)
+        implements ResourceType, BuiltInResource {
+
+    private static final DatabaseServer SERVER = DatabaseServer.MARIADB;
+
+    /** The accounts that suil and the server itself use. */
+    private static final Set<String> SYSTEM = Set.of("root@localhost", "mariadb.sys@localhost");
+
+    /** Keeps password hashes out of the server log. */
+    private static final String NO_LOG = "SET sql_log_off = 1;\n";
+
+    private static final String QUERY = """
+            SELECT 'name', User FROM mysql.user WHERE User = @user@ AND Host = @host@
+            UNION ALL SELECT 'plugin', plugin FROM mysql.user WHERE User = @user@ AND Host = @host@
+            UNION ALL SELECT 'digest', SHA2(authentication_string, 256) FROM mysql.user
+              WHERE User = @user@ AND Host = @host@ AND authentication_string <> '';
+            SELECT 'server', @@socket FROM mysql.user WHERE User = @user@ AND Host = @host@;
+            SET @suil = IF(EXISTS (SELECT * FROM mysql.user WHERE User = @user@ AND Host = @host@), @grants@, 'DO 0');
+            PREPARE suil FROM @suil;
+            EXECUTE suil""";
+
+    public MariadbUserType {
+        int at = name.lastIndexOf('@');
+        name = at < 0 ? name + "@localhost" : name;
+        DatabaseEdit.checkName(Messages.text("Check.user"), name, 128);
+        password = password.filter(given -> given.size() > 0);
+        privileges = privileges.map(MariadbPrivileges::levels);
+        if (SYSTEM.contains(name) && (absent || privileges.isPresent())) {
+            throw new BadResource(Messages.text("MariadbUserType.systemUser", name));
+        }
+    }
+
+    private String quoted() {
+        int at = name.lastIndexOf('@');
+        return SERVER.literal(name.substring(0, at)) + "@" + SERVER.literal(name.substring(at + 1));
+    }
+
+    private Fact<Question, Entry> fact() {
+        int at = name.lastIndexOf('@');
+        return DatabaseEdit.fact(
+                "mariadb_user " + name,
+                SERVER,
+                null,
+                QUERY.replace("@grants@", SERVER.literal("SHOW GRANTS FOR " + quoted()))
+                        .replace("@user@", SERVER.literal(name.substring(0, at)))
+                        .replace("@host@", SERVER.literal(name.substring(at + 1))));
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("mariadb_user", name);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(fact());
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.of(id()));
+    }
+
+    @Override
+    public List<Need> needs() {
+        return List.of(DatabaseEdit.answers(fact()));
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Entry is = facts.get(fact());
+        DatabaseEdit edit = new DatabaseEdit("user", name, fact(), facts, force);
+        if (absent) {
+            return edit.remove("DROP USER IF EXISTS " + quoted() + ";");
+        }
+        Optional<String> hash = password.flatMap(secret -> DatabasePassword.mariadb(secret, is));
+        String login = hash.map(other -> "BY PASSWORD '" + other + "'").orElse("VIA unix_socket");
+        edit.create(NO_LOG + "CREATE USER IF NOT EXISTS " + quoted() + " IDENTIFIED " + login + ";");
+        hash.ifPresent(other -> edit.password(other, is.exists() ? change(is, other) : ""));
+        privileges.ifPresent(all -> MariadbPrivileges.set(edit, is, quoted(), all));
+        return edit.plan();
+    }
+
+    /** Preserves socket authentication for users who have it, since suil itself logs in that way. */
+    private String change(Entry is, String hash) {
+        return NO_LOG
+                + switch (is.get("plugin")) {
+                    case "mysql_native_password" -> "SET PASSWORD FOR " + quoted() + " = '" + hash + "';";
+                    case "unix_socket" ->
+                        "ALTER USER " + quoted() + " IDENTIFIED VIA unix_socket OR mysql_native_password USING '" + hash
+                                + "';";
+                    default -> "ALTER USER " + quoted() + " IDENTIFIED BY PASSWORD '" + hash + "';";
+                };
+    }
+}

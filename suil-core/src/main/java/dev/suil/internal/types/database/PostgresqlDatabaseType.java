@@ -1,0 +1,178 @@
+package dev.suil.internal.types.database;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.database.DatabaseEntries.Entry;
+import dev.suil.internal.types.database.DatabaseEntries.Question;
+import dev.suil.internal.types.system.Locales;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Description;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+@Description("A PostgreSQL database, on the server of the same host.")
+public record PostgresqlDatabaseType(
+        String name,
+
+        @Description("The role that owns the database. Default for a new one: `postgres`.")
+        Optional<String> owner,
+
+        @Description("The encoding, such as `UTF8`. It cannot be changed later. Default: as in `template1`.")
+        Optional<String> encoding,
+
+        @Description(
+                "The locale that decides how text is sorted and compared, such as `de_DE.UTF-8`. It cannot be changed"
+                        + " later. Default: as in `template1`.")
+        Optional<String> locale,
+
+        @Description("Extensions that the database must have. Other extensions are kept.")
+        Optional<List<String>> extensions,
+
+        PostgresqlPort port,
+        DatabaseRemoval removal)
+        implements ResourceType, BuiltInResource {
+
+    private static final String QUERY = """
+            WITH this AS (SELECT * FROM pg_database WHERE datname = current_database())
+            SELECT 'name', datname::text FROM this
+            UNION ALL SELECT 'server', current_setting('port') FROM this
+            UNION ALL SELECT 'owner', pg_get_userbyid(datdba)::text FROM this
+            UNION ALL SELECT 'encoding', pg_encoding_to_char(encoding)::text FROM this
+            UNION ALL SELECT 'locale', datcollate::text FROM this
+            UNION ALL SELECT 'extensions', extname::text FROM pg_extension
+            UNION ALL (SELECT 'table', pg_class.oid::regclass::text FROM pg_class
+              WHERE relkind IN ('r', 'p', 'm') AND relpersistence <> 't' AND pg_class.oid >= 16384
+              AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = pg_class.oid AND deptype = 'e')
+              LIMIT 1)""";
+
+    public PostgresqlDatabaseType {
+        DatabaseEdit.checkName(Messages.text("Check.database"), name, 63);
+        encoding = encoding.map(given -> given.toUpperCase(Locale.ROOT).replace("UTF-8", "UTF8"));
+        removal.check(name);
+    }
+
+    /** The fact for a database. */
+    static Fact<Question, Entry> fact(DatabaseServer server, String name) {
+        return DatabaseEdit.fact("postgresql_database " + name, server, name, QUERY);
+    }
+
+    /** Whether {@code fact} is about a database. */
+    static boolean isDatabase(Fact<?, ?> fact) {
+        return fact.key() instanceof Question question && question.query().equals(QUERY);
+    }
+
+    private Fact<Question, Entry> available() {
+        return DatabaseEdit.fact(
+                Messages.text("PostgresqlDatabaseType.extensions"),
+                server(),
+                null,
+                "SELECT 'name', 'extensions' UNION ALL SELECT 'extensions', name::text FROM pg_available_extensions");
+    }
+
+    @Override
+    public ResourceId id() {
+        return port.id("postgresql_database", name);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(fact(server(), name));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.of(id()));
+    }
+
+    @Override
+    public List<Need> needs() {
+        List<Need> needs = new ArrayList<>(List.of(DatabaseEdit.answers(fact(server(), name))));
+        owner.ifPresent(role -> needs.add(DatabaseEdit.exists(
+                PostgresqlUserType.fact(server(), role), Messages.text("PostgresqlDatabaseType.role", role))));
+        locale.ifPresent(one -> needs.add(Need.of(
+                Locales.of(one), usable -> usable, Messages.text("PostgresqlDatabaseType.missingLocale", one))));
+        extensions
+                .orElse(List.of())
+                .forEach(one -> needs.add(Need.of(
+                        available(),
+                        server -> !server.exists() || server.all("extensions").contains(one),
+                        Messages.text("PostgresqlDatabaseType.missingExtension", one))));
+        return needs;
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Entry is = facts.get(fact(server(), name));
+        DatabaseEdit edit = new DatabaseEdit("database", name, fact(server(), name), facts, force);
+        String database = server().identifier(name);
+        if (removal.absent()) {
+            return edit.remove(removal);
+        }
+        edit.create(creation(database));
+        encoding.ifPresent(wanted -> keep(edit, "encoding", is, wanted));
+        locale.ifPresent(wanted -> keep(edit, "locale", is, wanted));
+        owner.ifPresent(role -> edit.set(
+                "owner", List.of(role), "ALTER DATABASE " + database + " OWNER TO " + server().identifier(role) + ";"));
+        Plan plan = edit.plan();
+        Parts parts = new Parts(facts, force).add("", plan);
+        extensions.ifPresent(all -> extensions(facts.with(plan.predicted()).get(fact(server(), name)), all, parts));
+        return parts.plan();
+    }
+
+    /** Sets a property that can only be chosen when the database is created. */
+    private static void keep(DatabaseEdit edit, String what, Entry is, String wanted) {
+        if (!is.exists()) {
+            edit.set(what, List.of(wanted), "");
+        } else if (!Locales.listedName(wanted).equals(Locales.listedName(is.get(what)))) {
+            throw new PlanException(
+                    Messages.text("PostgresqlDatabaseType.immutableSetting", what, is.get(what), wanted));
+        }
+    }
+
+    private String creation(String database) {
+        // Only template0 can be copied with other settings.
+        String from = encoding.isPresent() || locale.isPresent() ? "template0" : "template1";
+        String options = owner.map(role -> " OWNER " + server().identifier(role))
+                        .orElse("")
+                + " TEMPLATE " + server().identifier(from)
+                + encoding.map(one -> " ENCODING " + server().literal(one)).orElse("")
+                + locale.map(server()::literal)
+                        .map(one -> " LC_COLLATE " + one + " LC_CTYPE " + one)
+                        .orElse("");
+        return "SELECT " + server().literal("CREATE DATABASE " + database + options)
+                + " WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = " + server().literal(name) + ") \\gexec";
+    }
+
+    private void extensions(Entry is, List<String> wanted, Parts parts) {
+        Set<String> then = new TreeSet<>(is.all("extensions"));
+        boolean differs = then.addAll(wanted);
+        StringBuilder sql = new StringBuilder(DatabaseServer.connect(name));
+        wanted.forEach(one -> sql.append("CREATE EXTENSION IF NOT EXISTS ")
+                .append(server().identifier(one))
+                .append(" CASCADE;\n"));
+        parts.step(
+                differs,
+                new Change.Attribute("extensions", String.join(", ", is.all("extensions")), String.join(", ", then)),
+                server().operation(Messages.text("PostgresqlDatabaseType.addExtensions", name), sql.toString()),
+                Map.of(fact(server(), name), is.with("extensions", then)));
+    }
+
+    private DatabaseServer server() {
+        return port.server();
+    }
+}

@@ -1,0 +1,63 @@
+package dev.suil.internal.types.edit;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.TextLines;
+import dev.suil.resource.ResourceType.BadResource;
+import dev.suil.resource.Sh;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The position of new lines in a file: the end, unless {@code after} or {@code before} matches a line.
+ *
+ * @param after an {@link Ere}; null for none
+ * @param before an {@link Ere}, or {@link #TOP}; null for none
+ */
+public record Anchor(@Nullable String after, @Nullable String before) {
+
+    /** The value of {@code before} that means before all lines. */
+    public static final String TOP = "BOF";
+
+    /** The end of the file. */
+    public static final Anchor END = new Anchor(null, null);
+
+    public Anchor {
+        if (after != null && before != null) {
+            throw new BadResource(Messages.text("Anchor.conflictingAnchors"));
+        }
+        if (after != null) {
+            Ere.compile("after", after);
+        }
+        if (before != null && !before.equals(TOP)) {
+            Ere.compile("before", before);
+        }
+    }
+
+    /**
+     * The number of lines that precede the new ones.
+     *
+     * @param first true to use the first line that matches, not the last
+     */
+    int position(TextLines lines, boolean first) {
+        if (TOP.equals(before)) {
+            return 0;
+        }
+        String anchor = after != null ? after : before;
+        Predicate<String> matching = anchor == null ? line -> false : Ere.finding("anchor", anchor);
+        int found = first ? lines.first(0, matching) : lines.last(matching);
+        return found < 0 ? lines.size() : after != null ? found + 1 : found;
+    }
+
+    /** Script lines that set {@code keep} to the number of lines of {@code $old} that precede the new ones. */
+    String script(boolean first) {
+        if (TOP.equals(before)) {
+            return "keep=0\n";
+        }
+        String anchor = after != null ? after : before;
+        String end = "[ -n \"$keep\" ] || keep=$(wc -l < \"$old\")\n";
+        return anchor == null
+                ? "keep=\n" + end
+                : "keep=$(suil_line " + (first ? "1" : "'$'") + " -E " + Sh.quote(anchor) + ")\n"
+                        + (after != null ? "" : "[ -z \"$keep\" ] || keep=$((keep - 1))\n") + end;
+    }
+}

@@ -1,0 +1,118 @@
+package dev.suil.internal.types.edit;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.TextLines;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.ResourceType.BadResource;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sets the lines between two marker lines.
+ *
+ * @param marker both marker lines; {@code {mark}} becomes {@code BEGIN} in one and {@code END} in the other
+ * @param content the lines between the markers; null to remove them and their markers
+ * @param anchor the position of a new block
+ * @param emptyBefore true to add an empty line before the block, unless there is one or it is at the top
+ * @param emptyAfter true to add an empty line after the block, unless there is one or it is at the end
+ */
+record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, boolean emptyBefore, boolean emptyAfter)
+        implements FileEdit {
+
+    private static final String MARK = "{mark}";
+
+    private static final String EMPTY_AFTER = """
+            [ -z "$(sed -n "$((to + 1))p" "$old")" ] || echo >> "$in"
+            """;
+
+    BlockEdit {
+        if (!marker.contains(MARK) || marker.chars().anyMatch(c -> c == '\n' || c == '\r' || c == 0)) {
+            throw new BadResource(Messages.text("BlockEdit.invalidMarker"));
+        }
+        if (content != null) {
+            TextLines lines = TextLines.of(content);
+            if (lines.count(line(marker, "BEGIN")::equals) > 0 || lines.count(line(marker, "END")::equals) > 0) {
+                throw new BadResource(Messages.text("BlockEdit.markerInContent"));
+            }
+        }
+    }
+
+    private static String line(String marker, String mark) {
+        return TextLines.bytesOf(marker.replace(MARK, mark));
+    }
+
+    @Override
+    public TextLines apply(TextLines old) {
+        String begin = line(marker, "BEGIN");
+        String end = line(marker, "END");
+        int from = old.last(begin::equals);
+        int to = old.last(end::equals);
+        if (old.count(begin::equals) > 1 || old.count(end::equals) > 1 || from < 0 != to < 0 || to < from) {
+            throw new PlanException(Messages.text(
+                    "BlockEdit.misplacedMarkers", marker.replace(MARK, "BEGIN"), marker.replace(MARK, "END")));
+        }
+        if (content == null) {
+            return from < 0 ? old : old.replace(from, to + 1, List.of());
+        }
+        int position = from < 0 ? anchor.position(old, false) : from;
+        int rest = from < 0 ? position : to + 1;
+        List<String> put = new ArrayList<>(block(content));
+        if (emptyBefore && position > 0 && !old.lines().get(position - 1).isEmpty()) {
+            put.add(0, "");
+        }
+        if (emptyAfter && rest < old.size() && !old.lines().get(rest).isEmpty()) {
+            put.add("");
+        }
+        return old.replace(position, rest, put);
+    }
+
+    @Override
+    public String script() {
+        String markers = "begin=" + Sh.quote(marker.replace(MARK, "BEGIN")) + "\n"
+                + "end=" + Sh.quote(marker.replace(MARK, "END")) + "\n"
+                + Bundled.script(BlockEdit.class, "block-markers.sh");
+        if (content == null) {
+            return markers + "[ -n \"$from\" ] || exit 0\nsuil_put $((from - 1)) \"$to\" > \"$tmp\"\n";
+        }
+        return markers
+                + "if [ -n \"$from\" ]; then\n  keep=$((from - 1))\nelse\n"
+                + (anchor.script(false) + "to=$keep\n").indent(2)
+                + "fi\n"
+                + (emptyBefore ? Bundled.script(BlockEdit.class, "block-empty-before.sh") : "")
+                + (emptyAfter ? EMPTY_AFTER : "")
+                + "suil_put \"$keep\" \"$to\" > \"$tmp\"\n";
+    }
+
+    /** The lines of the block, including its markers. They use the file's line endings, not the content's. */
+    private List<String> block(Bytes content) {
+        List<String> block = new ArrayList<>(TextLines.of(content).lines());
+        block.add(0, line(marker, "BEGIN"));
+        block.add(line(marker, "END"));
+        return block;
+    }
+
+    @Override
+    public Bytes input() {
+        return content == null ? Bytes.of("") : new TextLines(block(content), "\n").bytes();
+    }
+
+    @Override
+    public boolean removes() {
+        return content == null;
+    }
+
+    @Override
+    public String type() {
+        return "block";
+    }
+
+    @Override
+    public String name() {
+        return marker;
+    }
+}

@@ -1,0 +1,61 @@
+package dev.suil.internal.types.edit;
+
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.util.List;
+import java.util.Set;
+
+/** A resource that manages part of a text file. */
+public interface EditResource extends BuiltInResource {
+
+    EditedFile file();
+
+    FileEdit edit();
+
+    /** Returns a resource that applies the same edit to {@code file}. */
+    Resource in(EditedFile file);
+
+    @Override
+    default ResourceId id() {
+        return new ResourceId(edit().type(), file().path() + ": " + edit().name());
+    }
+
+    @Override
+    default Set<Fact<?, ?>> reads() {
+        return Set.of(FilesSource.content(file().path(), null));
+    }
+
+    @Override
+    default Footprint footprint() {
+        return Footprint.of(Claim.partOf(file().path()));
+    }
+
+    @Override
+    default Resource confidential() {
+        return in(file().confidential());
+    }
+
+    @Override
+    default Resource among(Set<Fact<?, ?>> asked) {
+        return in(file().among(asked));
+    }
+
+    @Override
+    default List<Need> needs() {
+        return file().needs(edit().removes());
+    }
+
+    @Override
+    default Plan plan(Facts facts, boolean force) {
+        return file().plan(edit(), facts, force);
+    }
+}

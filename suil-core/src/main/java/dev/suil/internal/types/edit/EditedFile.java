@@ -1,0 +1,124 @@
+package dev.suil.internal.types.edit;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Validators;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Command;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A text file in which suil manages a part. Links are not followed, and only regular files are changed.
+ *
+ * @param path an absolute path
+ * @param create true to create a missing file
+ * @param validate as in {@link FileResource}
+ * @param secret true if the managed part contains a secret
+ * @param owners the owner and group of a new file
+ */
+public record EditedFile(
+        String path, boolean create, @Nullable Command validate, boolean secret, Attributes owners) {
+
+    /** A file that belongs to root if it is new. */
+    public EditedFile(String path, boolean create, @Nullable Command validate, boolean secret) {
+        this(path, create, validate, secret, Attributes.ANY);
+    }
+
+    EditedFile confidential() {
+        return new EditedFile(path, create, validate, true, owners);
+    }
+
+    /** See {@link dev.suil.resource.Resource#among}. */
+    EditedFile among(Set<Fact<?, ?>> asked) {
+        return new EditedFile(path, create, validate, secret, owners.in(path, asked));
+    }
+
+    /** @param removes true if something is removed from the file; then the file may be missing */
+    List<Need> needs(boolean removes) {
+        List<Need> needs = new ArrayList<>(Needs.owners(owners));
+        if (!removes) {
+            needs.add(Needs.folderOf(path));
+        }
+        needs.addAll(Needs.programOf(validate));
+        return needs;
+    }
+
+    public Plan plan(FileEdit edit, Facts facts, boolean force) {
+        FileState is = facts.get(FilesSource.content(path, null));
+        Operation operation = operation(edit);
+        if (is.type() == Type.UNKNOWN) {
+            Change change =
+                    new Change.Attribute(edit.type(), Messages.text("Change.unknown"), Check.presence(!edit.removes()));
+            return new Plan(List.of(change), List.of(operation), Map.of());
+        }
+        Bytes old = content(is);
+        if (!is.exists() && edit.removes()) {
+            return force ? new Plan(List.of(), List.of(operation), Map.of()) : Plan.nothing();
+        } else if (!is.exists() && !create) {
+            boolean adds = !edit.apply(old).equals(old);
+            throw new PlanException(
+                    Messages.text("EditedFile.missing", path, adds ? Messages.text("EditedFile.createNotSet") : ""));
+        }
+        Bytes then = edit.apply(old);
+        if (is.exists() && then.equals(old)) {
+            return force ? new Plan(List.of(), List.of(operation), Map.of()) : Plan.nothing();
+        }
+        if (!edit.apply(then).equals(then)) {
+            throw new PlanException(FileEdit.AGAIN);
+        }
+        FileState after = (is.exists() ? is : owners.predict(Type.FILE, is, newMode())).withContent(then);
+        Change change = new Change.Content("content", is.exists() ? old.toArray() : null, then.toArray());
+        return new Plan(List.of(change), List.of(operation), FilesSource.predict(path, after));
+    }
+
+    private Bytes content(FileState is) {
+        if (!is.exists()) {
+            return Bytes.of("");
+        } else if (is.type() != Type.FILE) {
+            throw new PlanException(Messages.text(
+                    "EditedFile.notRegularFile",
+                    path,
+                    is.type(),
+                    is.type() == Type.LINK ? Messages.text("EditedFile.useTarget", is.target()) : ""));
+        } else if (is.content() == null) {
+            throw new PlanException(Messages.text("EditedFile.tooLarge", path, FilesSource.CONTENT_LIMIT / 1024));
+        }
+        for (byte b : is.content().toArray()) {
+            if (b == 0) {
+                throw new PlanException(Messages.text("EditedFile.binary", path));
+            }
+        }
+        return is.content();
+    }
+
+    private Operation operation(FileEdit edit) {
+        Bytes input = edit.input();
+        Operation operation = Operation.of(
+                Messages.text("Operation.edit", path),
+                FileScripts.edit(path, create, owners.or(newMode()), Validators.of(path, validate), edit));
+        return input == null ? operation : operation.withInput(input.toArray());
+    }
+
+    private String newMode() {
+        return secret ? "0600" : "0644";
+    }
+}

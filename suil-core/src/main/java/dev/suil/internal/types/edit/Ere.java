@@ -1,0 +1,186 @@
+package dev.suil.internal.types.edit;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.resource.ResourceType.BadResource;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * A POSIX extended regular expression. suil and {@code grep -E} on every node must interpret it in the same way, so
+ * syntax that only one of them supports is an error. Both match bytes.
+ */
+public final class Ere {
+
+    private static final Map<String, String> CLASSES = Map.ofEntries(
+            Map.entry("alpha", "\\p{Alpha}"),
+            Map.entry("digit", "0-9"),
+            Map.entry("alnum", "\\p{Alnum}"),
+            Map.entry("upper", "A-Z"),
+            Map.entry("lower", "a-z"),
+            Map.entry("space", "\\t\\n\\x0B\\f\\r "),
+            Map.entry("blank", "\\t "),
+            Map.entry("punct", "\\p{Punct}"),
+            Map.entry("print", "\\x20-\\x7e"),
+            Map.entry("graph", "\\x21-\\x7e"),
+            Map.entry("cntrl", "\\x00-\\x1f\\x7f"),
+            Map.entry("xdigit", "0-9A-Fa-f"));
+
+    private final String field;
+    private final String text;
+    private final StringBuilder translated = new StringBuilder();
+    private int at;
+    private boolean repeatable;
+
+    private Ere(String field, String text) {
+        this.field = field;
+        // One character for each byte, as in the lines to match.
+        this.text = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    }
+
+    /**
+     * Compiles the expression, for lines in which each character is a byte.
+     *
+     * @param field the name of the field, for errors
+     */
+    public static Pattern compile(String field, String text) {
+        return new Ere(field, text).compile();
+    }
+
+    /** Tests whether the expression matches anywhere in a line in which each character is a byte. */
+    static Predicate<String> finding(String field, String text) {
+        return compile(field, text).asPredicate();
+    }
+
+    private Pattern compile() {
+        if (text.chars().anyMatch(c -> c < ' ' && c != '\t')) {
+            throw new BadResource(Messages.text("Ere.controlCharacter", field));
+        }
+        int depth = 0;
+        while (at < text.length()) {
+            char c = text.charAt(at++);
+            switch (c) {
+                case '\\' -> escaped();
+                case '[' -> bracket();
+                case '*', '+', '?' -> repeat(String.valueOf(c));
+                case '{' -> interval();
+                case '(' -> {
+                    depth++;
+                    plain("(", false);
+                }
+                case ')' -> {
+                    if (--depth < 0) {
+                        throw wrong(Messages.text("Ere.unopenedParenthesis"));
+                    }
+                    plain(")", true);
+                }
+                case '|' -> plain("|", false);
+                case '^' -> plain("\\A", false);
+                case '$' -> plain("\\z", false);
+                case '.' -> plain(".", true);
+                default -> plain(literal(c), true);
+            }
+        }
+        if (depth > 0) {
+            throw wrong(Messages.text("Ere.unclosedParenthesis"));
+        }
+        return Pattern.compile(translated.toString(), Pattern.DOTALL);
+    }
+
+    private void plain(String part, boolean canBeRepeated) {
+        translated.append(part);
+        repeatable = canBeRepeated;
+    }
+
+    private void escaped() {
+        if (at == text.length()) {
+            throw wrong(Messages.text("Ere.trailingBackslash"));
+        }
+        char c = text.charAt(at++);
+        if (Character.isLetterOrDigit(c) || c == '<' || c == '>' || c == '`' || c == '\'' || c > '~') {
+            throw unknown(c);
+        }
+        plain(literal(c), true);
+    }
+
+    private void repeat(String quantifier) {
+        if (!repeatable) {
+            throw wrong(Messages.text("Ere.nothingToRepeat", quantifier));
+        }
+        plain(quantifier, false);
+    }
+
+    private void interval() {
+        int end = text.indexOf('}', at);
+        String inside = end < 0 ? "" : text.substring(at, end);
+        if (!inside.matches("\\d{1,3}(,\\d{0,3})?")) {
+            throw wrong(Messages.text("Ere.invalidBrace"));
+        }
+        at = end + 1;
+        repeat("{" + inside + "}");
+    }
+
+    /**
+     * In brackets, a backslash is a normal character. Only {@code ]}, {@code -} and classes have a special meaning. But
+     * {@code sed} treats {@code [\n]} as a line break.
+     */
+    private void bracket() {
+        StringBuilder set = new StringBuilder("[");
+        if (at < text.length() && text.charAt(at) == '^') {
+            set.append('^');
+            at++;
+        }
+        boolean first = true;
+        while (at < text.length()) {
+            char c = text.charAt(at++);
+            if (c == ']' && !first) {
+                plain(set.append(']').toString(), true);
+                return;
+            }
+            first = false;
+            if (c == '\\' && at < text.length() && Character.isLetterOrDigit(text.charAt(at))) {
+                throw unknown(text.charAt(at));
+            }
+            if (c == '[' && at < text.length() && ":.=".indexOf(text.charAt(at)) >= 0) {
+                set.append(named());
+            } else {
+                set.append(c == '-' && inRange(set) ? "-" : literal(c));
+            }
+        }
+        throw wrong(Messages.text("Ere.unclosedBracket"));
+    }
+
+    /** True if a {@code -} here is between two members and means a range. Otherwise it is a member. */
+    private boolean inRange(StringBuilder set) {
+        boolean first = set.length() == (set.indexOf("[^") == 0 ? 2 : 1);
+        return !first && at < text.length() && text.charAt(at) != ']';
+    }
+
+    private String named() {
+        int end = text.indexOf(":]", at + 1);
+        String name = end < 0 || text.charAt(at) != ':' ? "" : text.substring(at + 1, end);
+        String translated = CLASSES.get(name);
+        if (translated == null) {
+            throw wrong(Messages.text(
+                    "Ere.unportableClass",
+                    String.join(", ", CLASSES.keySet().stream().sorted().toList())));
+        }
+        at = end + 2;
+        return translated;
+    }
+
+    private static String literal(char c) {
+        boolean letter = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c > '~';
+        return letter ? String.valueOf(c) : String.format(Locale.ROOT, "\\x%02x", (int) c);
+    }
+
+    private BadResource unknown(char escaped) {
+        return wrong(Messages.text("Ere.unportableEscape", escaped));
+    }
+
+    private BadResource wrong(String what) {
+        return new BadResource(field + " " + what);
+    }
+}

@@ -1,0 +1,122 @@
+package dev.suil.internal.types.edit;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.TextLines;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.ResourceType.BadResource;
+import dev.suil.resource.Sh;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sets one line, or removes lines.
+ *
+ * @param text the whole line, without a line break; null to remove the lines that match
+ * @param match finds the line to replace, or the lines to remove; null for none
+ * @param anchor the position of a new line
+ * @param absent true to remove lines
+ */
+public record LineEdit(@Nullable String text, @Nullable String match, Search search, Anchor anchor, boolean absent)
+        implements FileEdit {
+
+    /**
+     * How lines are found.
+     *
+     * @param plain true if {@code match} is plain text, false for an {@link Ere}
+     * @param first true to use the first line that matches, false for the last
+     */
+    public record Search(boolean plain, boolean first) {
+
+        static final Search LAST = new Search(false, false);
+
+        Predicate<String> matching(String match) {
+            if (!plain) {
+                return Ere.finding("match", match);
+            }
+            String part = TextLines.bytesOf(checked(field(), match));
+            return line -> line.contains(part);
+        }
+
+        String field() {
+            return plain ? "search_string" : "match";
+        }
+    }
+
+    public LineEdit {
+        Predicate<String> matching = match == null ? line -> true : search.matching(match);
+        if (text == null && (match == null || !absent)) {
+            throw new BadResource(
+                    Messages.text("LineEdit.lineNeedsText", absent ? Messages.text("LineEdit.orMatchFields") : ""));
+        } else if (text != null && match != null && absent) {
+            throw new BadResource(Messages.text("LineEdit.ambiguousRemoval", search.field()));
+        } else if (text != null && !matching.test(TextLines.bytesOf(checked("text", text)))) {
+            throw new BadResource(Messages.text("LineEdit.mustAlsoMatchText", search.field()));
+        }
+    }
+
+    /** Checks a field that takes a line, or a part of one. */
+    static String checked(String field, String text) {
+        if (text.chars().anyMatch(c -> c == '\n' || c == '\r' || c == 0)) {
+            throw new BadResource(Messages.text("LineEdit.multiline", field));
+        }
+        return text;
+    }
+
+    @Override
+    public TextLines apply(TextLines old) {
+        Predicate<String> equal = line -> text != null && line.equals(TextLines.bytesOf(text));
+        Predicate<String> matching = match == null ? line -> false : search.matching(match);
+        if (absent) {
+            return old.without(match == null ? equal : matching);
+        }
+        int at = search.first() ? old.first(0, matching) : old.last(matching);
+        if (at < 0 && old.last(equal) >= 0) {
+            return old;
+        }
+        int position = at < 0 ? anchor.position(old, search.first()) : at;
+        return old.replace(position, at < 0 ? position : at + 1, List.of(TextLines.bytesOf(text == null ? "" : text)));
+    }
+
+    @Override
+    public String script() {
+        String kind = search.plain() ? "-F" : "-E";
+        if (absent) {
+            String unwanted = match == null ? "-F -x -f \"$in\"" : kind + " -e " + Sh.quote(match);
+            return "grep -v " + unwanted + " \"$old\" > \"$tmp\" || [ $? -eq 1 ]\n";
+        }
+        String which = search.first() ? "1 " : "'$' ";
+        return (match == null ? "n=\n" : "n=$(suil_line " + which + kind + " " + Sh.quote(match) + ")\n")
+                + """
+                if [ -n "$n" ]; then
+                  suil_put $((n - 1)) "$n"
+                elif grep -q -F -x -f "$in" "$old"; then
+                  exit 0
+                else
+                """
+                + anchor.script(search.first()).indent(2)
+                + "  suil_put \"$keep\" \"$keep\"\nfi > \"$tmp\"\n";
+    }
+
+    @Override
+    public @Nullable Bytes input() {
+        return text == null ? null : Bytes.of(text + "\n");
+    }
+
+    @Override
+    public boolean removes() {
+        return absent;
+    }
+
+    @Override
+    public String type() {
+        return "line";
+    }
+
+    @Override
+    public String name() {
+        return match == null ? Objects.requireNonNull(text) : match;
+    }
+}

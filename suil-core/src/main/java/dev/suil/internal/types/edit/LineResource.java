@@ -1,0 +1,25 @@
+package dev.suil.internal.types.edit;
+
+import dev.suil.internal.types.base.FileEdit;
+import dev.suil.resource.Resource;
+import org.jspecify.annotations.Nullable;
+
+/** One line of a text file. */
+public record LineResource(EditedFile file, FileEdit edit) implements EditResource {
+
+    /**
+     * @param text the whole line, without a line break; null to remove the lines that match
+     * @param match a POSIX extended regular expression: {@code text} replaces the last line that matches, or all lines
+     *     that match are removed; null for none
+     * @param anchor the position of a new line
+     * @param absent true to remove such lines
+     */
+    public LineResource(EditedFile file, @Nullable String text, @Nullable String match, Anchor anchor, boolean absent) {
+        this(file, new LineEdit(text, match, LineEdit.Search.LAST, anchor, absent));
+    }
+
+    @Override
+    public Resource in(EditedFile file) {
+        return new LineResource(file, edit);
+    }
+}

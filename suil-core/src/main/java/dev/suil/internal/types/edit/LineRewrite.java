@@ -1,0 +1,62 @@
+package dev.suil.internal.types.edit;
+
+import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.TextLines;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Sh;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Replaces a line with text that can include parts of the original. If no line matches, there is nothing to do.
+ *
+ * @param match an {@link Ere} for the line
+ * @param text the new line; see {@link Substitution}
+ * @param first true to replace the first line that matches, false for the last
+ */
+public record LineRewrite(String match, String text, boolean first) implements FileEdit {
+
+    public LineRewrite {
+        new Substitution(match, LineEdit.checked("text", text));
+    }
+
+    @Override
+    public TextLines apply(TextLines old) {
+        Predicate<String> matching = Ere.finding("match", match);
+        int at = first ? old.first(0, matching) : old.last(matching);
+        return at < 0
+                ? old
+                : old.replace(
+                        at,
+                        at + 1,
+                        List.of(new Substitution(match, text).first(old.lines().get(at))));
+    }
+
+    @Override
+    public String script() {
+        return "n=$(suil_line " + (first ? "1" : "'$'") + " -E " + Sh.quote(match) + ")\n" + """
+                [ -n "$n" ] || exit 0
+                sed -E -e "$n!b" -f "$in" "$old" > "$tmp"
+                """;
+    }
+
+    @Override
+    public Bytes input() {
+        return new Substitution(match, text).commandsForFirst();
+    }
+
+    @Override
+    public boolean removes() {
+        return false;
+    }
+
+    @Override
+    public String type() {
+        return "line";
+    }
+
+    @Override
+    public String name() {
+        return match;
+    }
+}

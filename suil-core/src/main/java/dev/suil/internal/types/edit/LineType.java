@@ -1,0 +1,63 @@
+package dev.suil.internal.types.edit;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.FileEdit;
+import dev.suil.resource.Description;
+import dev.suil.resource.ModuleFiles;
+import dev.suil.resource.NodeContext;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceType;
+import java.util.List;
+import java.util.Optional;
+
+@Description("One line of a text file. The value is the path of the file.")
+record LineType(
+        String path,
+
+        @Description(value = "The line. Required unless you use `absent` with `match`.", withAbsent = true)
+        Optional<String> text,
+
+        @Description(
+                value = "A regular expression that also matches `text`. `text` replaces the last line that"
+                        + " matches. With `absent`: all lines that match are removed.",
+                withAbsent = true)
+        Optional<String> match,
+
+        @Description(value = "The same as `match`, but plain text instead of a regular expression.", withAbsent = true)
+        Optional<String> searchString,
+
+        @Description("Use the first line that matches `match`, `after` or `before`, not the last. Default: no.")
+        boolean firstmatch,
+
+        @Description("`\\1` in `text` stands for what the first group in parentheses in `match` matches, and so on. No"
+                + " line is added if none matches. Default: no.")
+        boolean backrefs,
+
+        EditFields edit,
+
+        @Description("Remove the line. Default: no.") boolean absent)
+        implements ResourceType {
+
+    @Override
+    public List<Resource> resources(NodeContext node, ModuleFiles files) {
+        if (match.isPresent() && searchString.isPresent()) {
+            throw new BadResource(Messages.text("LineType.conflictingMatchers"));
+        }
+        return List.of(new LineResource(edit.file(path), backrefs ? rewrite() : set()));
+    }
+
+    private FileEdit set() {
+        LineEdit.Search search = new LineEdit.Search(searchString.isPresent(), firstmatch);
+        return new LineEdit(
+                text.orElse(null), match.or(() -> searchString).orElse(null), search, edit.anchor(), absent);
+    }
+
+    private FileEdit rewrite() {
+        if (match.isEmpty() || text.isEmpty()) {
+            throw new BadResource(Messages.text("LineType.incompleteBackrefs"));
+        } else if (edit.create() || !edit.anchor().equals(Anchor.END)) {
+            throw new BadResource(Messages.text("LineType.backrefsAddsNoLine"));
+        }
+        return new LineRewrite(match.get(), text.get(), firstmatch);
+    }
+}

@@ -1,0 +1,93 @@
+package dev.suil.internal.types.edit;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.TextLines;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.ResourceType.BadResource;
+import dev.suil.resource.Sh;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces every match of an expression in a part of a file.
+ *
+ * @param match an {@link Ere}, matched within a line
+ * @param text see {@link Substitution}; may be multiline
+ * @param after an {@link Ere}: the part begins after the first line that matches; null for the top of the file
+ * @param before an {@link Ere}: the part ends before the next line that matches; null for the end of the file
+ */
+public record ReplaceEdit(
+        String match,
+        String text,
+        @Nullable String after,
+        @Nullable String before) implements FileEdit {
+
+    public ReplaceEdit {
+        if (text.indexOf('\r') >= 0 || text.indexOf('\0') >= 0) {
+            throw new BadResource(Messages.text("ReplaceEdit.textCannotContainNul"));
+        }
+        if (after != null) {
+            Ere.compile("after", after);
+        }
+        if (before != null) {
+            Ere.compile("before", before);
+        }
+        Substitution substitution = new Substitution(match, text);
+        if (!substitution.usesGroups()
+                && lines(TextLines.bytesOf(text))
+                        .anyMatch(line -> !substitution.all(line).equals(line))) {
+            throw new BadResource(AGAIN);
+        }
+    }
+
+    private static Stream<String> lines(String text) {
+        return Stream.of(text.split("\n", -1));
+    }
+
+    @Override
+    public TextLines apply(TextLines old) {
+        int from = after == null ? 0 : old.first(0, Ere.finding("after", after)) + 1;
+        if (after != null && from == 0) {
+            return old;
+        }
+        int found = before == null ? -1 : old.first(from, Ere.finding("before", before));
+        int to = found < 0 ? old.size() : found;
+        Substitution substitution = new Substitution(match, text);
+        List<String> changed = old.lines().subList(from, to).stream()
+                .flatMap(line -> lines(substitution.all(line)))
+                .toList();
+        return old.replace(from, to, changed);
+    }
+
+    @Override
+    public String script() {
+        return after == null
+                ? "sed -E -f \"$in\" \"$old\" > \"$tmp\"\n"
+                : "n=$(suil_line 1 -E " + Sh.quote(after) + ")\n" + """
+                [ -n "$n" ] || exit 0
+                { head -n "$n" "$old"; tail -n "+$((n + 1))" "$old" | sed -E -f "$in"; } > "$tmp"
+                """;
+    }
+
+    @Override
+    public Bytes input() {
+        return new Substitution(match, text).commandsForAll(before);
+    }
+
+    @Override
+    public boolean removes() {
+        return false;
+    }
+
+    @Override
+    public String type() {
+        return "replace";
+    }
+
+    @Override
+    public String name() {
+        return match + (after == null ? "" : " after " + after) + (before == null ? "" : " before " + before);
+    }
+}

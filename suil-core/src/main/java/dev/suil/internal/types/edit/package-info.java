@@ -1,0 +1,5 @@
+/** Parts of text files: lines, blocks and replacements. */
+@NullMarked
+package dev.suil.internal.types.edit;
+
+import org.jspecify.annotations.NullMarked;

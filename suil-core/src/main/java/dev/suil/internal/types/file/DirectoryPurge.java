@@ -1,0 +1,118 @@
+package dev.suil.internal.types.file;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.MountedBelow;
+import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.base.Trees;
+import dev.suil.resource.Change;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Removes all directory entries that no resource declares. */
+public final class DirectoryPurge {
+
+    private static final int SHOWN = 5;
+
+    private DirectoryPurge() {}
+
+    static Fact<Trees.Key, Trees.Entries> all(String path) {
+        return new Fact<>(Trees.INSTANCE, Trees.Key.all(path));
+    }
+
+    static void plan(
+            DirectoryResource directory,
+            Facts facts,
+            boolean force,
+            List<Change> changes,
+            List<Operation> operations,
+            Map<Fact<?, ?>, Object> predicted) {
+        Trees.Entries is = facts.get(all(directory.path()));
+        Set<String> kept = new TreeSet<>(directory.kept());
+        Set<String> mounted = MountedBelow.points(directory.path(), facts);
+        mounted.stream().filter(point -> !point.equals(directory.path())).forEach(kept::add);
+        List<String> unwanted =
+                is.paths().stream().filter(path -> isUnwanted(path, kept)).toList();
+        if (!unwanted.isEmpty() || !is.settled()) {
+            String others = unwanted.isEmpty() ? Messages.text("Change.unknown") : shown(directory.path(), unwanted);
+            changes.add(new Change.Attribute("others", others, Check.presence(false)));
+        } else if (!force) {
+            return;
+        }
+        operations.add(Operation.of(
+                Messages.text("DirectoryPurge.purge", directory.path()), script(directory.path(), mounted, kept)));
+        List<String> left =
+                is.paths().stream().filter(path -> !unwanted.contains(path)).toList();
+        predicted.put(all(directory.path()), new Trees.Entries(left, true));
+    }
+
+    private static boolean isUnwanted(String path, Set<String> kept) {
+        return kept.stream()
+                .noneMatch(keep -> keep.equals(path) || keep.startsWith(path + "/") || path.startsWith(keep + "/"));
+    }
+
+    /** The first few of {@code paths}, relative to {@code path}, for display. */
+    public static String shown(String path, Collection<String> paths) {
+        String some = paths.stream()
+                .limit(SHOWN)
+                .map(entry -> entry.substring(path.length() + 1))
+                .collect(Collectors.joining(", "));
+        return paths.size() <= SHOWN ? some : Messages.text("Suggest.andMore", some, paths.size() - SHOWN);
+    }
+
+    /** Skips kept paths and preserves their parent folders. Removes everything else recursively. */
+    private static String script(String path, Set<String> mounted, Set<String> kept) {
+        Set<String> above = new TreeSet<>();
+        for (String keep : kept) {
+            for (String up = Check.parent(keep); !up.equals(path); up = Check.parent(up)) {
+                above.add(up);
+            }
+        }
+        List<String> words = new ArrayList<>(List.of("find", ".", "-xdev", "-mindepth", "1"));
+        any(path, kept, "-prune", words);
+        any(path, above, "-true", words);
+        words.add("-prune");
+        return "[ -d " + Sh.quote(path) + " ] || exit 0\n" + OtherUsers.ENTER
+                + MountedBelow.guardBelow(path, mounted)
+                + "suil_enter " + Sh.quote(path) + "\n"
+                + FolderScripts.each(words, "  ! suil_at \"${entry%/*}\" || suil_remove \"${entry##*/}\" || exit 1\n")
+                + "\n";
+    }
+
+    /** Makes {@code find .} in {@code folder} apply {@code action}, and nothing else, to each of {@code paths}. */
+    static void any(String folder, Set<String> paths, String action, List<String> words) {
+        if (paths.isEmpty()) {
+            return;
+        }
+        words.add("(");
+        boolean first = true;
+        for (String path : paths) {
+            if (!first) {
+                words.add("-o");
+            }
+            first = false;
+            words.add("-path");
+            words.add(literal(FolderScripts.below(folder, path)));
+        }
+        words.add(")");
+        if (!action.equals("-true")) {
+            words.add(action);
+        }
+        words.add("-o");
+    }
+
+    /** A {@code find} pattern that matches only {@code text}. */
+    static String literal(String text) {
+        return text.replaceAll("[\\\\*?\\[]", "\\\\$0");
+    }
+}

@@ -1,0 +1,235 @@
+package dev.suil.internal.types.file;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.MountPoints;
+import dev.suil.internal.types.base.MountedBelow;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Trees;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A directory. Missing parent directories are created too, with mode 0755. Anything else at its path is never replaced,
+ * not even a link to a directory: the operation fails.
+ *
+ * @param path an absolute path
+ * @param attributes owner, group and mode; null values are left unchanged
+ * @param absent true to remove the directory
+ * @param recurse true to set the owner and group of everything in it, and the mode of the folders in it. With
+ *     {@code absent}: true to remove it with its content, false to remove it only if it is empty
+ * @param purge true to remove everything in it that no resource declares
+ * @param kept the paths that other resources declare, as far as they are known
+ */
+public record DirectoryResource(
+        String path, Attributes attributes, boolean absent, boolean recurse, boolean purge, Set<String> kept)
+        implements BuiltInResource {
+
+    private static final String NEW_MODE = "0755";
+
+    public DirectoryResource {
+        kept = Set.copyOf(kept);
+        if (absent || purge) {
+            Check.removable(path);
+        }
+    }
+
+    /** A directory that is not purged. */
+    public DirectoryResource(String path, Attributes attributes, boolean absent, boolean recurse) {
+        this(path, attributes, absent, recurse, false, Set.of());
+    }
+
+    /** A directory to create, with these attributes. */
+    public static DirectoryResource of(String path, Attributes attributes) {
+        return new DirectoryResource(Check.pathBelowRoot(path), attributes, false, false);
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("directory", path);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = new HashSet<>();
+        reads.add(FilesSource.attributes(path));
+        if (recurse && !absent) {
+            reads.add(DirectoryRecurse.others(path, attributes));
+        }
+        if (purge) {
+            reads.add(DirectoryPurge.all(path));
+        }
+        if (absent && !recurse) {
+            reads.add(children());
+        }
+        if (absent || recurse || purge) {
+            reads.add(MountPoints.in(path));
+        }
+        return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        if (purge) {
+            return Footprint.of(Claim.path(path).saved(Backup.Copy.TREE), Claim.entriesOf(path));
+        }
+        Backup content = absent ? Backup.Copy.TREE : Backup.Copy.OWNERS;
+        return Footprint.of(Claim.path(path).saved(recurse ? content : Backup.Copy.PATH));
+    }
+
+    private Fact<Trees.Key, Trees.Entries> children() {
+        return new Fact<>(Trees.INSTANCE, Trees.Key.children(path));
+    }
+
+    @Override
+    public Resource among(Set<Fact<?, ?>> asked) {
+        return new DirectoryResource(
+                path, absent || recurse ? attributes : attributes.in(path, asked), absent, recurse, purge, kept);
+    }
+
+    @Override
+    public Resource sparing(Set<String> paths) {
+        return new DirectoryResource(path, attributes, absent, recurse, purge, paths);
+    }
+
+    @Override
+    public List<Need> needs() {
+        if (absent) {
+            return List.of();
+        }
+        List<Need> needs = new ArrayList<>(Needs.owners(attributes));
+        needs.add(Needs.foldersAbove(path));
+        return needs;
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        FileState state = facts.get(FilesSource.attributes(path));
+        switch (state.type()) {
+            case FILE, LINK, SPECIAL -> throw new PlanException(Messages.text("ArchiveResource.notDirectory", path));
+            default -> {}
+        }
+        return absent ? planAbsent(state, facts, force) : planPresent(state, facts, force);
+    }
+
+    private Plan planAbsent(FileState state, Facts facts, boolean force) {
+        if (!state.exists() && !force) {
+            return Plan.nothing();
+        }
+        if (state.exists()) {
+            refuse(facts);
+        }
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(FilesSource.predict(path, FileState.ABSENT));
+        FilesSource.below(path, facts).forEach(fact -> predicted.put(fact, FileState.ABSENT));
+        return new Plan(
+                state.exists()
+                        ? List.of(new Change.Attribute("type", state.type().toString(), Type.ABSENT.toString()))
+                        : List.of(),
+                List.of(Operation.of(Messages.text("Operation.remove", path), removeScript())),
+                predicted);
+    }
+
+    /** Fails early if the operation is already known to fail. */
+    private void refuse(Facts facts) {
+        Set<String> mounted = MountedBelow.points(path, facts);
+        if (!mounted.isEmpty()) {
+            throw new PlanException(Messages.text("DirectoryResource.mounted", String.join(", ", mounted)));
+        }
+        if (recurse) {
+            return;
+        }
+        Trees.Entries is = facts.get(children());
+        List<String> left = is.paths().stream()
+                .filter(child -> FilesSource.known(child, facts, known -> known).values().stream()
+                        .noneMatch(FileState.ABSENT::equals))
+                .toList();
+        if (!left.isEmpty() && is.settled()) {
+            throw new PlanException(
+                    Messages.text("DirectoryResource.notEmpty", path, DirectoryPurge.shown(path, left)));
+        }
+    }
+
+    private Plan planPresent(FileState state, Facts facts, boolean force) {
+        List<Change> changes = new ArrayList<>();
+        boolean there = state.type() == Type.DIRECTORY;
+        FileState before = there ? state : FileState.ABSENT;
+        if (!there) {
+            changes.add(new Change.Attribute("type", state.type().toString(), Type.DIRECTORY.toString()));
+        }
+        Attributes wanted = attributes.on(before, Type.DIRECTORY, NEW_MODE);
+        changes.addAll(wanted.changes(before));
+        List<Operation> operations = new ArrayList<>();
+        if (!changes.isEmpty() || force) {
+            operations.add(Operation.of(
+                    there ? Messages.text("Operation.setAttributes", path) : Messages.text("Operation.create", path),
+                    createScript(wanted)));
+        }
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>();
+        if (recurse) {
+            DirectoryRecurse.plan(this, facts, force, changes, operations, predicted);
+        }
+        if (purge) {
+            DirectoryPurge.plan(this, facts, force, changes, operations, predicted);
+        }
+        if (operations.isEmpty()) {
+            return Plan.nothing();
+        }
+        if (!there) {
+            predicted.putAll(above(path, facts));
+        }
+        predicted.putAll(FilesSource.predict(path, wanted.predict(Type.DIRECTORY, before, NEW_MODE)));
+        return new Plan(changes, operations, predicted);
+    }
+
+    /** Predicts the folders above {@code path} after the missing ones are created. */
+    public static Map<Fact<?, ?>, Object> above(String path, Facts facts) {
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>();
+        for (String above = Check.parent(path); !above.equals("/"); above = Check.parent(above)) {
+            predicted.putAll(FilesSource.known(
+                    above, facts, is -> is.exists() ? is : Attributes.ANY.predict(Type.DIRECTORY, is, NEW_MODE)));
+        }
+        return predicted;
+    }
+
+    private String createScript(Attributes wanted) {
+        String mode = wanted.mode() == null ? NEW_MODE : wanted.mode();
+        return "path=" + Sh.quote(path) + "\n" + FolderScripts.MAKE + """
+                ! suil_is "$path" || suil_is_folder "$path" || suil_fail "$path exists and is not a directory"
+                suil_make "$path" %s
+                suil_enter "$path"
+                """.formatted(mode) + wanted.script(".");
+    }
+
+    private String removeScript() {
+        return FileScripts.enterToRemove(path) + FolderScripts.REMOVE
+                + "suil_is_folder \"./$name\" || suil_fail \"$path exists and is not a directory\"\n"
+                + MountedBelow.guard(path)
+                + (recurse
+                        ? "suil_remove \"$name\" || suil_fail \"the rest of $path is removed already\"\n"
+                        : "rmdir -- \"./$name\" || suil_fail 'recurse: true removes it with its content'\n");
+    }
+}

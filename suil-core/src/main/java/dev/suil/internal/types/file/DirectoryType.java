@@ -1,0 +1,100 @@
+package dev.suil.internal.types.file;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.OwnerFields;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Description;
+import dev.suil.resource.Mode;
+import dev.suil.resource.ModuleFiles;
+import dev.suil.resource.NodeContext;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceType;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+@Description("A directory. Missing parent directories are created. Anything else at the path is never replaced.")
+record DirectoryType(
+        String path,
+        OwnerFields owner,
+
+        @Description("The mode. Default: unchanged; `0755` for a new directory.")
+        Optional<Mode> mode,
+
+        @Description("A folder in the module's `files/`. Its files are copied into the directory, at"
+                + " any depth, with the same owner and group. Its folders also get the same mode. Links to"
+                + " something in the folder stay links. Other files stay, unless `purge` is set.")
+        Optional<String> source,
+
+        @Description("The mode of the files from `source`. Default: `0755` for executable files; others"
+                + " keep their mode, or get `0644` if they are new.")
+        Optional<Mode> fileMode,
+
+        @Description("Remove the directory. Default: no.") boolean absent,
+
+        @Description(
+                value = "Also set the owner and group of everything in the directory, and the mode of the"
+                        + " folders in it. With `absent`: remove the directory with its content; without it,"
+                        + " only an empty directory can be removed. Default: no.",
+                withAbsent = true)
+        boolean recurse,
+
+        @Description("Remove everything in the directory, at any depth, except what resources of any"
+                + " module declare and what is below that. Default: no.")
+        boolean purge)
+        implements ResourceType {
+
+    DirectoryType {
+        path = Check.pathBelowRoot(path);
+        if (recurse && !absent && owner.attributes(mode).equals(Attributes.ANY)) {
+            throw new BadResource(Messages.text("DirectoryType.recurseAlone"));
+        }
+    }
+
+    @Override
+    public List<Resource> resources(NodeContext node, ModuleFiles files) {
+        List<Resource> resources = new ArrayList<>();
+        resources.add(new DirectoryResource(path, owner.attributes(mode), absent, recurse, purge, Set.of()));
+        source.ifPresent(folder -> resources.addAll(copied(folder, files)));
+        return resources;
+    }
+
+    /** Each folder and file is a separate resource, so that its difference is shown separately. */
+    private List<Resource> copied(String source, ModuleFiles files) {
+        Map<String, Resource> copied = new LinkedHashMap<>();
+        for (String file : files.moduleFiles(source)) {
+            for (int slash = file.indexOf('/'); slash >= 0; slash = file.indexOf('/', slash + 1)) {
+                copied.computeIfAbsent(
+                        path + "/" + file.substring(0, slash),
+                        folder -> DirectoryResource.of(folder, owner.attributes(mode)));
+            }
+            copied.put(path + "/" + file, copied(path + "/" + file, source + "/" + file, file, files));
+        }
+        return List.copyOf(copied.values());
+    }
+
+    private Resource copied(String to, String from, String name, ModuleFiles files) {
+        Optional<String> target = files.linkTarget(from).filter(link -> staysBelow(name, link));
+        if (target.isPresent()) {
+            return new LinkResource(to, target.get(), true, owner.attributes(Optional.empty()));
+        }
+        // A change such as go-w applies to the default mode, which is different for an executable file.
+        int executable = fileMode.map(mode -> mode.of(0755, false)).orElse(0755);
+        Optional<Mode> mode =
+                files.isExecutable(from) ? Optional.of(new Mode(FileState.modeText(executable))) : fileMode;
+        return FileResource.of(to, Bytes.of(files.moduleFile(from)), owner.attributes(mode));
+    }
+
+    /** Whether a link to {@code target} at {@code name} points inside the folder being copied. */
+    private static boolean staysBelow(String name, String target) {
+        Path inside = Path.of(name).resolveSibling(target).normalize();
+        return !inside.isAbsolute() && !inside.startsWith("..");
+    }
+}

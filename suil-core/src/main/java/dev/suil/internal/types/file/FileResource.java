@@ -1,0 +1,251 @@
+package dev.suil.internal.types.file;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.Fetched;
+import dev.suil.internal.types.base.FileContent;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.FollowedFiles;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Validators;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Command;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A regular file. A link at its path is replaced if there is {@code wanted} content; without it, planning fails.
+ *
+ * @param path an absolute path
+ * @param wanted the desired content; null to keep the content, and to create an empty file if there is none
+ * @param attributes owner, group and mode; null values are kept when the file is rewritten
+ * @param absent true to remove the file
+ * @param validate a command that must succeed on the new file before it replaces the old one; {@code %s} stands for the
+ *     path of the new file; null for none
+ * @param secret true if the content contains a secret: a new file can then be read only by its owner
+ * @param existing what happens to an existing file
+ */
+public record FileResource(
+        String path,
+        @Nullable FileContent wanted,
+        Attributes attributes,
+        boolean absent,
+        @Nullable Command validate,
+        boolean secret,
+        Existing existing)
+        implements BuiltInResource {
+
+    /**
+     * What happens to an existing file.
+     *
+     * @param keep true if it keeps its content
+     * @param follow true to manage the file that a link at the path points to
+     */
+    public record Existing(boolean keep, boolean follow) {
+
+        /** Replaces the content of an existing file, and replaces a link instead of following it. */
+        static final Existing REPLACED = new Existing(false, false);
+    }
+
+    public FileResource {
+        if (absent) {
+            Check.removable(path);
+        }
+    }
+
+    /** A file with content from the workspace, or with any content if {@code content} is null. */
+    public FileResource(
+            String path,
+            @Nullable Bytes content,
+            Attributes attributes,
+            boolean absent,
+            @Nullable Command validate,
+            boolean secret) {
+        this(
+                path,
+                content == null ? null : new GivenContent(content),
+                attributes,
+                absent,
+                validate,
+                secret,
+                Existing.REPLACED);
+    }
+
+    /** A file with this content and these attributes. */
+    public static FileResource of(String path, Bytes content, Attributes attributes) {
+        return new FileResource(Check.pathBelowRoot(path), content, attributes, false, null, false);
+    }
+
+    /** A file that the node downloads; see {@link Fetched}. */
+    public static FileResource fetched(String path, String url, String checksum, Attributes attributes) {
+        return new FileResource(path, new Fetched(url, checksum), attributes, false, null, false, Existing.REPLACED);
+    }
+
+    /** A file to remove. */
+    public static FileResource absent(String path) {
+        return new FileResource(Check.pathBelowRoot(path), null, Attributes.ANY, true, null, false);
+    }
+
+    /** The desired content, if it comes from the workspace. */
+    public @Nullable Bytes content() {
+        return wanted instanceof GivenContent given ? given.bytes() : null;
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("file", path);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = new HashSet<>(Set.of(fact()));
+        if (wanted != null) {
+            reads.addAll(wanted.reads(path));
+        }
+        return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        Claim claim = existing.follow() ? Claim.path(path).saved(Backup.Copy.TARGET) : Claim.path(path);
+        if (!absent && (wanted == null || existing.keep())) {
+            claim = existing.keep() || existing.follow() ? claim.partly() : claim.shared();
+        }
+        return wanted == null ? Footprint.of(claim) : wanted.uses().and(claim);
+    }
+
+    private Fact<FileKey, FileState> fact() {
+        FileKey key = wanted == null || existing.keep() ? FileKey.attributes(path) : wanted.key(path);
+        return new Fact<>(existing.follow() ? FollowedFiles.INSTANCE : FilesSource.INSTANCE, key);
+    }
+
+    @Override
+    public Resource confidential() {
+        return new FileResource(path, wanted, attributes, absent, validate, true, existing);
+    }
+
+    @Override
+    public Resource among(Set<Fact<?, ?>> asked) {
+        return absent
+                ? this
+                : new FileResource(path, wanted, attributes.in(path, asked), false, validate, secret, existing);
+    }
+
+    @Override
+    public List<Need> needs() {
+        if (absent) {
+            return List.of();
+        }
+        List<Need> needs = new ArrayList<>(Needs.owners(attributes));
+        needs.add(Needs.folderOf(path));
+        needs.addAll(Needs.programOf(validate));
+        if (wanted != null) {
+            needs.addAll(wanted.needs(path));
+        }
+        return needs;
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        FileState state = facts.get(fact());
+        return absent ? planAbsent(state, force) : planPresent(state, facts, force);
+    }
+
+    private Plan planAbsent(FileState state, boolean force) {
+        if (state.type() == Type.DIRECTORY) {
+            throw new PlanException(Messages.text("FileResource.cannotRemoveDirectory", path));
+        }
+        if (!state.exists() && !force) {
+            return Plan.nothing();
+        }
+        List<Change> changes = state.exists()
+                ? List.of(new Change.Attribute("type", state.type().toString(), Type.ABSENT.toString()))
+                : List.of();
+        return new Plan(
+                changes,
+                List.of(Operation.of(Messages.text("Operation.remove", path), FileScripts.remove(path))),
+                FilesSource.predict(path, FileState.ABSENT));
+    }
+
+    private Plan planPresent(FileState state, Facts facts, boolean force) {
+        FileContent content = existing.keep() && state.type() == Type.FILE ? null : wanted;
+        refuse(state, content);
+        FileState before = state.type() == Type.FILE ? state : FileState.ABSENT;
+        String newMode = secret ? "0600" : wanted == null ? "0644" : wanted.newMode(facts);
+        Attributes there = attributes.on(before, Type.FILE, newMode);
+        Attributes fresh = attributes.on(FileState.ABSENT, Type.FILE, newMode).or(newMode);
+        List<Change> changes = new ArrayList<>();
+        if (!before.exists()) {
+            changes.add(new Change.Attribute("type", state.type().toString(), Type.FILE.toString()));
+        }
+        changes.addAll((before.exists() ? there : fresh).changes(before));
+        Optional<Change> rewrite = content == null ? Optional.empty() : content.change(path, before, facts);
+        rewrite.ifPresent(changes::add);
+        if (changes.isEmpty() && !force) {
+            return Plan.nothing();
+        }
+        String at = at(state);
+        Operation operation = content != null && (rewrite.isPresent() || force)
+                ? content.write(at, there, fresh, Validators.of(at, Validators.of(path, validate)))
+                : Operation.of(
+                        before.exists()
+                                ? Messages.text("Operation.setAttributes", at)
+                                : Messages.text("Operation.create", at),
+                        FileScripts.attributes(at, there, fresh));
+        FileState then = there.predict(Type.FILE, before, newMode);
+        then = content != null ? content.in(then, facts) : before.exists() ? then : then.withContent(Bytes.of(""));
+        // If the content is unchanged, other resources may have read more facts about it. Update those facts instead of
+        // replacing them.
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(
+                content == null && before.exists()
+                        ? FilesSource.known(at, facts, is -> there.predict(Type.FILE, is, newMode))
+                        : FilesSource.predict(at, then));
+        predicted.put(fact(), then);
+        if (content != null) {
+            predicted.putAll(content.predict(path));
+        }
+        return new Plan(changes, List.of(operation), predicted);
+    }
+
+    /** The path of the file itself. */
+    private String at(FileState state) {
+        String target = state.target();
+        return existing.follow() && state.type() != Type.UNKNOWN && target != null ? target : path;
+    }
+
+    private void refuse(FileState state, @Nullable FileContent content) {
+        if (state.type() == Type.DIRECTORY) {
+            throw new PlanException(Messages.text("FileResource.cannotReplaceDirectory", path));
+        } else if (content != null && !existing.keep()) {
+            return;
+        } else if (state.type() == Type.LINK) {
+            throw new PlanException(Messages.text("FileResource.isLink", path));
+        } else if (state.type() == Type.SPECIAL) {
+            throw new PlanException(Messages.text("Fetched.notRegularFile", path));
+        }
+    }
+}

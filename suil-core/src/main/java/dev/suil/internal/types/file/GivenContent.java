@@ -1,0 +1,50 @@
+package dev.suil.internal.types.file;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.FileContent;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.JoinedFiles;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Command;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Operation;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Content from the workspace. */
+public record GivenContent(Bytes bytes) implements FileContent {
+
+    @Override
+    public FileKey key(String path) {
+        return FileKey.content(path, bytes.sha256());
+    }
+
+    @Override
+    public Optional<Change> change(String path, FileState is, Facts facts) {
+        Bytes old = is.content();
+        return bytes.sha256().equals(is.sha256())
+                ? Optional.empty()
+                : Optional.of(new Change.Content("content", old == null ? null : old.toArray(), bytes.toArray()));
+    }
+
+    @Override
+    public Operation write(String path, Attributes attributes, Attributes fresh, @Nullable Command validate) {
+        Operation alone = Operation.of(
+                        Messages.text("Operation.write", path), FileScripts.write(path, attributes, fresh, validate))
+                .withInput(bytes.toArray());
+        return validate != null
+                ? alone
+                : JoinedFiles.of(path, bytes, attributes, fresh)
+                        .map(alone::withBatch)
+                        .orElse(alone);
+    }
+
+    @Override
+    public FileState in(FileState file, Facts facts) {
+        return file.withContent(bytes);
+    }
+}

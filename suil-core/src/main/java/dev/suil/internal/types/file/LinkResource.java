@@ -1,0 +1,142 @@
+package dev.suil.internal.types.file;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A symbolic link.
+ *
+ * @param path an absolute path
+ * @param target the target as written into the link: absolute, or relative to the link's own folder; null to remove the
+ *     link
+ * @param force true to replace a file at the path; a directory is never replaced
+ * @param attributes owner and group of the link itself; null values are left unchanged
+ */
+public record LinkResource(String path, @Nullable String target, boolean force, Attributes attributes)
+        implements BuiltInResource {
+
+    public LinkResource {
+        if (target == null) {
+            Check.removable(path);
+        }
+    }
+
+    /** A link whose owner and group are left unchanged. */
+    public LinkResource(String path, @Nullable String target, boolean force) {
+        this(path, target, force, Attributes.ANY);
+    }
+
+    /** A link to {@code target}. */
+    public static LinkResource of(String path, String target) {
+        return new LinkResource(Check.pathBelowRoot(path), target, false);
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("link", path);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(FilesSource.attributes(path));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.path(path));
+    }
+
+    @Override
+    public Resource among(Set<Fact<?, ?>> asked) {
+        return target == null ? this : new LinkResource(path, target, force, attributes.in(path, asked));
+    }
+
+    @Override
+    public List<Need> needs() {
+        if (target == null) {
+            return List.of();
+        }
+        List<Need> needs = new ArrayList<>(Needs.owners(attributes));
+        needs.add(Needs.folderOf(path));
+        return needs;
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        FileState state = facts.get(FilesSource.attributes(path));
+        refuse(state);
+        Type wanted = target == null ? Type.ABSENT : Type.LINK;
+        List<Change> changes = new ArrayList<>();
+        if (state.type() != wanted) {
+            changes.add(new Change.Attribute("type", state.type().toString(), wanted.toString()));
+        }
+        if (target != null && !target.equals(state.target())) {
+            changes.add(new Change.Attribute("target", state.target(), target));
+        }
+        if (target != null) {
+            changes.addAll(attributes.changes(state.type() == Type.LINK ? state : FileState.ABSENT));
+        }
+        if (changes.isEmpty() && !force) {
+            return Plan.nothing();
+        }
+        return target == null
+                ? new Plan(
+                        changes,
+                        List.of(Operation.of(Messages.text("Operation.remove", path), removeScript())),
+                        FilesSource.predict(path, FileState.ABSENT))
+                : new Plan(
+                        changes,
+                        List.of(Operation.of(Messages.text("LinkResource.link", path, target), linkScript(target))),
+                        FilesSource.predict(path, attributes.over(FileState.link(target))));
+    }
+
+    private void refuse(FileState state) {
+        boolean other = state.type() == Type.FILE || state.type() == Type.SPECIAL || state.type() == Type.DIRECTORY;
+        if (other && target == null) {
+            throw new PlanException(Messages.text("LinkResource.notLink", path));
+        } else if (state.type() == Type.DIRECTORY) {
+            throw new PlanException(Messages.text("LinkResource.cannotReplaceDirectory", path));
+        } else if (other && !force) {
+            throw new PlanException(Messages.text("LinkResource.needsForce", path));
+        }
+    }
+
+    private String removeScript() {
+        return FileScripts.enterToRemove(path) + """
+                [ -L "./$name" ] || suil_fail "$path is not a link"
+                rm -f -- "./$name"
+                """;
+    }
+
+    /** Renames a new link over the old one, so that the link always exists. */
+    private String linkScript(String target) {
+        return FileScripts.enter(path) + "target=" + Sh.quote(target) + " replace=" + (force ? "yes" : "no") + "\n"
+                + Bundled.script(LinkResource.class, "link.sh")
+                + attributes.script("\"./new/$name\"")
+                + "suil_place \"$name\"\n";
+    }
+}

@@ -1,0 +1,140 @@
+package dev.suil.internal.types.network;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactSource;
+import dev.suil.resource.Sh;
+import java.io.ByteArrayInputStream;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first certificate in a file, and whether a key belongs to it. The host sends nothing else from the file, since it
+ * may also contain the key.
+ */
+public final class Certificates implements FactSource<Certificates.Key, Certificates.Certificate> {
+
+    public static final Certificates INSTANCE = new Certificates();
+
+    private static final int SECONDS_OF_A_DAY = 86_400;
+
+    private Certificates() {}
+
+    /**
+     * Asks for a certificate.
+     *
+     * @param key the path of a key that may belong to it; empty for none
+     */
+    public record Key(String path, String key) {
+        @Override
+        public String toString() {
+            return path;
+        }
+    }
+
+    /**
+     * A certificate.
+     *
+     * @param expires the last date on which it is valid; empty if there is no certificate
+     * @param days the number of days until it expires; negative if it has expired
+     * @param names the names and addresses that it covers. Addresses are in {@code InetAddress} format
+     * @param hasKey whether the key belongs to it
+     */
+    public record Certificate(String expires, long days, Set<String> names, boolean hasKey) {
+
+        public static final Certificate NONE = new Certificate("", -1, Set.of(), false);
+    }
+
+    /** The fact for the certificate at {@code path}; {@code key} is the path of its key, or empty. */
+    public static Fact<Key, Certificate> of(String path, String key) {
+        return new Fact<>(INSTANCE, new Key(path, key));
+    }
+
+    @Override
+    public String name() {
+        return "certificate";
+    }
+
+    @Override
+    public String script(List<Key> keys) {
+        StringBuilder script = new StringBuilder(Bundled.script(Certificates.class, "certificates.sh"));
+        keys.forEach(key -> script.append("suil_certificate ")
+                .append(Sh.words(List.of(key.path(), key.key())))
+                .append('\n'));
+        return script.toString();
+    }
+
+    @Override
+    public Map<Key, Certificate> parse(byte[] output, List<Key> keys) {
+        AnswerReader answer = new AnswerReader(name(), output);
+        Map<Key, Certificate> found = new LinkedHashMap<>();
+        try {
+            long now = Long.parseLong(answer.next());
+            for (Key key : keys) {
+                byte[] certificate = Base64.getDecoder().decode(answer.next());
+                boolean hasKey = switch (answer.next()) {
+                    case "yes" -> true;
+                    case "no" -> false;
+                    default -> throw answer.wrong();
+                };
+                found.put(key, certificate(certificate, now, hasKey));
+            }
+        } catch (IllegalArgumentException e) {
+            throw answer.wrong();
+        }
+        answer.end();
+        return found;
+    }
+
+    private static Certificate certificate(byte[] bytes, long now, boolean hasKey) {
+        try {
+            X509Certificate read = (X509Certificate)
+                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(bytes));
+            Instant end = read.getNotAfter().toInstant();
+            return new Certificate(
+                    end.atOffset(ZoneOffset.UTC).toLocalDate().toString(),
+                    Math.floorDiv(end.getEpochSecond() - now, SECONDS_OF_A_DAY),
+                    names(read.getSubjectAlternativeNames()),
+                    hasKey);
+        } catch (CertificateException e) {
+            return Certificate.NONE;
+        }
+    }
+
+    private static Set<String> names(@Nullable Collection<List<?>> all) {
+        Set<String> names = new TreeSet<>();
+        for (List<?> name : all == null ? List.<List<?>>of() : all) {
+            // Names and addresses are strings. Other entries can be bytes.
+            if (name.get(1) instanceof String text) {
+                names.add(text.toLowerCase(Locale.ROOT));
+            }
+        }
+        return names;
+    }
+
+    /** Commands and services can renew a certificate at any time. */
+    @Override
+    public boolean dependsOnAnything() {
+        return true;
+    }
+
+    @Override
+    public Object shown(Certificate certificate) {
+        return certificate.expires().isEmpty()
+                ? "absent"
+                : Map.of("expires", certificate.expires(), "names", List.copyOf(certificate.names()));
+    }
+}

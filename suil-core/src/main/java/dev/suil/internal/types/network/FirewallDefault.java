@@ -1,0 +1,233 @@
+package dev.suil.internal.types.network;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.AllOrNothing;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.CommandCheck;
+import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.service.SystemdScripts;
+import dev.suil.internal.types.service.SystemdServiceResource;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.ResourceId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The firewall: an nftables table that accepts only what the {@link FirewallRules} allow, and a unit that loads it at
+ * boot. suil does not change other tables or the nftables service's rules.
+ *
+ * @param policy what happens to all other packets, {@code drop} or {@code reject}; null to remove the firewall
+ */
+public record FirewallDefault(@Nullable String policy) implements BuiltInResource {
+
+    /** The folder that holds the {@link FirewallRules} files. */
+    static final String FOLDER = "/etc/suil/firewall";
+
+    static final String TABLE = "/etc/suil/firewall.nft";
+
+    private static final String UNIT = "suil-firewall.service";
+    private static final String UNIT_FILE = "/etc/systemd/system/" + UNIT;
+    private static final String DROP_IN_FOLDER = "/etc/systemd/system/nftables.service.d";
+    private static final String DROP_IN_FILE = DROP_IN_FOLDER + "/suil-firewall.conf";
+    private static final String READ_UNITS = "systemctl daemon-reload\n";
+
+    /** A fact that only this resource reads, and only if it switches the firewall on. */
+    static final Fact<?, ?> DECLARED = FilesSource.content(UNIT_FILE, null);
+
+    /**
+     * Whether the kernel has the rules that the unit last loaded. The unit's digest of them does not survive a restart.
+     */
+    private static final Fact<CommandCheck, Boolean> LOADED = CommandChecks.holds(
+            Messages.text("FirewallDefault.rulesLoaded"),
+            "[ \"$(nft -s list table inet suil | sha256sum)\" = \"$(cat /run/suil-firewall)\" ]");
+
+    private static final String RULES = """
+            # Managed by suil. The rules of each item are in %1$s.
+            table inet suil
+            delete table inet suil
+            table inet suil {
+              chain input {
+                type filter hook input priority 0; policy drop;
+                iifname "lo" accept
+                ct state established,related accept
+                # The kernel has not tracked connections that are older than this table. Only a SYN opens a new one.
+                tcp flags & (fin|syn|rst|ack) != syn accept
+                meta l4proto { icmp, ipv6-icmp } accept
+                # Answers of DHCP servers.
+                udp dport { 68, 546 } accept
+                include "%1$s/*.nft"
+                %2$s
+              }
+            }
+            """;
+
+    private static final String LOAD =
+            "nft -f " + TABLE + " && nft -s list table inet suil | sha256sum >/run/suil-firewall";
+
+    private static final String SERVICE = """
+            [Unit]
+            Description=Firewall rules of suil
+            ConditionPathExists=%1$s
+            DefaultDependencies=no
+            Wants=network-pre.target
+            Before=network-pre.target
+            After=suil-undo.service nftables.service
+
+            [Service]
+            Type=oneshot
+            RemainAfterExit=yes
+            ExecStart=%2$s
+            ExecReload=%2$s
+            ExecStop=/bin/sh -c 'rm -f /run/suil-firewall; nft delete table inet suil'
+
+            [Install]
+            WantedBy=sysinit.target
+            """.formatted(TABLE, "/bin/sh -c '" + LOAD + "'");
+
+    /** Dependencies between the units are not enough: none reloads an active unit when another one starts. */
+    private static final String DROP_IN =
+            """
+            # Managed by suil. This service removes all tables, so load the rules again if suil-firewall is active.
+            [Service]
+            ExecStartPost=%1$s
+            ExecReload=%1$s
+            ExecStopPost=%1$s
+            """.formatted("-/bin/sh -c 'test -e /run/suil-firewall || exit 0; " + LOAD + "'");
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("firewall", "default");
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = Parts.reads(List.of(folder(), table(), unit(), dropInFolder(), dropIn(), service()));
+        reads.add(LOADED);
+        return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        return rules().and(
+                        Claim.path(TABLE),
+                        Claim.path(UNIT_FILE),
+                        Claim.path(DROP_IN_FOLDER).shared(),
+                        Claim.path(DROP_IN_FILE),
+                        Claim.unit(UNIT));
+    }
+
+    /** What every firewall resource changes: the rules in the kernel, and the folder of their files. */
+    static Footprint rules() {
+        Backup.Script backup = Backup.script(Bundled.script(FirewallDefault.class, "firewall-backup.sh"));
+        return Footprint.of(
+                Claim.of("firewall", "rules").shared().saved(backup.afterServices()),
+                Claim.path("/run/suil-firewall").shared(),
+                Claim.path(FOLDER).shared());
+    }
+
+    @Override
+    public List<Need> needs() {
+        return policy == null ? List.of() : List.of(Needs.program("nft"));
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Parts parts = new Parts(facts, force);
+        if (policy == null) {
+            return parts.add("", service())
+                    .add("service", unit())
+                    .add("nftables", dropIn())
+                    .add("rules", table())
+                    .plan();
+        }
+        parts.add("", makeFolder(facts))
+                .add("rules", table())
+                .add("service", unit())
+                .add("", make(dropInFolder(), facts))
+                .add("nftables", dropIn())
+                .add("", service());
+        if (!dropIn().plan(facts, force).operations().isEmpty()) {
+            Operation read = Operation.of(Messages.text("FirewallDefault.enable"), READ_UNITS);
+            parts.add("", new Plan(List.of(), List.of(read), Map.of()));
+        }
+        boolean loaded = facts.get(LOADED);
+        if (!loaded || !parts.plan().operations().isEmpty()) {
+            parts.add("", load(loaded));
+        }
+        String enabled = "/etc/systemd/system/sysinit.target.wants/" + UNIT;
+        return AllOrNothing.of(
+                Messages.text("FirewallDefault.enable"),
+                parts.plan(),
+                List.of(TABLE, UNIT_FILE, DROP_IN_FILE, enabled),
+                READ_UNITS);
+    }
+
+    static DirectoryResource folder() {
+        return DirectoryResource.of(FOLDER, Attributes.ANY);
+    }
+
+    /** Creates the folder if it is missing, without reporting a separate change. */
+    static Plan makeFolder(Facts facts) {
+        return make(folder(), facts);
+    }
+
+    private static Plan make(DirectoryResource directory, Facts facts) {
+        Plan folder = directory.plan(facts, false);
+        return new Plan(List.of(), folder.operations(), folder.predicted());
+    }
+
+    /** Loads all rules in one transaction. If one of them is invalid, the kernel keeps the old rules. */
+    static Plan load(boolean wasLoaded) {
+        return new Plan(
+                wasLoaded ? List.of() : List.of(new Change.Attribute("loaded", "false", "true")),
+                List.of(Operation.of(
+                        Messages.text("FirewallDefault.load"),
+                        "nft -c -f " + TABLE + "\n" + SystemdScripts.again("reload-or-restart", UNIT))),
+                Map.of(LOADED, true));
+    }
+
+    private FileResource table() {
+        return policy == null
+                ? FileResource.absent(TABLE)
+                : FileResource.of(TABLE, Bytes.of(RULES.formatted(FOLDER, policy)), Attributes.ANY);
+    }
+
+    private FileResource unit() {
+        return policy == null
+                ? FileResource.absent(UNIT_FILE)
+                : FileResource.of(UNIT_FILE, Bytes.of(SERVICE), Attributes.ANY);
+    }
+
+    private static DirectoryResource dropInFolder() {
+        return DirectoryResource.of(DROP_IN_FOLDER, Attributes.ANY);
+    }
+
+    private FileResource dropIn() {
+        return policy == null
+                ? FileResource.absent(DROP_IN_FILE)
+                : FileResource.of(DROP_IN_FILE, Bytes.of(DROP_IN), Attributes.ANY);
+    }
+
+    /** The unit that loads the rules at boot. It is started or reloaded only after all files are in place. */
+    private SystemdServiceResource service() {
+        return new SystemdServiceResource(UNIT, policy == null ? false : null, policy != null, null);
+    }
+}

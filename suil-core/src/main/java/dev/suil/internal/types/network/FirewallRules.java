@@ -1,0 +1,104 @@
+package dev.suil.internal.types.network;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.AllOrNothing;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The traffic that one item allows through the firewall. The rules are in a file of their own. Unless a
+ * {@link FirewallDefault} drops other packets, they have no effect, and the host needs no nftables.
+ *
+ * @param rules lines for nftables; null to remove them
+ * @param limited true if only some senders may use the ports
+ * @param enforced true if one of the node's modules declares a {@link FirewallDefault}
+ */
+public record FirewallRules(String name, @Nullable Bytes rules, boolean limited, boolean enforced)
+        implements BuiltInResource {
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("firewall", name);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = new HashSet<>(FirewallDefault.folder().reads());
+        reads.addAll(file().reads());
+        reads.add(FilesSource.attributes(FirewallDefault.TABLE));
+        return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        return FirewallDefault.rules().and(file().footprint()).and(Claim.uses(FirewallDefault.TABLE));
+    }
+
+    @Override
+    public Resource among(Set<Fact<?, ?>> asked) {
+        return new FirewallRules(name, rules, limited, asked.contains(FirewallDefault.DECLARED));
+    }
+
+    @Override
+    public List<Need> needs() {
+        return !limited || enforced
+                ? List.of()
+                : List.of(Need.of(
+                        FilesSource.attributes(FirewallDefault.TABLE),
+                        table -> table.exists(),
+                        Messages.text("FirewallRules.noDefaultPolicy")));
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Plan folder = rules == null ? Plan.nothing() : FirewallDefault.makeFolder(facts);
+        Plan file = file().plan(facts, force);
+        if (file.operations().isEmpty()) {
+            return Plan.nothing();
+        }
+        boolean on = facts.get(FilesSource.attributes(FirewallDefault.TABLE)).exists();
+        Parts parts = new Parts(facts, force).add("", folder);
+        List<Change> changes = file.changes().stream()
+                .map(change -> on || enforced ? change : withoutEffect(change))
+                .toList();
+        parts.add("", new Plan(changes, file.operations(), file.predicted()));
+        if (on) {
+            parts.add("", FirewallDefault.load(true));
+        }
+        return AllOrNothing.of(
+                rules == null
+                        ? Messages.text("FirewallRules.remove", name)
+                        : Messages.text("FirewallRules.write", name),
+                parts.plan(),
+                List.of(file().path()),
+                "");
+    }
+
+    private static Change withoutEffect(Change change) {
+        return change instanceof Change.Content content
+                ? new Change.Content(Messages.text("FirewallRules.inactiveContent"), content.from(), content.to())
+                : change;
+    }
+
+    private FileResource file() {
+        String path = FirewallDefault.FOLDER + "/" + name + ".nft";
+        return rules == null ? FileResource.absent(path) : FileResource.of(path, rules, Attributes.ANY);
+    }
+}

@@ -1,0 +1,152 @@
+package dev.suil.internal.types.network;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.AllOrNothing;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.network.Certificates.Certificate;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * A self-signed certificate. The host generates the certificate and its key, and the key never leaves the host.
+ *
+ * @param key the path of the key
+ * @param names the names and addresses for which it is valid
+ * @param days the certificate is renewed when fewer days than this remain
+ * @param validDays the validity period of a new certificate, in days
+ * @param attributes the key file's attributes
+ */
+public record SelfSignedCertificate(
+        String path, String key, List<String> names, long days, long validDays, Attributes attributes)
+        implements BuiltInResource {
+
+    private static final String KEY_MODE = "0600";
+    private static final String MODE = "0644";
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("certificate", path);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(fact(), FilesSource.attributes(path), FilesSource.attributes(key));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.path(path), Claim.path(key));
+    }
+
+    @Override
+    public List<Need> needs() {
+        List<Need> needs = new ArrayList<>(Needs.owners(attributes));
+        needs.add(Needs.folderOf(path));
+        needs.add(Needs.folderOf(key));
+        needs.add(Needs.program("openssl"));
+        return needs;
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Certificate is = facts.get(fact());
+        FileState file = facts.get(FilesSource.attributes(path));
+        FileState keyFile = facts.get(FilesSource.attributes(key));
+        if (file.type() == Type.DIRECTORY) {
+            throw new PlanException(Messages.text("SelfSignedCertificate.directory", path));
+        } else if (keyFile.exists() && keyFile.type() != Type.FILE && keyFile.type() != Type.UNKNOWN) {
+            throw new PlanException(Messages.text("SelfSignedCertificate.keyNotRegularFile", key, keyFile.type()));
+        }
+        List<Change> changes = changes(is, keyFile.exists());
+        // Only checks the attributes of an existing key. A missing key is handled above.
+        Plan others = new FileResource(key, null, attributes, false, null, true).plan(facts, false);
+        if (changes.isEmpty() && !force) {
+            return others;
+        } else if (keyFile.exists()) {
+            changes.addAll(others.changes());
+        }
+        return new Plan(
+                changes,
+                List.of(AllOrNothing.of(
+                        Messages.text("SelfSignedCertificate.create", path),
+                        List.of(Operation.of("make", script())),
+                        List.of(key, path),
+                        "")),
+                Map.of(
+                        fact(),
+                        new Certificate("later", validDays, Set.copyOf(names), true),
+                        FilesSource.attributes(path),
+                        Attributes.ANY.predict(Type.FILE, file, MODE),
+                        FilesSource.attributes(key),
+                        attributes.predict(Type.FILE, keyFile, KEY_MODE)));
+    }
+
+    private List<Change> changes(Certificate is, boolean hasKeyFile) {
+        List<Change> changes = new ArrayList<>();
+        boolean exists = !is.expires().isEmpty();
+        if (is.days() < days) {
+            String then = Messages.text("SelfSignedCertificate.validFor", validDays);
+            changes.add(new Change.Attribute("expires", exists ? is.expires() : null, then));
+        }
+        if (!is.names().equals(Set.copyOf(names))) {
+            changes.add(new Change.Attribute("names", exists ? shown(is.names()) : null, shown(names)));
+        }
+        if (!is.hasKey() || !hasKeyFile) {
+            changes.add(new Change.Attribute(
+                    "key", hasKeyFile ? "another" : null, Messages.text("SelfSignedCertificate.matchingKey")));
+        }
+        return changes;
+    }
+
+    private static String shown(Iterable<String> names) {
+        Set<String> sorted = new TreeSet<>();
+        names.forEach(sorted::add);
+        return String.join(", ", sorted);
+    }
+
+    /**
+     * Generates the key in the private folder where every new file gets its owner and mode. Then generates the
+     * certificate.
+     */
+    private String script() {
+        String name = names.get(0);
+        String alternatives = names.stream()
+                .map(each -> (Check.address(each).isPresent() ? "IP:" : "DNS:") + each)
+                .collect(Collectors.joining(","));
+        String make = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days " + validDays
+                // The common name is limited to 64 characters, and programs do not use it any more.
+                + " -subj " + Sh.quote("/CN=" + name.substring(0, Math.min(64, name.length())))
+                + " -addext " + Sh.quote("subjectAltName=" + alternatives)
+                + " -keyout \"$tmp\" -out ./certificate 2>./why || { cat ./why >&2; exit 1; }\n";
+        return "certificate=$(\nset -e\n" + FileScripts.replace(key, attributes, attributes.or(KEY_MODE), null, make)
+                + "cat ./certificate\n)\nprintf '%s\\n' \"$certificate\" | (\n"
+                + FileScripts.write(path, Attributes.ANY, Attributes.ANY.or(MODE), null) + ")\n";
+    }
+
+    private Fact<Certificates.Key, Certificate> fact() {
+        return Certificates.of(path, key);
+    }
+}

@@ -1,0 +1,92 @@
+package dev.suil.internal.types.packages;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactSource;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Simulates an upgrade of all packages with apt. It removes no package that another one needs. */
+public final class AptUpgrades implements FactSource<AptUpgrades.Key, PackageUpgrades> {
+
+    public static final AptUpgrades INSTANCE = new AptUpgrades();
+
+    private AptUpgrades() {}
+
+    /**
+     * Identifies a simulation.
+     *
+     * @param age as in {@link PackageIndex}
+     * @param autoremove true to also remove dependencies that no package needs any more
+     */
+    public record Key(@Nullable Long age, boolean autoremove) {
+        @Override
+        public String toString() {
+            return autoremove ? Messages.text("AptUpgrades.withAutoremove") : "upgrade";
+        }
+    }
+
+    public static Fact<Key, PackageUpgrades> of(@Nullable Long age, boolean autoremove) {
+        return new Fact<>(INSTANCE, new Key(age, autoremove));
+    }
+
+    @Override
+    public String name() {
+        return "package.apt-upgrades";
+    }
+
+    @Override
+    public String script(List<Key> keys) {
+        StringBuilder script = new StringBuilder(
+                "LC_ALL=C; export LC_ALL\n" + AptIndex.read() + Bundled.script(AptUpgrades.class, "apt-upgrades.sh"));
+        for (Key key : keys) {
+            script.append("suil_upgrades '")
+                    .append(key.age() == null ? "" : key.age())
+                    .append(key.autoremove() ? "' --auto-remove\n" : "'\n");
+        }
+        return script.toString();
+    }
+
+    @Override
+    public Map<Key, PackageUpgrades> parse(byte[] output, List<Key> keys) {
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
+        Map<Key, PackageUpgrades> upgrades = new LinkedHashMap<>();
+        for (Key key : keys) {
+            Map<String, PackageUpgrades.Step> steps = new HashMap<>();
+            boolean known = true;
+            for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
+                String[] part = line.split("\t", -1);
+                if (line.equals("unknown")) {
+                    known = false;
+                } else if (part.length == 4 && part[0].equals("is") && AptKey.isName(part[1])) {
+                    steps.put(part[1], new PackageUpgrades.Step(version(part[2]), version(part[3])));
+                } else {
+                    throw answer.wrong();
+                }
+            }
+            upgrades.put(key, new PackageUpgrades(steps, known));
+        }
+        answer.end();
+        return upgrades;
+    }
+
+    private static @Nullable String version(String text) {
+        return text.isEmpty() ? null : text;
+    }
+
+    @Override
+    public boolean isKnown(PackageUpgrades value) {
+        return value.known();
+    }
+
+    @Override
+    public Object shown(PackageUpgrades value) {
+        return value.shown();
+    }
+}

@@ -1,0 +1,50 @@
+package dev.suil.internal.types.packages;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactSource;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * True if dpkg was interrupted. It then refuses all work until the unfinished packages are configured. If dpkg is
+ * running at this moment, it was not interrupted.
+ */
+public final class DpkgInterrupted implements FactSource<String, Boolean> {
+
+    public static final DpkgInterrupted INSTANCE = new DpkgInterrupted();
+
+    /** The only fact that this source provides. */
+    public static final Fact<String, Boolean> FACT = new Fact<>(INSTANCE, "dpkg");
+
+    private DpkgInterrupted() {}
+
+    @Override
+    public String name() {
+        return "package.dpkg-interrupted";
+    }
+
+    @Override
+    public String script(List<String> keys) {
+        return Bundled.script(DpkgInterrupted.class, "dpkg-interrupted.sh");
+    }
+
+    @Override
+    public Map<String, Boolean> parse(byte[] output, List<String> keys) {
+        AnswerReader answer = new AnswerReader(name(), output);
+        boolean interrupted = switch (answer.next()) {
+            case "yes" -> true;
+            case "no" -> false;
+            default -> throw answer.wrong();
+        };
+        answer.end();
+        return keys.stream().collect(Collectors.toMap(key -> key, key -> interrupted));
+    }
+
+    @Override
+    public Object shown(Boolean value) {
+        return value;
+    }
+}

@@ -1,0 +1,29 @@
+package dev.suil.internal.types.packages;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.resource.Description;
+import dev.suil.resource.ResourceType.BadResource;
+import java.util.Optional;
+
+/** The fields of types that use the package index. */
+public record IndexFields(
+        @Description("For apt: update the package index before it is used. Default: no.")
+        boolean updateCache,
+
+        @Description("The same, but only if the last update is older than this number of seconds.")
+        Optional<Long> cacheValidTime) {
+
+    /** Accepts an index of any age. */
+    public static final IndexFields ANY = new IndexFields(false, Optional.empty());
+
+    public IndexFields {
+        if (cacheValidTime.orElse(0L) < 0) {
+            throw new BadResource(Messages.text("IndexFields.invalidCacheTime"));
+        }
+    }
+
+    /** The maximum age of the index in seconds; empty for no limit. */
+    Optional<Long> age() {
+        return cacheValidTime.or(() -> updateCache ? Optional.of(0L) : Optional.empty());
+    }
+}

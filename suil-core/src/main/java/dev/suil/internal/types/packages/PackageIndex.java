@@ -1,0 +1,34 @@
+package dev.suil.internal.types.packages;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The package index in which the newest version of a package is looked up.
+ *
+ * @param age the maximum age in seconds. If the host's own index is older, a newer one is read instead, and the host's
+ *     index is left unchanged. Null to always read the host's index
+ * @param release the preferred release; null for the package manager's default
+ */
+public record PackageIndex(@Nullable Long age, @Nullable String release) {
+
+    /** The host's own index, without an update. */
+    public static final PackageIndex OWN = new PackageIndex(null, null);
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof PackageIndex that
+                && Objects.equals(age, that.age)
+                && Objects.equals(release, that.release);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(age, release);
+    }
+
+    @Override
+    public String toString() {
+        return (age == null ? "own" : age) + (release == null ? "" : " " + release);
+    }
+}

@@ -1,0 +1,317 @@
+package dev.suil.internal.types.packages;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Fetched;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.database.DatabaseEntries;
+import dev.suil.internal.types.packages.PackageTransaction.Kind;
+import dev.suil.internal.types.service.SystemdUnits;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType.BadResource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+
+/**
+ * Packages that are installed or removed in one transaction.
+ *
+ * @param manager the package manager
+ * @param names one or more names that the manager accepts
+ * @param wanted their desired state
+ * @param options how they reach that state
+ */
+public record PackageResource(PackageManager manager, List<String> names, PackageState wanted, PackageOptions options)
+        implements BuiltInResource {
+
+    /** The change reported when the package manager must first finish interrupted work. */
+    static final Change INTERRUPTED = new Change.Attribute("dpkg", "interrupted", "configured");
+
+    private static final String ABSENT = "absent";
+    private static final String INSTALLED = "installed";
+
+    /** To add a manager, implement {@link PackageManager} and add it here. */
+    private static final Map<String, PackageManager> BY_FAMILY = Map.of(
+            "debian", Apt.INSTANCE,
+            "redhat", ListedPackages.DNF,
+            "suse", ListedPackages.ZYPPER,
+            "alpine", ListedPackages.APK,
+            "arch", ListedPackages.PACMAN);
+
+    public PackageResource {
+        names = names.stream().distinct().toList();
+        for (String name : names) {
+            if (!manager.isName(name)) {
+                throw new BadResource(Messages.text("PackageResource.invalidName", name, advice(name)));
+            }
+        }
+    }
+
+    private static String advice(String wrongName) {
+        if (wrongName.indexOf('=') > 0) {
+            return Messages.text("PackageResource.versionHint");
+        }
+        String list = wrongName.strip().replaceAll("[,\\s]+", ", ");
+        return list.contains(",") ? Messages.text("PackageResource.useList", list) : "";
+    }
+
+    /** Packages without options. */
+    public PackageResource(PackageManager manager, List<String> names, PackageState wanted) {
+        this(manager, names, wanted, PackageOptions.NONE);
+    }
+
+    /** Packages without options, for the package manager of an OS family. */
+    public static PackageResource of(String family, List<String> names, PackageState wanted) {
+        return of(family, names, wanted, PackageOptions.NONE);
+    }
+
+    /**
+     * Packages for the package manager of an OS family.
+     *
+     * @throws BadResource if the family is not supported, a name is not valid, or the manager cannot choose a version
+     */
+    static PackageResource of(String family, List<String> names, PackageState wanted, PackageOptions options) {
+        PackageManager manager = manager(family);
+        PackageResource resource = new PackageResource(manager, names, wanted, options);
+        if (wanted instanceof PackageState.Version exact) {
+            manager.word(resource.names.get(0), exact.version());
+        }
+        if (manager != Apt.INSTANCE && !options.equals(PackageOptions.NONE)) {
+            throw new BadResource(Messages.text("PackageResource.unsupportedFields", family));
+        }
+        return resource;
+    }
+
+    /** @throws BadResource if the OS family is not supported */
+    static PackageManager manager(String family) {
+        PackageManager manager = BY_FAMILY.get(family);
+        if (manager == null) {
+            throw new BadResource(Messages.text(
+                    "PackageResource.unsupportedFamily", family, String.join(", ", new TreeMap<>(BY_FAMILY).keySet())));
+        }
+        return manager;
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("package", String.join(", ", names));
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = new HashSet<>();
+        names.forEach(name -> reads.add(fact(name)));
+        reads.addAll(manager.alsoReads(names, wanted, options));
+        return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        List<Claim> claims = new ArrayList<>();
+        for (String name : names) {
+            claims.add(Claim.packageNamed(name));
+        }
+        if (options.purge()) {
+            String files = Messages.text("PackageResource.configurationFiles", String.join(", ", names));
+            claims.add(Claim.of(id()).saved(new Backup.Impossible(files)));
+        }
+        return new Footprint(claims).and(Fetched.origin(options.url().orElse(null)));
+    }
+
+    @Override
+    public List<Need> needs() {
+        return names.stream()
+                .flatMap(name -> manager.needs(name, wanted, options).stream())
+                .toList();
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        List<Change> changes = new ArrayList<>();
+        Map<Kind, List<String>> work = new TreeMap<>();
+        Map<String, UnaryOperator<PackageStatus>> then = new HashMap<>();
+        for (String name : names) {
+            PackageStatus is = facts.get(fact(name));
+            boolean differs = !isAsWanted(is);
+            if (differs && is.installed() && is.held() && options.hold().isEmpty()) {
+                throw new PlanException(Messages.text(
+                        "PackageResource.held",
+                        name,
+                        is.version(),
+                        isAbsent()
+                                ? Messages.text("PackageResource.aptUnholdHint")
+                                : Messages.text("PackageResource.unholdHint")));
+            }
+            if (differs) {
+                changes.add(new Change.Attribute(name, shown(is), shownWanted(name, is, facts)));
+            }
+            if (differs && isAbsent()) {
+                removedToo(
+                        manager.dependents(name, facts), Messages.text("PackageResource.needs", name), changes, then);
+            }
+            // A virtual package cannot be reinstalled under its own name.
+            if (differs || force && !is.held() && (is.installed() || is.provider() == null)) {
+                add(kind(), name, work);
+                then.put(name, this::predict);
+            } else if (is.automatic()) {
+                changes.add(new Change.Attribute(
+                        name, Messages.text("PackageResource.automatic"), Messages.text("PackageResource.manual")));
+                add(Kind.KEEP, name, work);
+                then.put(name, this::marked);
+            }
+            boolean hold = options.hold().orElse(is.held());
+            if (hold != is.held() && (differs || is.installed())) {
+                changes.add(new Change.Attribute(
+                        name,
+                        hold ? Messages.text("PackageResource.notHeld") : "held",
+                        hold ? "held" : Messages.text("PackageResource.notHeld")));
+                add(hold ? Kind.HOLD : Kind.RELEASE, name, work);
+                then.putIfAbsent(name, this::marked);
+            }
+        }
+        if (work.isEmpty()) {
+            return Plan.nothing();
+        }
+        boolean unforeseen = work.containsKey(kind());
+        if (unforeseen && options.autoremove() && !changes.isEmpty()) {
+            removedToo(manager.removedWith(names, facts), Messages.text("PackageResource.unneeded"), changes, then);
+        }
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(PackageManager.known(then, facts));
+        predicted.putAll(PackageUpgrades.without(then.keySet(), facts));
+        List<Operation> operations = new ArrayList<>();
+        if (unforeseen) {
+            manager.repair(facts, predicted).ifPresent(repair -> {
+                changes.add(0, INTERRUPTED);
+                operations.add(repair);
+            });
+        }
+        work.forEach((kind, concerned) -> operations.add(operation(kind, concerned)));
+        if (unforeseen && !isAbsent()) {
+            predicted.putAll(unsettled(facts));
+            predicted.putAll(DatabaseEntries.unsettled(facts));
+        }
+        return new Plan(changes, operations, predicted, unforeseen);
+    }
+
+    /** Predicts the possible side effects of packages: new files, and services that may already be running. */
+    static Map<Fact<?, ?>, Object> unsettled(Facts facts) {
+        Map<Fact<?, ?>, Object> unsettled = new HashMap<>(FilesSource.unsettled(facts));
+        unsettled.putAll(Trees.unsettled(facts));
+        unsettled.putAll(SystemdUnits.unsettled(facts));
+        return unsettled;
+    }
+
+    private static void add(Kind kind, String name, Map<Kind, List<String>> work) {
+        work.computeIfAbsent(kind, first -> new ArrayList<>()).add(name);
+    }
+
+    /** Adds packages that are removed although they are not in {@code names}. */
+    private void removedToo(
+            Set<String> others, String why, List<Change> changes, Map<String, UnaryOperator<PackageStatus>> then) {
+        for (String other : new TreeSet<>(others)) {
+            if (!names.contains(other) && then.putIfAbsent(other, this::predict) == null) {
+                changes.add(new Change.Attribute(
+                        other, INSTALLED, Messages.text("PackageResource.removedBecause", gone(), why)));
+            }
+        }
+    }
+
+    private Kind kind() {
+        return isAbsent() ? Kind.REMOVE : wanted instanceof PackageState.Latest ? Kind.LATEST : Kind.INSTALL;
+    }
+
+    private Operation operation(Kind kind, List<String> concerned) {
+        List<String> words = kind == Kind.INSTALL && wanted instanceof PackageState.Version exact
+                ? concerned.stream()
+                        .map(name -> manager.word(name, exact.version()))
+                        .toList()
+                : concerned;
+        return new PackageTransaction(manager, kind, concerned, words, options).operation();
+    }
+
+    private boolean isAbsent() {
+        return wanted instanceof PackageState.Absent;
+    }
+
+    private boolean isAsWanted(PackageStatus is) {
+        String version = is.version();
+        if (isAbsent()) {
+            return !is.installed() && version == null && !(options.purge() && is.configured());
+        } else if (wanted instanceof PackageState.Version exact) {
+            return is.installed() && (version == null || manager.is(exact, version));
+        } else if (wanted instanceof PackageState.Latest) {
+            boolean newest = version == null || is.candidate() == null || version.equals(is.candidate());
+            return is.installed() && (newest || is.held() && options.hold().isEmpty());
+        }
+        return is.installed() || is.provider() != null;
+    }
+
+    /** The package after its marks were changed. */
+    private PackageStatus marked(PackageStatus is) {
+        return new PackageStatus(
+                is.installed(),
+                is.version(),
+                is.provider(),
+                is.candidate(),
+                options.hold().orElse(is.held()));
+    }
+
+    private PackageStatus predict(PackageStatus is) {
+        if (isAbsent()) {
+            return new PackageStatus(false, null, is.provider(), is.candidate());
+        }
+        String version = is.candidate();
+        if (wanted instanceof PackageState.Version exact) {
+            version = exact.version().endsWith("*") ? null : exact.version();
+        } else if (is.installed() && wanted instanceof PackageState.Present) {
+            version = is.version();
+        }
+        boolean held = options.hold().orElse(false);
+        return new PackageStatus(true, version, is.provider(), is.candidate(), held);
+    }
+
+    private String shown(PackageStatus is) {
+        if (!is.installed()) {
+            return is.version() != null
+                    ? Messages.text("PackageResource.halfInstalled", is.version())
+                    : options.purge() && is.configured() ? Messages.text("PackageResource.configurationOnly") : ABSENT;
+        }
+        return is.version() == null ? INSTALLED : is.version();
+    }
+
+    private String shownWanted(String name, PackageStatus is, Facts facts) {
+        if (isAbsent()) {
+            return gone();
+        }
+        String version = wanted instanceof PackageState.Version exact ? exact.version() : is.candidate();
+        return (version == null ? INSTALLED : version)
+                + (options.url().isEmpty() && manager.isUnlisted(name, facts)
+                        ? Messages.text("PackageResource.ifIndexHasIt")
+                        : "");
+    }
+
+    private String gone() {
+        return options.purge() ? "purged" : ABSENT;
+    }
+
+    private Fact<?, PackageStatus> fact(String name) {
+        return manager.fact(name, wanted instanceof PackageState.Latest ? options.newest() : null);
+    }
+}

@@ -1,0 +1,92 @@
+package dev.suil.internal.types.packages;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.Fetched;
+import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.Sh;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A repository's public key, which the node downloads once. A comment in the file records the source, so changing the
+ * URL or checksum replaces the key. A binary key is converted to armored form, since apt expects the format to match
+ * the file name.
+ */
+public record RepositoryKey(String path, Fetched from) implements BuiltInResource {
+
+    private static final Attributes ATTRIBUTES = new Attributes("root", "root", "0644");
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("file", path);
+    }
+
+    private String comment() {
+        return "Comment: " + from.url() + (from.checksum().isEmpty() ? "" : " " + from.checksum());
+    }
+
+    private Fact<?, Boolean> isFrom() {
+        return CommandChecks.holds(
+                Messages.text("RepositoryKey.isFrom", path, from.url()),
+                "grep -qxF " + Sh.quote(comment()) + " " + Sh.quote(path));
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(FilesSource.attributes(path), isFrom());
+    }
+
+    @Override
+    public Footprint footprint() {
+        return from.uses().and(Claim.path(path));
+    }
+
+    @Override
+    public List<Need> needs() {
+        return List.of(Needs.fetching(from.url()));
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        FileState is = facts.get(FilesSource.attributes(path));
+        boolean same = facts.get(isFrom()) && is.type() == Type.FILE;
+        if (same && !force) {
+            return Plan.nothing();
+        }
+        Operation fetch = Operation.of(
+                Messages.text("Operation.fetch", from.url()),
+                FileScripts.replace(
+                        path,
+                        ATTRIBUTES,
+                        ATTRIBUTES,
+                        null,
+                        from.script("raw") + "comment=" + Sh.quote(comment()) + "\n"
+                                + Bundled.script(RepositoryKey.class, "armoured-key.sh")));
+        Map<Fact<?, ?>, Object> predicted =
+                new HashMap<>(FilesSource.predict(path, ATTRIBUTES.predict(Type.FILE, is, "0644")));
+        predicted.put(isFrom(), true);
+        return new Plan(
+                same ? List.of() : List.of(new Change.Attribute("from", is.exists() ? "another" : null, from.url())),
+                List.of(fetch),
+                predicted);
+    }
+}

@@ -1,0 +1,100 @@
+package dev.suil.internal.types.packages;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.AllOrNothing;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A package repository: the file that describes it, and the key that verifies its packages.
+ *
+ * @param name identifies the repository
+ * @param key the file with the key; null if the key needs no file of its own
+ * @param sources the file that describes the repository
+ */
+public record RepositoryResource(String name, @Nullable Resource key, FileResource sources) implements BuiltInResource {
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("repository", name);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Parts.reads(key == null ? List.of(sources) : List.of(folder(key), key, sources));
+    }
+
+    @Override
+    public Footprint footprint() {
+        Footprint ofKey = key == null ? Footprint.NONE : folder(key).footprint().and(key.footprint());
+        return ofKey.and(sources.footprint()).shared();
+    }
+
+    @Override
+    public Resource confidential() {
+        return new RepositoryResource(
+                name, key == null ? null : key.confidential(), (FileResource) sources.confidential());
+    }
+
+    @Override
+    public List<Need> needs() {
+        List<Need> needs = new ArrayList<>(sources.needs());
+        if (key instanceof RepositoryKey fetched) {
+            needs.addAll(fetched.needs());
+        }
+        return needs;
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Parts parts = new Parts(facts, force);
+        if (key != null && !sources.absent()) {
+            parts.add("key", folder(key).plan(facts, false)).add("key", key);
+        }
+        parts.add("sources", sources);
+        if (key != null && sources.absent()) {
+            parts.add("key", key);
+        }
+        Plan plan = AllOrNothing.of(
+                sources.absent()
+                        ? Messages.text("RepositoryResource.remove", name)
+                        : Messages.text("RepositoryResource.setUp", name),
+                parts.plan(),
+                key == null ? List.of() : List.of(sources.path(), path(key)),
+                "");
+        if (sources.absent() || plan.operations().isEmpty()) {
+            return plan;
+        }
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(plan.predicted());
+        predicted.putAll(AptUnlisted.unsettled(facts));
+        predicted.putAll(AptVersions.unsettled(facts));
+        predicted.putAll(AptPackages.unsettled(facts));
+        predicted.putAll(PackageUpgrades.unsettled(facts));
+        return new Plan(plan.changes(), plan.operations(), predicted);
+    }
+
+    private static DirectoryResource folder(Resource key) {
+        return DirectoryResource.of(Check.parent(path(key)), Attributes.ANY);
+    }
+
+    private static String path(Resource key) {
+        return key.fills().iterator().next();
+    }
+}

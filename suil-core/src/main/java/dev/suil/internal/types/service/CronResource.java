@@ -1,0 +1,64 @@
+package dev.suil.internal.types.service;
+
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.util.List;
+import java.util.Set;
+
+/** A cron job, in its own file under {@code /etc/cron.d}. */
+public record CronResource(FileResource file) implements BuiltInResource {
+
+    private static final String FOLDER = "/etc/cron.d/";
+
+    /** A job to remove. */
+    public static CronResource absent(String name) {
+        return new CronResource(FileResource.absent(FOLDER + name));
+    }
+
+    /** A job whose file contains {@code text}. cron ignores files that others can write to. */
+    public static CronResource of(String name, String text) {
+        return new CronResource(FileResource.of(FOLDER + name, Bytes.of(text), new Attributes("root", "root", "0644")));
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("cron", file.path().substring(FOLDER.length()));
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return file.reads();
+    }
+
+    @Override
+    public Footprint footprint() {
+        return file.footprint();
+    }
+
+    @Override
+    public Resource confidential() {
+        return file.absent()
+                ? this
+                : new CronResource(new FileResource(
+                        file.path(), file.content(), new Attributes("root", "root", "0600"), false, null, true));
+    }
+
+    @Override
+    public List<Need> needs() {
+        return file.needs();
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        return file.plan(facts, force);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.suil.internal.types.service;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Check;
+import dev.suil.resource.Description;
+import dev.suil.resource.ModuleFiles;
+import dev.suil.resource.NodeContext;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+@Description("A cron job, in its own file in `/etc/cron.d`. The value is the name of that file.")
+record CronType(
+        String name,
+
+        @Description("The shell command, on one line. A `%` needs no backslash.")
+        Optional<String> command,
+
+        @Description("The user that runs it. Default: root.")
+        Optional<String> user,
+
+        @Description("The time: `30 4 * * 1-5`, or a word such as `@daily`. Replaces the next five fields.")
+        Optional<String> schedule,
+
+        @Description("The minutes. Default: `*`.") Optional<String> minute,
+        @Description("The hours. Default: `*`.") Optional<String> hour,
+        @Description("The days of the month. Default: `*`.") Optional<String> day,
+        @Description("The months. Default: `*`.") Optional<String> month,
+        @Description("The days of the week. Default: `*`.") Optional<String> weekday,
+
+        @Description("Variables for the job, as a mapping or as lines of `NAME=value`.")
+        Optional<Map<String, String>> environment,
+
+        @Description("Keep the job in its file, but commented out, so that it does not run. Default: no.")
+        boolean disabled,
+
+        @Description("Remove the job. Default: no.") boolean absent)
+        implements ResourceType {
+
+    CronType {
+        if (!name.matches("[A-Za-z0-9_][A-Za-z0-9_-]*")) {
+            throw new BadResource(Messages.text("CronType.invalidName", name));
+        }
+    }
+
+    @Override
+    public List<Resource> resources(NodeContext node, ModuleFiles files) {
+        Check.family(Messages.text("CronType.jobs"), node, "debian", "redhat", "suse", "arch");
+        return List.of(absent ? CronResource.absent(name) : CronResource.of(name, text(node)));
+    }
+
+    private String text(NodeContext node) {
+        String line = command.orElseThrow(() -> new BadResource(Messages.text("CronType.jobNeedsCommand")));
+        if (line.chars().anyMatch(c -> c == '\n' || c == '\0')) {
+            throw new BadResource(Messages.text("CronType.multilineCommand"));
+        }
+        CronSyntax syntax = new CronSyntax(environment.orElse(Map.of()), node.os().family().equals("debian"));
+        StringBuilder text = new StringBuilder("# managed by suil\n").append(syntax.variables());
+        return text.append(disabled ? "# " : "")
+                .append(when())
+                .append(' ')
+                .append(Check.account(Messages.text("Check.user"), user.orElse("root")))
+                .append(' ')
+                .append(syntax.command(line))
+                .append('\n')
+                .toString();
+    }
+
+    private String when() {
+        List<Optional<String>> times = List.of(minute, hour, day, month, weekday);
+        boolean anyTime = times.stream().anyMatch(Optional::isPresent);
+        if (schedule.isPresent() && anyTime) {
+            throw new BadResource(Messages.text("CronType.conflictingSchedules"));
+        } else if (schedule.isEmpty() && !anyTime) {
+            throw new BadResource(Messages.text("CronType.jobNeedsSchedule"));
+        }
+        return CronSchedule.checked(schedule.map(String::strip)
+                .orElseGet(() -> times.stream().map(time -> time.orElse("*")).collect(Collectors.joining(" "))));
+    }
+}

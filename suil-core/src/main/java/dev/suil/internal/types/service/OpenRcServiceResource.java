@@ -1,0 +1,141 @@
+package dev.suil.internal.types.service;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType.BadResource;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An OpenRC service. Null values are left unchanged. The service may be missing if an earlier operation can install it.
+ *
+ * @param service its name, such as {@code nginx}
+ * @param running true to start it, false to stop it
+ * @param enabled true to start it at boot: it is added to the runlevel {@code default} if it is in none yet
+ */
+public record OpenRcServiceResource(
+        String service, @Nullable Boolean running, @Nullable Boolean enabled) implements BuiltInResource {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.+@:-]*");
+
+    public OpenRcServiceResource {
+        if (!NAME.matcher(service).matches()) {
+            throw new BadResource(Messages.text("OpenRcServiceResource.invalidName", service));
+        }
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("service", service);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(OpenRcServices.of(service));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.unit(service));
+    }
+
+    /** A desired property of the service, and the operation that sets it. */
+    private record Step(String what, boolean wanted, boolean is, Operation operation) {
+        boolean differs() {
+            return wanted != is;
+        }
+
+        Change change() {
+            return new Change.Attribute(what, Boolean.toString(is), Boolean.toString(wanted));
+        }
+    }
+
+    @Override
+    public List<Need> needs() {
+        return Boolean.TRUE.equals(running) || Boolean.TRUE.equals(enabled)
+                ? List.of(Need.of(
+                                OpenRcServices.of(service),
+                                is -> !is.state().isEmpty(),
+                                Messages.text("OpenRcServiceResource.missingService", service))
+                        .orBroughtBy(Needs.filesBelow("/etc/init.d/")))
+                : List.of();
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        OpenRcService is = facts.get(OpenRcServices.of(service));
+        List<Step> steps = new ArrayList<>();
+        // This comes first because it may fail, in which case the service is not enabled either.
+        if (running != null) {
+            steps.add(new Step("running", running, is.running(), start(running)));
+        }
+        if (enabled != null) {
+            steps.add(new Step("enabled", enabled, is.enabled(), enable(enabled)));
+        }
+        List<Operation> operations = steps.stream()
+                .filter(step -> force || step.differs())
+                .map(Step::operation)
+                .toList();
+        if (operations.isEmpty()) {
+            return Plan.nothing();
+        }
+        List<Change> changes =
+                steps.stream().filter(Step::differs).map(Step::change).toList();
+        return new Plan(changes, operations, Map.of(OpenRcServices.of(service), after(is)), true);
+    }
+
+    private OpenRcService after(OpenRcService is) {
+        String state = is.state();
+        if (running != null && running != is.running()) {
+            state = running ? "started" : "stopped";
+        } else if (state.isEmpty() && Boolean.TRUE.equals(enabled)) {
+            state = "stopped";
+        }
+        List<String> runlevels = is.runlevels();
+        if (enabled != null && enabled != is.enabled()) {
+            runlevels = enabled ? List.of("default") : List.of();
+        }
+        return new OpenRcService(state, runlevels);
+    }
+
+    private Operation enable(boolean on) {
+        return on
+                ? Operation.of(
+                        Messages.text("Operation.enable", service),
+                        variable() + Bundled.script(OpenRcServiceResource.class, "openrc-enable.sh"))
+                : Operation.of(
+                        Messages.text("Operation.disable", service),
+                        variable() + Bundled.script(OpenRcServiceResource.class, "openrc-disable.sh"));
+    }
+
+    /** OpenRC counts a crashed service as started until {@code zap} resets it, and a missing one as stopped. */
+    private Operation start(boolean on) {
+        return on
+                ? Operation.of(
+                        Messages.text("Operation.start", service),
+                        variable() + Bundled.script(OpenRcServiceResource.class, "openrc-start.sh"))
+                : Operation.of(
+                        Messages.text("Operation.stop", service),
+                        variable() + Bundled.script(OpenRcServiceResource.class, "openrc-stop.sh"));
+    }
+
+    private String variable() {
+        return "service=" + Sh.quote(service) + "\n";
+    }
+}

@@ -1,0 +1,171 @@
+package dev.suil.internal.types.service;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.AllOrNothing;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType.BadResource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A systemd unit. Null values are left unchanged. The unit may be missing if an earlier operation can install it.
+ *
+ * @param unit its full name, such as {@code nginx.service}
+ * @param running true to start it, false to stop it
+ * @param enabled true to start it at boot; a unit that cannot be enabled counts as correct either way
+ * @param masked true to make it impossible to start
+ */
+public record SystemdServiceResource(
+        String unit,
+        @Nullable Boolean running,
+        @Nullable Boolean enabled,
+        @Nullable Boolean masked) implements BuiltInResource {
+
+    /** The files from which systemd loads or generates its units. */
+    private static final String[] UNIT_SOURCES = {
+        "/etc/systemd/",
+        "/run/systemd/",
+        "/usr/lib/systemd/",
+        "/lib/systemd/",
+        "/usr/local/lib/systemd/",
+        "/etc/containers/systemd/",
+        "/usr/share/containers/systemd/",
+        "/etc/init.d/",
+        "/etc/fstab",
+        "/etc/crypttab"
+    };
+
+    public SystemdServiceResource {
+        unit = SystemdUnitName.full(unit);
+        if (Boolean.TRUE.equals(masked) && (Boolean.TRUE.equals(running) || Boolean.TRUE.equals(enabled))) {
+            throw new BadResource(Messages.text("SystemdServiceResource.maskedConflict"));
+        }
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("service", unit);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(SystemdUnits.of(unit));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.unit(unit));
+    }
+
+    @Override
+    public List<Need> needs() {
+        if (!Boolean.TRUE.equals(running) && !Boolean.TRUE.equals(enabled)) {
+            return List.of();
+        }
+        Need there = Need.of(
+                SystemdUnits.of(unit),
+                is -> !is.load().equals("not-found"),
+                Messages.text("SystemdServiceResource.missingUnit", unit));
+        Need sound = Need.of(
+                SystemdUnits.of(unit),
+                is -> !is.load().equals("error") && !is.load().equals("bad-setting"),
+                Messages.text("SystemdServiceResource.cannotLoad", unit));
+        return Stream.of(there, sound)
+                .map(need -> need.orBroughtBy(Needs.filesBelow(UNIT_SOURCES)))
+                .toList();
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        SystemdUnit before = facts.get(SystemdUnits.of(unit));
+        boolean startsOrEnables = Boolean.TRUE.equals(running) && !before.running() || Boolean.TRUE.equals(enabled);
+        if (masked == null && before.masked() && startsOrEnables) {
+            throw new PlanException(Messages.text("SystemdServiceResource.masked", unit));
+        }
+        Steps steps = new Steps(before, force);
+        if (masked != null && !masked) {
+            steps.step("masked", false, steps.unit.masked(), "unmask", is -> with(is, "loaded", "disabled"));
+        }
+        // This comes first because it may fail, in which case the unit is not enabled either.
+        if (running != null) {
+            boolean differs = running != steps.unit.running();
+            steps.step("running", running, differs, running ? "start" : "stop", this::startedOrStopped);
+        }
+        if (enabled != null) {
+            boolean differs = enabled ? !steps.unit.enabled() && !steps.unit.fixed() : steps.unit.mayBeEnabled();
+            steps.step(
+                    "enabled",
+                    enabled,
+                    differs,
+                    enabled ? "enable" : "disable",
+                    is -> with(
+                            is,
+                            is.load().equals("not-found") ? "loaded" : is.load(),
+                            enabled ? "enabled" : "disabled"));
+        }
+        if (masked != null && masked) {
+            // This is last because masking does not stop a unit, and a masked unit cannot be disabled.
+            steps.step("masked", true, !steps.unit.masked(), "mask", is -> with(is, "masked", "masked"));
+        }
+        if (steps.operations.isEmpty()) {
+            return Plan.nothing();
+        }
+        Plan plan = new Plan(steps.changes, steps.operations, Map.of(SystemdUnits.of(unit), steps.unit), true);
+        return masked != null && !masked && before.masked()
+                ? AllOrNothing.of(
+                        Messages.text("SystemdServiceResource.unmask", unit),
+                        plan,
+                        List.of("/etc/systemd/system/" + unit, "/run/systemd/system/" + unit),
+                        "systemctl daemon-reload\n")
+                : plan;
+    }
+
+    private SystemdUnit startedOrStopped(SystemdUnit is) {
+        return Boolean.TRUE.equals(running)
+                ? new SystemdUnit(is.load().equals("not-found") ? "loaded" : is.load(), "active", "running", is.file())
+                : new SystemdUnit(is.load(), "inactive", "dead", is.file());
+    }
+
+    private static SystemdUnit with(SystemdUnit is, String load, String file) {
+        return new SystemdUnit(load, is.active(), is.sub(), file);
+    }
+
+    /** Collects the operations, and the state of the unit after them. */
+    private final class Steps {
+        private final List<Change> changes = new ArrayList<>();
+        private final List<Operation> operations = new ArrayList<>();
+        private final boolean force;
+        private SystemdUnit unit;
+
+        Steps(SystemdUnit unit, boolean force) {
+            this.unit = unit;
+            this.force = force;
+        }
+
+        void step(String what, boolean wanted, boolean differs, String verb, UnaryOperator<SystemdUnit> after) {
+            if (differs) {
+                changes.add(new Change.Attribute(what, Boolean.toString(!wanted), Boolean.toString(wanted)));
+                unit = after.apply(unit);
+            }
+            if (differs || force) {
+                operations.add(SystemdScripts.operation(verb, SystemdServiceResource.this.unit));
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.suil.internal.types.service;
+
+/**
+ * A unit as systemd reports it.
+ *
+ * @param load {@code loaded}, {@code not-found}, {@code masked}, ...
+ * @param active {@code active}, {@code inactive}, {@code failed}, {@code activating}, ...
+ * @param sub the detailed state, which depends on the unit's type: {@code running}, {@code auto-restart}
+ * @param file the state of its unit file: {@code enabled}, {@code disabled}, {@code static}, {@code masked}, ...; empty
+ *     if it has no file
+ */
+public record SystemdUnit(String load, String active, String sub, String file) {
+
+    /** The state of a unit that does not exist. */
+    public static final SystemdUnit NOT_FOUND = new SystemdUnit("not-found", "inactive", "dead", "");
+
+    /** A unit that does not exist, but may come with a package, which usually starts and enables it. */
+    public static final SystemdUnit TO_COME = new SystemdUnit("loaded", "active", "to-come", "enabled");
+
+    /** True if the unit is enabled, permanently or only until the next boot. */
+    public boolean mayBeEnabled() {
+        return file.startsWith("enabled");
+    }
+
+    public boolean running() {
+        // Between two attempts to start, a failing unit is activating but does not run.
+        return switch (active) {
+            case "active", "reloading", "refreshing" -> true;
+            case "activating" -> !sub.startsWith("auto-restart");
+            default -> false;
+        };
+    }
+
+    public boolean masked() {
+        return load.equals("masked") || file.startsWith("masked");
+    }
+
+    /** True if it starts at boot. */
+    public boolean enabled() {
+        return file.equals("enabled") || file.equals("alias");
+    }
+
+    /** True if it can be neither enabled nor disabled, because other units start it or its file is generated. */
+    public boolean fixed() {
+        return switch (file) {
+            case "static", "indirect", "generated", "transient" -> true;
+            default -> false;
+        };
+    }
+}

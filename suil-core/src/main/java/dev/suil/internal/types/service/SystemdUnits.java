@@ -1,0 +1,91 @@
+package dev.suil.internal.types.service;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactSource;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Sh;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads systemd units by full name, such as {@code nginx.service}. One {@code systemctl show} reads all of them. */
+public final class SystemdUnits implements FactSource<String, SystemdUnit> {
+
+    public static final SystemdUnits INSTANCE = new SystemdUnits();
+
+    private SystemdUnits() {}
+
+    /** The fact for the unit with this full name. */
+    public static Fact<String, SystemdUnit> of(String unit) {
+        return new Fact<>(INSTANCE, unit);
+    }
+
+    /** Predicts the missing units after a package is installed, since it may contain them. */
+    public static Map<Fact<?, ?>, Object> unsettled(Facts facts) {
+        Map<Fact<?, ?>, Object> unsettled = new HashMap<>();
+        for (Fact<?, ?> fact : facts.all()) {
+            if (fact.source() == INSTANCE && SystemdUnit.NOT_FOUND.equals(facts.get(fact))) {
+                unsettled.put(fact, SystemdUnit.TO_COME);
+            }
+        }
+        return unsettled;
+    }
+
+    @Override
+    public String name() {
+        return "service.systemd";
+    }
+
+    @Override
+    public String script(List<String> keys) {
+        return "set -- " + Sh.words(keys) + "\n" + Bundled.script(SystemdUnits.class, "systemd-units.sh");
+    }
+
+    /** Parses {@code Name=value} lines and an empty line for each unit, in the order of {@code keys}. */
+    @Override
+    public Map<String, SystemdUnit> parse(byte[] output, List<String> keys) {
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
+        Map<String, SystemdUnit> units = new LinkedHashMap<>();
+        for (String key : keys) {
+            Map<String, String> properties = new HashMap<>();
+            for (String line = answer.next(); !line.isEmpty(); line = answer.next()) {
+                int equals = line.indexOf('=');
+                if (equals < 0) {
+                    throw answer.wrong();
+                }
+                properties.put(line.substring(0, equals), line.substring(equals + 1));
+            }
+            if (!properties.containsKey("LoadState") || !properties.containsKey("ActiveState")) {
+                throw answer.wrong();
+            }
+            units.put(
+                    key,
+                    new SystemdUnit(
+                            properties.getOrDefault("LoadState", ""),
+                            properties.getOrDefault("ActiveState", ""),
+                            properties.getOrDefault("SubState", ""),
+                            properties.getOrDefault("UnitFileState", "")));
+        }
+        answer.end();
+        return units;
+    }
+
+    @Override
+    public boolean isKnown(SystemdUnit unit) {
+        return !unit.equals(SystemdUnit.TO_COME);
+    }
+
+    @Override
+    public Object shown(SystemdUnit unit) {
+        Map<String, Object> shown = new LinkedHashMap<>();
+        shown.put("load", unit.load());
+        shown.put("active", unit.active());
+        shown.put("sub", unit.sub());
+        shown.put("file", unit.file());
+        return shown;
+    }
+}

@@ -1,0 +1,251 @@
+package dev.suil.internal.types.source;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Fetched;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.Sh;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An unpacked archive. The file {@code .suil-archive} in the directory records which archive was unpacked there last.
+ * It has the same owner, group and mode as the other files.
+ *
+ * @param path the directory to unpack into
+ * @param url the URL from which the node downloads the archive; null if {@code source} contains it
+ * @param source the archive itself; null if it is downloaded
+ * @param checksum an algorithm and hex digits: {@code sha256:...}. If it is empty, an archive on the node is compared
+ *     with the one that was unpacked, and any other URL is downloaded once
+ * @param attributes the owner, group and mode of the unpacked files. Only folders and programs get execute permission
+ */
+public record ArchiveResource(
+        String path,
+        @Nullable String url,
+        @Nullable Bytes source,
+        String checksum,
+        Attributes attributes,
+        Unpacking unpacking)
+        implements BuiltInResource {
+
+    /** The file that records which archive was unpacked last. */
+    static final String STAMP = Trees.STAMP;
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("archive", path);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = new HashSet<>(Set.of(stamp(), FilesSource.attributes(path)));
+        String compared = compared();
+        if (compared != null) {
+            reads.add(FilesSource.digest(compared));
+        }
+        return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.entriesOf(path).partly(), Claim.uses(stampPath()))
+                .and(Fetched.origin(url));
+    }
+
+    /**
+     * The path of the archive on the node, if its digest determines whether to unpack it; null if the declaration alone
+     * determines that.
+     */
+    private @Nullable String compared() {
+        return url != null && checksum.isEmpty() && url.startsWith("file://")
+                ? url.substring("file://".length())
+                : null;
+    }
+
+    @Override
+    public Resource among(Set<Fact<?, ?>> asked) {
+        return new ArchiveResource(path, url, source, checksum, attributes.in(stampPath(), asked), unpacking);
+    }
+
+    @Override
+    public List<Need> needs() {
+        List<Need> needs = new ArrayList<>(Needs.owners(attributes));
+        needs.add(Needs.foldersAbove(path));
+        if (url != null) {
+            needs.add(Needs.fetching(url));
+        }
+        needs.addAll(unpacking.needs());
+        return needs;
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        FileState folder = facts.get(FilesSource.attributes(path));
+        switch (folder.type()) {
+            case FILE, LINK, SPECIAL -> throw new PlanException(Messages.text("ArchiveResource.notDirectory", path));
+            default -> {}
+        }
+        FileState there = folder.exists() ? facts.get(stamp()) : FileState.ABSENT;
+        FileState is = there.type() == Type.FILE ? there : FileState.ABSENT;
+        String wanted = version(facts);
+        Bytes text = Bytes.of(wanted + "\n" + unpacking.choices());
+        List<Change> changes = new ArrayList<>();
+        if (!text.sha256().equals(is.sha256())) {
+            changes.add(new Change.Attribute("archive", unpacked(is), wanted));
+        }
+        changes.addAll(ofFiles().changes(is));
+        if (changes.isEmpty() && !force) {
+            return Plan.nothing();
+        }
+        Operation operation = Operation.of(
+                Messages.text(
+                        "ArchiveResource.unpack", url == null ? Messages.text("ArchiveResource.unnamed") : url, path),
+                script());
+        return new Plan(
+                changes,
+                List.of(source == null ? operation : operation.withInput(source.toArray())),
+                predict(folder, text, facts));
+    }
+
+    /** The string that identifies this archive in the first line of the stamp file. */
+    private String version(Facts facts) {
+        String compared = compared();
+        if (compared == null) {
+            return checksum.isEmpty() ? Objects.requireNonNull(url) : checksum;
+        }
+        FileState archive = facts.get(FilesSource.digest(compared));
+        switch (archive.type()) {
+            case LINK -> throw new PlanException(Messages.text("ArchiveResource.isLink", compared, archive.target()));
+            case DIRECTORY, SPECIAL -> throw new PlanException(Messages.text("ArchiveResource.notFile", compared));
+            default -> {}
+        }
+        return archive.sha256() == null ? Messages.text("Change.unknown") : "sha256:" + archive.sha256();
+    }
+
+    private Map<Fact<?, ?>, Object> predict(FileState folder, Bytes text, Facts facts) {
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(FilesSource.unsettled(path, facts));
+        predicted.putAll(Trees.unsettled(path, facts));
+        if (!folder.exists()) {
+            predicted.putAll(DirectoryResource.above(path, facts));
+            predicted.putAll(
+                    FilesSource.known(path, facts, state -> ofFolders().predict(Type.DIRECTORY, state, "0755")));
+        }
+        FileState stamp = ofFiles().predict(Type.FILE, FileState.ABSENT, "0644").withContent(text);
+        predicted.putAll(FilesSource.predict(stampPath(), stamp));
+        return predicted;
+    }
+
+    private static @Nullable String unpacked(FileState is) {
+        Bytes content = is.content();
+        return content == null
+                ? null
+                : new String(content.toArray(), StandardCharsets.UTF_8)
+                        .lines()
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    private String stampPath() {
+        return path + "/" + STAMP;
+    }
+
+    private Fact<FileKey, FileState> stamp() {
+        return FilesSource.content(stampPath(), null);
+    }
+
+    /** The attributes of files that are not programs. */
+    private Attributes ofFiles() {
+        return withMode(mode -> mode & 0666);
+    }
+
+    /** The attributes of folders and programs. Anyone who can read them can also enter or execute them. */
+    private Attributes ofFolders() {
+        return withMode(mode -> mode | (mode & 0444) >> 2);
+    }
+
+    private Attributes withMode(IntUnaryOperator change) {
+        String mode = attributes.mode();
+        return mode == null
+                ? attributes
+                : new Attributes(
+                        attributes.owner(),
+                        attributes.group(),
+                        FileState.modeText(change.applyAsInt(Integer.parseInt(mode, 8))));
+    }
+
+    private String script() {
+        return "path=" + Sh.quote(path) + "\n"
+                + FolderScripts.MAKE
+                + TreeMerge.FUNCTIONS
+                + Bundled.script(ArchiveResource.class, "archive-start.sh") + """
+                if [ -n "$missing" ]; then
+                  :
+                """
+                + ofFolders().script(".").indent(2)
+                + """
+                fi
+                suil_stage
+                mkdir old fresh
+                """
+                + fetch()
+                + unpacking.script()
+                + "{ printf '%s\\n' \"$version\"; printf %s " + Sh.quote(unpacking.choices())
+                + "; } > stamp\nchmod 644 stamp\nmv -f stamp new/" + STAMP + "\n"
+                + attributesScript()
+                + Bundled.script(ArchiveResource.class, "archive-move.sh");
+    }
+
+    /** Script lines that write the archive to the file {@code archive}, and set {@code version}. */
+    private String fetch() {
+        String fetch = url == null
+                ? "cat > archive\n" + Fetched.verify(checksum, "archive")
+                : new Fetched(url, checksum).script("archive");
+        return fetch
+                + (compared() != null
+                        ? "version=$(sha256sum < archive)\nversion=sha256:${version%% *}\n"
+                        : "version=" + Sh.quote(checksum.isEmpty() ? Objects.requireNonNull(url) : checksum) + "\n");
+    }
+
+    /** Script lines that set the attributes of everything in the folder {@code new}. */
+    private String attributesScript() {
+        String owners = new Attributes(attributes.owner(), attributes.group(), null).script("{} +");
+        return (owners.isEmpty() ? "" : "find new -exec " + owners)
+                + (attributes.mode() == null
+                        ? ""
+                        : "find new '(' -type d -o -type f -perm -100 ')' -exec " + modeScript(ofFolders())
+                                + "find new -type f ! -perm -100 -exec " + modeScript(ofFiles()));
+    }
+
+    private static String modeScript(Attributes attributes) {
+        return new Attributes(null, null, attributes.mode()).script("{} +");
+    }
+}

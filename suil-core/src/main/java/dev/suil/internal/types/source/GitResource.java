@@ -1,0 +1,224 @@
+package dev.suil.internal.types.source;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.MountedBelow;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.file.DirectoryPurge;
+import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.source.GitTrees.Tree;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Git work tree.
+ *
+ * @param path an absolute path
+ * @param url the URL of its repository; empty to remove the tree
+ * @param version the branch, tag or commit to check out
+ * @param update true to ask the repository at every run for the version's current commit
+ * @param force true to overwrite files that were changed by hand
+ * @param fetch how the repository is read
+ * @param kept the paths in it that other resources declare, as far as they are known; those resources decide what is
+ *     there
+ */
+public record GitResource(
+        String path, String url, String version, boolean update, boolean force, Fetch fetch, Set<String> kept)
+        implements BuiltInResource {
+
+    /**
+     * How a repository is read.
+     *
+     * @param depth the number of commits to fetch for the version; 0 for the whole repository
+     * @param submodules true to check out the submodules too
+     * @param keyFile the path of the SSH private key on the node; null to use the user's keys
+     * @param acceptHostkey true to accept the key of an unknown host
+     */
+    public record Fetch(
+            long depth, boolean submodules, @Nullable String keyFile, boolean acceptHostkey) {
+
+        static final Fetch ALL = new Fetch(0, true, null, false);
+    }
+
+    /** SSH URLs: {@code ssh://host/path} or {@code user@host:path}. */
+    private static final Pattern SSH = Pattern.compile("ssh://|[^/:]+:(?!//)");
+
+    public GitResource {
+        kept = Set.copyOf(kept);
+        if (url.isEmpty()) {
+            Check.removable(path);
+        }
+    }
+
+    /** A work tree with no known paths declared by other resources. */
+    public GitResource(String path, String url, String version, boolean update, boolean force) {
+        this(path, url, version, update, force, Fetch.ALL, Set.of());
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("git", path);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(fact());
+    }
+
+    @Override
+    public Footprint footprint() {
+        Footprint tree = Footprint.of(Claim.entriesOf(path).partly());
+        return fetch.keyFile() == null ? tree : tree.and(Claim.uses(fetch.keyFile()));
+    }
+
+    @Override
+    public Resource sparing(Set<String> paths) {
+        return new GitResource(path, url, version, update, force, fetch, paths);
+    }
+
+    @Override
+    public List<Need> needs() {
+        if (url.isEmpty()) {
+            return List.of();
+        }
+        List<Need> needs = new ArrayList<>(List.of(Needs.program("git"), Needs.foldersAbove(path)));
+        if (SSH.matcher(url).lookingAt()) {
+            needs.add(Needs.program("ssh"));
+        }
+        if (fetch.keyFile() != null) {
+            needs.add(Needs.exists(fetch.keyFile()));
+        }
+        if (!force) {
+            needs.add(Need.of(fact(), is -> byHand(is).isEmpty(), Messages.text("GitResource.localChanges", path)));
+        }
+        return needs;
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean forced) {
+        Tree is = facts.get(fact());
+        List<Change> changes = url.isEmpty() ? absence(is) : changes(is);
+        if (changes.isEmpty() && !forced) {
+            return Plan.nothing();
+        } else if (url.isEmpty()) {
+            Map<Fact<?, ?>, Object> gone = new HashMap<>();
+            FilesSource.below(path, facts).forEach(fact -> gone.put(fact, FileState.ABSENT));
+            gone.put(fact(), Tree.ABSENT);
+            return new Plan(
+                    changes, List.of(Operation.of(Messages.text("Operation.remove", path), removeScript())), gone);
+        }
+        String commit = wanted(is).isEmpty() ? version : wanted(is);
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(FilesSource.unsettled(path, facts));
+        predicted.putAll(Trees.unsettled(path, facts));
+        predicted.putAll(DirectoryResource.above(path + "/.git", facts));
+        predicted.put(fact(), new Tree(url, commit, commit, commit, List.of()));
+        return new Plan(
+                changes,
+                List.of(Operation.of(Messages.text("GitResource.checkOut", version, url, path), script())),
+                predicted);
+    }
+
+    private static List<Change> absence(Tree is) {
+        return is.exists() ? List.of(new Change.Attribute("tree", "present", "absent")) : List.of();
+    }
+
+    private List<Change> changes(Tree is) {
+        List<Change> changes = new ArrayList<>();
+        if (!is.url().equals(url)) {
+            changes.add(new Change.Attribute("repository", is.url().isEmpty() ? null : is.url(), url));
+        }
+        String wanted = wanted(is);
+        if (is.head().isEmpty() || !is.head().equals(wanted)) {
+            changes.add(new Change.Attribute(
+                    "commit", is.head().isEmpty() ? null : is.head(), wanted.isEmpty() ? version : wanted));
+        }
+        if (force && !byHand(is).isEmpty()) {
+            changes.add(new Change.Attribute(
+                    "files", DirectoryPurge.shown(path, byHand(is)), Messages.text("GitResource.clean")));
+        }
+        return changes;
+    }
+
+    private List<String> byHand(Tree is) {
+        return is.changed().stream()
+                .map(name -> path + "/" + name)
+                .filter(file -> !kept.contains(file))
+                .toList();
+    }
+
+    /** The commit to check out, as far as it is known. */
+    private String wanted(Tree is) {
+        return update ? is.remote() : is.url().equals(url) ? is.local() : "";
+    }
+
+    private Fact<GitTrees.Key, Tree> fact() {
+        // A host that is not known yet is accepted only when the tree is changed.
+        GitTrees.Remote remote = update ? new GitTrees.Remote(url, GitTrees.ssh(fetch.keyFile())) : null;
+        return new Fact<>(GitTrees.INSTANCE, new GitTrees.Key(path, version, remote, force, fetch.submodules()));
+    }
+
+    /** Creates the folder. The user who owns it does the rest. */
+    private String script() {
+        return "path=" + Sh.quote(path) + "\n" + FolderScripts.MAKE + OtherUsers.IN_TREE
+                + Bundled.script(GitResource.class, "git-folder.sh") + "suil_in_tree " + Sh.quote(treeScript())
+                + " </dev/null\n";
+    }
+
+    /** Arguments that let git read a repository on the same host that belongs to another user. */
+    private String uploadPack() {
+        String local = url.startsWith("file:///") ? url.substring("file://".length()) : url.startsWith("/") ? url : "";
+        return local.isEmpty()
+                ? ""
+                : Sh.words(List.of(
+                        "--upload-pack",
+                        "git -c " + Sh.quote("safe.directory=" + local) + " -c "
+                                + Sh.quote("safe.directory=" + local + "/.git") + " upload-pack"));
+    }
+
+    /**
+     * A new tree is put in place once it is complete. If an existing tree cannot be switched to the version, or a
+     * submodule fails, the tree's files, branch and settings are restored.
+     */
+    private String treeScript() {
+        return "set -e\numask 022\npath=" + Sh.quote(path) + "\nurl=" + Sh.quote(url) + "\nversion=" + Sh.quote(version)
+                + "\nforce=" + (force ? "--force" : "") + " depth=" + (fetch.depth() == 0 ? "" : fetch.depth())
+                + " submodules=" + (fetch.submodules() ? "yes" : "") + "\nexport GIT_TERMINAL_PROMPT=0 GIT_SSH_COMMAND="
+                + Sh.quote(GitTrees.ssh(fetch.keyFile())
+                        + (fetch.acceptHostkey() ? " -o StrictHostKeyChecking=accept-new" : ""))
+                + "\n"
+                // Not for root, which must never read a repository that could belong to another user.
+                + "set --\n" + (uploadPack().isEmpty() ? "" : "[ \"$(id -u)\" = 0 ] || set -- " + uploadPack() + "\n")
+                + Bundled.script(GitResource.class, "git-checkout.sh");
+    }
+
+    private String removeScript() {
+        return FileScripts.enterToRemove(path) + FolderScripts.REMOVE + """
+                suil_is_folder "./$name" && [ -e "./$name/.git" ] || suil_fail "$path is not a Git work tree"
+                """ + MountedBelow.guard(path)
+                + "suil_remove \"$name\"\n";
+    }
+}

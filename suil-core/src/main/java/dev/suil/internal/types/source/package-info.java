@@ -1,0 +1,5 @@
+/** Archives and Git trees. */
+@NullMarked
+package dev.suil.internal.types.source;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,78 @@
+package dev.suil.internal.types.system;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.AllOrNothing;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Description;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType;
+import dev.suil.resource.Sh;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+@Description("The host name, changed immediately and in `/etc/hostname` for the next boot.")
+public record HostnameResource(@Description(single = true) String hostname) implements ResourceType, BuiltInResource {
+
+    private static final String FILE = "/etc/hostname";
+
+    public HostnameResource {
+        if (!hostname.matches("[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*")
+                || hostname.length() > 64) {
+            throw new BadResource(Messages.text("HostnameResource.invalidName", hostname));
+        }
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("hostname", "of the node");
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(Hostnames.FACT);
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(
+                Claim.path(FILE).shared(),
+                Claim.of(id()).saved(Backup.script(Bundled.script(HostnameResource.class, "hostname-backup.sh"))));
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Hostnames.Names is = facts.get(Hostnames.FACT);
+        Map<Fact<?, ?>, Object> then = Map.of(Hostnames.FACT, new Hostnames.Names(hostname, hostname));
+        Operation write = Operation.of(
+                        Messages.text("Operation.write", FILE),
+                        FileScripts.write(FILE, Attributes.ANY, Attributes.ANY.or("0644"), null))
+                .withInput(Bytes.of(hostname + "\n").toArray());
+        Plan plan = new Parts(facts, force)
+                .step(!is.file().equals(hostname), new Change.Attribute("at boot", is.file(), hostname), write, then)
+                .step(
+                        !is.kernel().equals(hostname),
+                        new Change.Attribute("current", is.kernel(), hostname),
+                        Operation.of(Messages.text("HostnameResource.set", hostname), script()),
+                        then)
+                .plan();
+        return AllOrNothing.of(Messages.text("HostnameResource.set", hostname), plan, List.of(FILE), "");
+    }
+
+    private String script() {
+        return "name=" + Sh.quote(hostname) + "\n" + Bundled.script(HostnameResource.class, "hostname-set.sh");
+    }
+}

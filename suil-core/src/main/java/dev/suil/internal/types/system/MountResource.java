@@ -1,0 +1,316 @@
+package dev.suil.internal.types.system;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.AllOrNothing;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.Mounts;
+import dev.suil.internal.types.base.Mounts.State;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.base.Validators;
+import dev.suil.internal.types.edit.Anchor;
+import dev.suil.internal.types.edit.EditedFile;
+import dev.suil.internal.types.edit.Ere;
+import dev.suil.internal.types.edit.LineResource;
+import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType.BadResource;
+import dev.suil.resource.Sh;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file system: its entry in {@code /etc/fstab}, and whether it is mounted. Null values are left unchanged.
+ *
+ * @param path the mount point
+ * @param entry the whole entry; empty to remove it
+ * @param mounted true to mount the file system, false to unmount it
+ */
+public record MountResource(
+        String path, @Nullable String entry, @Nullable Boolean mounted) implements BuiltInResource {
+
+    private static final String FSTAB = "/etc/fstab";
+
+    /** Makes systemd read the new entry. Its unit for the old entry would unmount the file system again. */
+    private static final String RELOAD = "[ ! -d /run/systemd/system ] || systemctl daemon-reload || :\n";
+
+    private static final String ABOVE = "suil_alone \"$path\" 'mount it elsewhere'\n";
+
+    private static final String LOST = "echo \"$path was unmounted, and cannot be mounted again\" >&2";
+
+    /** Mount points that a host needs, including everything under {@code /dev}, {@code /proc} and {@code /sys}. */
+    private static final Pattern SYSTEM = Pattern.compile("/|/(dev|proc|sys)(/.*)?|/run(/lock|/user(/.*)?)?");
+
+    /** Options that mark an entry as not required at boot. Without them, systemd waits and enters emergency mode. */
+    private static final Pattern OPTIONAL = Pattern.compile("noauto|nofail|_netdev");
+
+    public MountResource {
+        if (Boolean.FALSE.equals(mounted) && isOfSystem(path)) {
+            throw new BadResource(Messages.text("MountResource.systemMount", path));
+        }
+    }
+
+    /** True if {@code path} is mounted by the system itself rather than through {@code /etc/fstab}. */
+    static boolean isOfSystem(String path) {
+        return SYSTEM.matcher(path).matches();
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("mount", path);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = new HashSet<>();
+        if (entry != null) {
+            reads.addAll(fstab(entry, match()).reads());
+        }
+        reads.add(fact());
+        return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        return footprint(id(), entry != null);
+    }
+
+    /** The footprint of a file system or swap space. The name of swap space need not be a path. */
+    static Footprint footprint(ResourceId id, boolean inFstab) {
+        Footprint mount = Footprint.of(Claim.of(id)).and(BuiltInResource.using(id.name()));
+        return inFstab ? mount.and(Claim.partOf(FSTAB).shared()) : mount;
+    }
+
+    /** The device must exist. udev has links to known devices; if the link is missing, findfs searches the devices. */
+    private static Need labelled(String device) {
+        int equals = device.indexOf('=');
+        String link = "/dev/disk/by-" + device.substring(0, equals).toLowerCase(Locale.ROOT) + "/"
+                + device.substring(equals + 1).replace("\"", "");
+        return Need.of(
+                CommandChecks.holds(
+                        Messages.text("CommandCheck.exists", device),
+                        "[ -e " + Sh.quote(link) + " ] || findfs " + Sh.quote(device.replace("\"", ""))
+                                + " || ! command -v findfs"),
+                there -> there,
+                Messages.text("MountResource.noDevice", device));
+    }
+
+    private Fact<Mounts.Key, State> fact() {
+        return Mounts.of(path, entry == null ? "" : entry);
+    }
+
+    @Override
+    public List<Need> needs() {
+        String[] fields = entry == null ? new String[0] : entry.split(" ", -1);
+        List<String> options = fields.length > 3 ? List.of(fields[3].split(",")) : List.of("nofail");
+        boolean mounts = Boolean.TRUE.equals(mounted) || mounted == null && mustMount();
+        if (!mounts || options.contains("nofail")) {
+            return List.of();
+        }
+        String device = Mounts.text(fields[0]);
+        List<Need> needs = new ArrayList<>(List.of(Needs.foldersAbove(path)));
+        if (device.matches("/[^/].*")) {
+            needs.add(Needs.exists(device));
+        } else if (device.matches("(UUID|LABEL|PARTUUID|PARTLABEL)=.+")) {
+            needs.add(labelled(device));
+        }
+        return needs;
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        State is = facts.get(fact());
+        Parts parts = new Parts(facts, force);
+        Plan entries = entry == null || !force && isListed(entry, match(), facts)
+                ? Plan.nothing()
+                : fstab(entry, match()).plan(facts, force);
+        boolean changed = !entries.changes().isEmpty();
+        boolean another = is == State.ANOTHER || is != State.NOTHING && changed && isOfAnother(facts);
+        if (mounted != null && !mounted) {
+            unmount(parts, is != State.NOTHING, force);
+        } else if (mounted != null && another) {
+            unmount(parts, true, false);
+        }
+        parts.add("fstab", mounted == null && is == State.NOTHING ? tried(entries) : entries);
+        if (Boolean.TRUE.equals(mounted)) {
+            boolean there = is != State.NOTHING && !another;
+            parts.step(
+                    is != State.AS_DECLARED || changed,
+                    new Change.Attribute(
+                            "mounted",
+                            there ? Messages.text("MountResource.asBefore") : "false",
+                            there ? Messages.text("Change.asDeclared") : "true"),
+                    Operation.of(Messages.text("MountResource.mount", path), mountScript()),
+                    there ? Map.of(fact(), State.AS_DECLARED) : mountedThen(facts));
+        }
+        String summary = mounted == null
+                ? Messages.text("MountResource.setEntry", path)
+                : mounted ? Messages.text("MountResource.mount", path) : Messages.text("MountResource.unmount", path);
+        return AllOrNothing.of(summary, parts.plan(), List.of(FSTAB), undo(is != State.NOTHING));
+    }
+
+    /** True if there is an entry, and the declaration does not say whether it is mounted. */
+    public boolean omitsMounted() {
+        return mounted == null && entry != null && !entry.isEmpty();
+    }
+
+    /** True if the entry is new and meant to be mounted at boot, and nothing is mounted at its path. */
+    public boolean addsUnmountedEntry(Facts facts) {
+        return entry != null
+                && !entry.matches(".*[ ,](noauto|x-systemd\\.automount)[ ,].*")
+                && facts.all().containsAll(reads())
+                && facts.get(fact()) == State.NOTHING
+                && !isListed(entry, match(), facts);
+    }
+
+    /** Adds a test mount if the next boot depends on this file system. If the test fails, the entry is not kept. */
+    private Plan tried(Plan entries) {
+        if (entries.operations().isEmpty() || !mustMount()) {
+            return entries;
+        }
+        List<Operation> operations = new ArrayList<>(entries.operations());
+        operations.add(Operation.of(Messages.text("MountResource.tryMount", path), tryScript()));
+        return new Plan(entries.changes(), operations, entries.predicted());
+    }
+
+    /** True if the next boot fails when this file system cannot be mounted. */
+    private boolean mustMount() {
+        String[] fields = entry == null ? new String[0] : entry.split(" ", -1);
+        return fields.length > 3
+                && !fields[0].matches("//.*|[^/].*:.*")
+                && Stream.of(fields[3].split(","))
+                        .noneMatch(option -> OPTIONAL.matcher(option).matches());
+    }
+
+    /** Predicts the mount: the file system decides the content and the attributes of the directory. */
+    private Map<Fact<?, ?>, Object> mountedThen(Facts facts) {
+        Map<Fact<?, ?>, Object> then = new HashMap<>(FilesSource.unsettled(path, facts));
+        then.putAll(DirectoryResource.above(path, facts));
+        then.putAll(FilesSource.known(path, facts, before -> FileState.UNKNOWN));
+        then.putAll(Trees.unsettled(path, facts));
+        then.put(fact(), State.AS_DECLARED);
+        return then;
+    }
+
+    /** True if {@code /etc/fstab} has the entry, perhaps with different whitespace or without trailing zeros. */
+    static boolean isListed(String entry, String match, Facts facts) {
+        Bytes fstab = facts.get(FilesSource.content(FSTAB, null)).content();
+        if (entry.isEmpty() || fstab == null) {
+            return false;
+        }
+        Pattern ours = Ere.compile("match", match);
+        String written = new String(fstab.toArray(), StandardCharsets.ISO_8859_1)
+                .lines()
+                .filter(line -> ours.matcher(line).find())
+                .reduce("", (first, last) -> last)
+                .strip()
+                .replaceAll("[ \t]+", " ");
+        return Stream.of("", " 0", " 0 0")
+                .anyMatch(zeros -> TextLines.bytesOf(entry).equals(written + zeros));
+    }
+
+    /** True if the current entry has a different device or type, which a remount does not change. */
+    private boolean isOfAnother(Facts facts) {
+        Bytes fstab = entry == null || entry.isEmpty()
+                ? null
+                : facts.get(FilesSource.content(FSTAB, null)).content();
+        if (entry == null || fstab == null) {
+            return false;
+        }
+        Pattern ours = Ere.compile("match", match());
+        String[] wanted = entry.split(" ", -1);
+        return new String(fstab.toArray(), StandardCharsets.ISO_8859_1)
+                .lines()
+                .filter(line -> ours.matcher(line).find())
+                .map(line -> line.strip().split("[ \t]+"))
+                .anyMatch(is -> is.length > 2
+                        && !(is[0].equals(TextLines.bytesOf(wanted[0])) && is[2].equals(TextLines.bytesOf(wanted[2]))));
+    }
+
+    private void unmount(Parts parts, boolean is, boolean force) {
+        if (is || force) {
+            parts.step(
+                    is,
+                    new Change.Attribute("mounted", "true", "false"),
+                    Operation.of(
+                            Messages.text("MountResource.unmount", path),
+                            variables() + "while suil_mounted; do umount \"$path\"; done\n"),
+                    Map.of(fact(), State.NOTHING));
+        }
+    }
+
+    private String variables() {
+        return "path=" + Sh.quote(path) + "\nfield=" + Sh.quote(Mounts.field(path)) + "\n" + """
+                suil_mounted() { cut -d ' ' -f 2 /proc/self/mounts | grep -q -F -x -e "$field"; }
+                """;
+    }
+
+    /** Mounts or remounts the file system. If a remount fails, the file system is unmounted and mounted again. */
+    private String mountScript() {
+        String again =
+                isOfSystem(path) ? "" : " || { umount \"$path\"; mount \"$path\" || { " + LOST + "; exit 1; }; }";
+        return variables() + RELOAD + FolderScripts.MAKE + ABOVE + """
+                if suil_mounted; then
+                  mount -o remount "$path"%s
+                else
+                  suil_make "$path"
+                  mount "$path"
+                fi
+                """.formatted(again);
+    }
+
+    /** Mounts the file system only for a test. If the host supports it, no other process sees the mount. */
+    private String tryScript() {
+        return variables() + FolderScripts.MAKE + ABOVE + Bundled.script(MountResource.class, "mount-try.sh");
+    }
+
+    private String undo(boolean wasMounted) {
+        return variables() + RELOAD + (wasMounted ? "suil_mounted || mount \"$path\" || " + LOST + "\n" : "");
+    }
+
+    private String match() {
+        return "^[[:space:]]*[^#[:space:]][^[:space:]]*[[:space:]]+" + literal(path) + "[[:space:]]";
+    }
+
+    /** A regular expression for {@code path} as a field of {@code /etc/fstab}. */
+    static String literal(String path) {
+        return Mounts.field(path).replaceAll("[.\\\\+*?()|\\[\\]{}^$]", "\\\\$0");
+    }
+
+    /**
+     * The resource that manages an fstab entry.
+     *
+     * @param entry the whole line; empty to remove the line
+     * @param match a regular expression for the current line
+     */
+    static LineResource fstab(String entry, String match) {
+        EditedFile file = new EditedFile(FSTAB, true, Validators.NONE, false);
+        boolean none = entry.isEmpty();
+        return new LineResource(file, none ? null : entry, match, Anchor.END, none);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.suil.internal.types.system;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.Mounts;
+import dev.suil.internal.types.base.Mounts.State;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.edit.LineResource;
+import dev.suil.resource.Change;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.Sh;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A swap area: its entry in {@code /etc/fstab}, and whether it is in use. Null values are left unchanged.
+ *
+ * @param path the file or device
+ * @param entry the whole entry; empty to remove it
+ * @param mounted true to use the swap area, false to stop using it
+ */
+public record SwapResource(
+        String path, @Nullable String entry, @Nullable Boolean mounted) implements BuiltInResource {
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("mount", path);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = new HashSet<>(Set.of(fact()));
+        if (entry != null) {
+            reads.addAll(fstab(entry).reads());
+        }
+        return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        return MountResource.footprint(id(), entry != null);
+    }
+
+    private Fact<Mounts.Key, State> fact() {
+        return Mounts.of(path, Mounts.field(path) + " none swap");
+    }
+
+    @Override
+    public List<Need> needs() {
+        return Boolean.TRUE.equals(mounted) ? List.of(Needs.exists(path)) : List.of();
+    }
+
+    /** The entry is changed last, so it stays as it is if the swap area cannot be used, or is still needed. */
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Parts parts = new Parts(facts, force);
+        if (mounted != null) {
+            boolean is = facts.get(fact()) != State.NOTHING;
+            parts.step(
+                    is != mounted,
+                    new Change.Attribute("mounted", Boolean.toString(is), mounted.toString()),
+                    Operation.of(
+                            mounted
+                                    ? Messages.text("SwapResource.use", path)
+                                    : Messages.text("SwapResource.stop", path),
+                            script(mounted)),
+                    Map.of(fact(), mounted ? State.AS_DECLARED : State.NOTHING));
+        }
+        if (entry != null && (force || !MountResource.isListed(entry, match(), facts))) {
+            parts.add("fstab", fstab(entry));
+        }
+        return parts.plan();
+    }
+
+    private String script(boolean use) {
+        String[] fields = entry == null ? new String[0] : entry.split(" ", -1);
+        boolean plain = fields.length < 4 || fields[3].equals("defaults");
+        return "path=" + Sh.quote(path) + "\n" + FolderScripts.STAGE
+                + Bundled.script(SwapResource.class, "swap-used.sh")
+                + (use
+                        ? "suil_alone \"$path\" 'put it elsewhere'\nsuil_used || swapon "
+                                + (plain ? "" : "-o " + Sh.quote(fields[3]) + " ") + "\"$path\"\n"
+                        : "! suil_used || swapoff \"$path\"\n");
+    }
+
+    private LineResource fstab(String entry) {
+        return MountResource.fstab(entry, match());
+    }
+
+    private String match() {
+        return "^[[:space:]]*" + MountResource.literal(path) + "[[:space:]]+[^[:space:]]+[[:space:]]+swap[[:space:]]";
+    }
+}

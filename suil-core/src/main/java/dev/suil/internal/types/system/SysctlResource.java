@@ -1,0 +1,209 @@
+package dev.suil.internal.types.system;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.edit.Anchor;
+import dev.suil.internal.types.edit.EditedFile;
+import dev.suil.internal.types.edit.Ere;
+import dev.suil.internal.types.edit.LineResource;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Batch;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.Sh;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A kernel setting, for the running kernel and for the next boot.
+ *
+ * @param path relative to {@code /proc/sys}, such as {@code vm/swappiness}
+ * @param value the value, with whitespace collapsed to single spaces; null to stop setting it at boot, which does not
+ *     change the running kernel
+ * @param file the file read at boot, which can have other settings too
+ */
+public record SysctlResource(String path, @Nullable String value, String file) implements BuiltInResource {
+
+    /** The default file. Its name sorts after 99-sysctl.conf, which is /etc/sysctl.conf, so its values win. */
+    static final String FILE = "/etc/sysctl.d/99-zz-suil.conf";
+
+    /** A setting in the default file. */
+    public SysctlResource(String path, @Nullable String value) {
+        this(path, value, FILE);
+    }
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("sysctl", path.indexOf('.') < 0 ? path.replace('/', '.') : path);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = new HashSet<>(line().reads());
+        reads.add(FilesSource.attributes(oldFile()));
+        if (value != null) {
+            reads.add(Sysctls.of(path));
+        }
+        return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        Footprint line = Footprint.of(Claim.partOf(file), Claim.path(oldFile()).shared());
+        Backup backup = Backup.script(Bundled.script(SysctlResource.class, "sysctl-backup.sh"), path);
+        return value == null ? line : line.and(Claim.of(id()).saved(backup));
+    }
+
+    @Override
+    public List<Need> needs() {
+        return value == null
+                ? List.of()
+                : List.of(Need.of(
+                        Sysctls.of(path),
+                        Sysctls.Setting::exists,
+                        Messages.text("SysctlResource.unknownSetting", id().name())));
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Plan setting = setting(facts, force);
+        Fact<?, FileState> old = FilesSource.attributes(oldFile());
+        if (file.equals(oldFile()) || !facts.has(old) || facts.get(old).type() != FileState.Type.FILE) {
+            return setting;
+        }
+        return new Parts(facts, force)
+                .add("", setting)
+                .add(oldFile(), FileResource.absent(oldFile()))
+                .plan();
+    }
+
+    /** The file that suil 0.1 wrote for this setting. If it stayed, the next boot could set the old value. */
+    private String oldFile() {
+        return "/etc/sysctl.d/99-zz-suil-" + path.replace('/', '.') + ".conf";
+    }
+
+    private Plan setting(Facts facts, boolean force) {
+        if (!force && isAsDeclared(facts)) {
+            return Plan.nothing();
+        }
+        Plan line = line().plan(facts, force);
+        List<Change> changes =
+                new ArrayList<>(new Parts(facts, force).add("file", line).plan().changes());
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(line.predicted());
+        if (value != null) {
+            Sysctls.Setting is = facts.get(Sysctls.of(path));
+            boolean open = !is.exists() || is.writable();
+            if (open && !is.value().equals(value)) {
+                changes.add(new Change.Attribute("value", is.exists() ? is.value() : null, value));
+            }
+            if (open) {
+                predicted.put(Sysctls.of(path), new Sysctls.Setting(true, true, value));
+            }
+        }
+        if (changes.isEmpty() && !force) {
+            return Plan.nothing();
+        }
+        return new Plan(changes, List.of(new Settings(file, List.of(this)).operation()), predicted);
+    }
+
+    /** True if the kernel and the file have the value, even if the line in the file is formatted differently. */
+    private boolean isAsDeclared(Facts facts) {
+        Bytes lines = facts.get(FilesSource.content(file, null)).content();
+        if (value == null || lines == null) {
+            return false;
+        }
+        Sysctls.Setting is = facts.get(Sysctls.of(path));
+        Pattern ours = Ere.compile("match", match());
+        String written = new String(lines.toArray(), StandardCharsets.ISO_8859_1)
+                .lines()
+                .filter(line -> ours.matcher(line).find())
+                .reduce("", (first, last) -> last);
+        return is.exists()
+                && (!is.writable() || is.value().equals(value))
+                && written.replaceFirst("[^=]*=", "")
+                        .strip()
+                        .replaceAll("\\s+", " ")
+                        .equals(TextLines.bytesOf(value));
+    }
+
+    private LineResource line() {
+        EditedFile edited = new EditedFile(file, true, null, false);
+        return new LineResource(edited, value == null ? null : text(), match(), Anchor.END, value == null);
+    }
+
+    private String text() {
+        return path + " = " + value;
+    }
+
+    /** Finds the setting in any form that sysctl accepts, such as {@code -net.ipv4.ip_forward=1}. */
+    private String match() {
+        return "^[[:space:]]*-?" + path.replaceAll("[./]", "[./]") + "[[:space:]]*=";
+    }
+
+    /**
+     * Applies consecutive settings for the same file in one operation. If the kernel refuses one of them, the others
+     * are still applied.
+     */
+    private record Settings(String file, List<SysctlResource> settings) implements Batch {
+
+        @Override
+        public Optional<Batch> and(Batch next) {
+            return next instanceof Settings other && other.file.equals(file)
+                    ? Optional.of(new Settings(
+                            file,
+                            Stream.concat(settings.stream(), other.settings.stream())
+                                    .toList()))
+                    : Optional.empty();
+        }
+
+        @Override
+        public Operation operation() {
+            StringBuilder script = new StringBuilder("path=" + Sh.quote(Check.parent(file)) + " name="
+                    + Sh.quote(file.substring(file.lastIndexOf('/') + 1)) + "\n" + FolderScripts.MAKE
+                    + Bundled.script(SysctlResource.class, "sysctl-start.sh"));
+            for (SysctlResource setting : settings) {
+                String value = setting.value;
+                script.append(
+                                value == null
+                                        ? "suil_unset " + Sh.quote(setting.match())
+                                        : "suil_set "
+                                                + Sh.words(List.of(
+                                                        setting.id().name(), setting.path, value, setting.match())))
+                        .append('\n');
+            }
+            String names = settings.stream()
+                    .map(setting -> setting.value == null
+                            ? Messages.text("SysctlResource.unset", setting.id().name())
+                            : Messages.text("SysctlResource.set", setting.id().name(), setting.value))
+                    .collect(Collectors.joining(", "));
+            return Operation.of(names, script + Bundled.script(SysctlResource.class, "sysctl-end.sh"))
+                    .withBatch(this);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package dev.suil.internal.types.system;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactSource;
+import dev.suil.resource.Sh;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Settings of the running kernel, by path under {@code /proc/sys}, such as {@code vm/swappiness}. */
+public final class Sysctls implements FactSource<String, Sysctls.Setting> {
+
+    public static final Sysctls INSTANCE = new Sysctls();
+
+    private Sysctls() {}
+
+    /**
+     * A kernel setting.
+     *
+     * @param writable true if it can be changed; in a container many settings cannot
+     * @param value the value, with a single space in place of any white space
+     */
+    public record Setting(boolean exists, boolean writable, String value) {
+
+        /** The kernel does not currently have this setting. */
+        public static final Setting ABSENT = new Setting(false, false, "");
+    }
+
+    /** The fact for the setting at {@code path} under {@code /proc/sys}. */
+    public static Fact<String, Setting> of(String path) {
+        return new Fact<>(INSTANCE, path);
+    }
+
+    @Override
+    public String name() {
+        return "sysctl";
+    }
+
+    @Override
+    public String script(List<String> keys) {
+        StringBuilder script = new StringBuilder(Bundled.script(Sysctls.class, "sysctls.sh"));
+        keys.forEach(key -> script.append("suil_sysctl ").append(Sh.quote(key)).append('\n'));
+        return script.toString();
+    }
+
+    @Override
+    public Map<String, Setting> parse(byte[] output, List<String> keys) {
+        AnswerReader answer = new AnswerReader(name(), output);
+        Map<String, Setting> settings = new LinkedHashMap<>();
+        for (String key : keys) {
+            String line = answer.next();
+            int space = line.indexOf(' ');
+            String may = space < 0 ? line : line.substring(0, space);
+            settings.put(
+                    key,
+                    switch (may) {
+                        case "absent" -> Setting.ABSENT;
+                        case "open", "fixed" -> new Setting(true, may.equals("open"), line.substring(space + 1));
+                        default -> throw answer.wrong();
+                    });
+        }
+        answer.end();
+        return settings;
+    }
+
+    @Override
+    public Object shown(Setting setting) {
+        return setting.exists() ? setting.value() : "absent";
+    }
+}

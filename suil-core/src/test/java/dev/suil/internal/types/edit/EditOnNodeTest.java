@@ -1,0 +1,300 @@
+package dev.suil.internal.types.edit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.suil.internal.types.LocalNode;
+import dev.suil.internal.types.Nodes;
+import dev.suil.internal.types.OnEveryNode;
+import dev.suil.internal.types.PlanCasesTest;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Command;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceType.BadResource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests lines, blocks and replacements in real shells. */
+class EditOnNodeTest {
+
+    @TempDir
+    Path folder;
+
+    private Path file() {
+        return folder.resolve("with space.conf");
+    }
+
+    private LineResource line(@Nullable String text, @Nullable String match) {
+        return new LineResource(
+                new EditedFile(file().toString(), false, null, false), text, match, Anchor.END, text == null);
+    }
+
+    @OnEveryNode
+    void lineIsAddedOnceAndRemoved(LocalNode node) throws IOException {
+        Files.writeString(file(), "one\ntwo");
+        applyAndCheck(node, line("it's $three", null));
+        assertThat(file()).hasContent("one\ntwo\nit's $three\n");
+        applyAndCheck(node, line(null, "^t|three$"));
+        assertThat(file()).hasContent("one\n");
+    }
+
+    @OnEveryNode
+    void matchingLineIsReplaced(LocalNode node) throws IOException {
+        Files.writeString(file(), "#Port 22\nPort 23\nHost *\n");
+        applyAndCheck(node, line("Port 24", "^#?Port[[:space:]]"));
+        assertThat(file()).hasContent("#Port 22\nPort 24\nHost *\n");
+    }
+
+    @OnEveryNode
+    void unmanagedOwnerModeAndBytesArePreserved(LocalNode node) throws IOException {
+        byte[] odd = {'\r', '\n', (byte) 0xff, (byte) 0xfe, '\t', '\n'};
+        Files.write(file(), odd);
+        Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString("rwxr-x--x"));
+        applyAndCheck(node, line("new", null));
+        assertThat(Files.readAllBytes(file())).startsWith(odd).endsWith('n', 'e', 'w', '\n');
+        assertThat(Files.getPosixFilePermissions(file())).isEqualTo(PosixFilePermissions.fromString("rwxr-x--x"));
+    }
+
+    @OnEveryNode
+    void missingFileIsCreatedOnlyOnRequest(LocalNode node) throws IOException {
+        Resource strict = line("a", null);
+        assertThatExceptionOfType(PlanException.class)
+                .isThrownBy(() -> strict.plan(node.read(strict), false))
+                .withMessageContaining("create: true");
+        EditedFile created = new EditedFile(file().toString(), true, null, true);
+        applyAndCheck(node, new LineResource(created, "a", null, Anchor.END, false));
+        assertThat(file()).hasContent("a\n");
+        assertThat(Files.getPosixFilePermissions(file())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @OnEveryNode
+    void linkIsRefusedBeforeAnythingHappens(LocalNode node) throws IOException {
+        Files.writeString(folder.resolve("target"), "a\n");
+        Files.createSymbolicLink(file(), Path.of("target"));
+        Resource line = line("b", null);
+        assertThatExceptionOfType(PlanException.class)
+                .isThrownBy(() -> line.plan(node.read(line), false))
+                .withMessageContaining("use its target, target");
+    }
+
+    @OnEveryNode
+    void failedValidationLeavesTheFileUnchanged(LocalNode node) throws IOException {
+        Files.writeString(file(), "good\n");
+        Command validate = new Command(List.of("! grep -q bad %s"), true);
+        EditedFile checked = new EditedFile(file().toString(), false, validate, false);
+        Plan plan = new LineResource(checked, "bad", null, Anchor.END, false).plan(node.read(line("bad", null)), false);
+        assertThat(node.run(plan.operations().get(0)).status()).isNotZero();
+        assertThat(file()).hasContent("good\n");
+        try (var left = Files.list(folder)) {
+            assertThat(left).hasSize(1);
+        }
+    }
+
+    @OnEveryNode
+    void blockIsAddedChangedAndRemoved(LocalNode node) throws IOException {
+        Files.writeString(file(), "one\ntwo\n");
+        EditedFile edited = new EditedFile(file().toString(), false, null, false);
+        Anchor top = new Anchor(null, "^two");
+        applyAndCheck(node, new BlockResource(edited, "# {mark} x", Bytes.of("a\nb"), top));
+        assertThat(file()).hasContent("one\n# BEGIN x\na\nb\n# END x\ntwo\n");
+        applyAndCheck(node, new BlockResource(edited, "# {mark} x", Bytes.of(""), top));
+        assertThat(file()).hasContent("one\n# BEGIN x\n# END x\ntwo\n");
+        applyAndCheck(node, new BlockResource(edited, "# {mark} x", null, Anchor.END));
+        assertThat(file()).hasContent("one\ntwo\n");
+    }
+
+    @OnEveryNode
+    void changeMadeAfterPlanningIsKept(LocalNode node) throws IOException {
+        Files.writeString(file(), "one\n");
+        Plan plan = line("mine", null).plan(node.read(line("mine", null)), false);
+        Files.writeString(file(), "two\n");
+        node.run(plan);
+        assertThat(file()).hasContent("two\nmine\n");
+    }
+
+    @OnEveryNode
+    void lineEndingsArePreserved(LocalNode node) throws IOException {
+        EditedFile edited = new EditedFile(file().toString(), false, null, false);
+        Files.writeString(file(), "one\r\ntwo");
+        assertThat(line("one", null).plan(node.read(line("one", null)), false)).isEqualTo(Plan.nothing());
+        applyAndCheck(node, line("three", null));
+        applyAndCheck(node, new BlockResource(edited, "# {mark}", Bytes.of("a\r\nb\r\n"), Anchor.END));
+        applyAndCheck(node, new ReplaceResource(edited, new ReplaceEdit("(o)ne$", "\\1\n\\1", null, null)));
+        assertThat(Files.readString(file())).isEqualTo("o\r\no\r\ntwo\r\nthree\r\n# BEGIN\r\na\r\nb\r\n# END\r\n");
+    }
+
+    @OnEveryNode
+    void blockHasEmptyLinesAroundIt(LocalNode node) throws IOException {
+        EditedFile edited = new EditedFile(file().toString(), false, null, false);
+        Files.writeString(file(), "one\n# BEGIN\n# END\ntwo\n");
+        applyAndCheck(
+                node, new BlockResource(edited, new BlockEdit("# {mark}", Bytes.of("a"), Anchor.END, true, true)));
+        assertThat(file()).hasContent("one\n\n# BEGIN\na\n# END\n\ntwo\n");
+    }
+
+    @Test
+    void nonIdempotentEditIsRefused() {
+        EditedFile edited = new EditedFile("/etc/x", false, null, false);
+        for (FileEdit edit : List.of(
+                new ReplaceEdit("  ", " ", null, null),
+                new ReplaceEdit("(.*)", "\\1;", null, null),
+                new LineRewrite("^PATH=(.*)", "PATH=\\1:/opt/bin", false))) {
+            Facts facts = Facts.of(FilesSource.predict("/etc/x", PlanCasesTest.regular(0644, "PATH=/bin     # all\n")));
+            assertThatExceptionOfType(PlanException.class)
+                    .isThrownBy(() -> edited.plan(edit, facts, false))
+                    .withMessage(FileEdit.AGAIN);
+        }
+    }
+
+    /** The dry run predicts the edit on the node, for any file. */
+    @Tag("slow")
+    @Property(tries = 400, edgeCases = EdgeCasesMode.NONE)
+    void editIsPredictedByteForByte(
+            @ForAll("nodes") LocalNode node, @ForAll("texts") String text, @ForAll("edits") FileEdit edit)
+            throws IOException {
+        Path folder = Files.createTempDirectory("edit");
+        Path path = folder.resolve("file");
+        Attributes fresh = new Attributes(null, null, "0644");
+        try {
+            Files.writeString(path, text);
+            Operation operation = Operation.of("edit", FileScripts.edit(path.toString(), false, fresh, null, edit));
+            Bytes input = edit.input();
+            LocalNode.Output output = node.run(operation.withInput(input == null ? new byte[0] : input.toArray()));
+            Optional<Bytes> predicted = predicted(edit, text);
+            assertThat(output.status() == 0).as(output.toString()).isEqualTo(predicted.isPresent());
+            assertThat(Files.readAllBytes(path))
+                    .isEqualTo(predicted.orElse(Bytes.of(text)).toArray());
+        } finally {
+            Files.delete(path);
+            Files.delete(folder);
+        }
+    }
+
+    private static Optional<Bytes> predicted(FileEdit edit, String text) {
+        try {
+            return Optional.of(edit.apply(Bytes.of(text)));
+        } catch (PlanException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+    void editIsRefusedOrIdempotent(@ForAll("texts") String text, @ForAll("edits") FileEdit edit) {
+        EditedFile file = new EditedFile("/etc/x", false, null, false);
+        Facts facts = Facts.of(FilesSource.predict("/etc/x", PlanCasesTest.regular(0644, text)));
+        try {
+            facts = facts.with(file.plan(edit, facts, false).predicted());
+        } catch (PlanException e) {
+            assertThat(e).hasMessageMatching("each marker must be in the file once.*|" + Pattern.quote(FileEdit.AGAIN));
+            return;
+        }
+        assertThat(file.plan(edit, facts, false)).isEqualTo(Plan.nothing());
+    }
+
+    @Provide
+    Arbitrary<LocalNode> nodes() {
+        return Arbitraries.of(Nodes.nodes().toList());
+    }
+
+    @Provide
+    Arbitrary<String> texts() {
+        return Combinators.combine(
+                        Arbitraries.of("a", "aa", "#a", "b", "", " a ", "# BEGIN", "# END", "é", "a.c", "\ta\r")
+                                .list()
+                                .ofMaxSize(6),
+                        Arbitraries.of("\n", "\n", "\r\n"),
+                        Arbitraries.of(true, false))
+                .as((lines, end, ended) -> String.join(end, lines) + (ended ? end : ""));
+    }
+
+    @Provide
+    Arbitrary<FileEdit> edits() {
+        Arbitrary<Anchor> anchors = Arbitraries.of(
+                Anchor.END,
+                new Anchor(null, Anchor.TOP),
+                new Anchor("^a", null),
+                new Anchor("^$", null),
+                new Anchor(null, "b"),
+                new Anchor(null, "[[:alpha:]]{2}"));
+        Arbitrary<Boolean> flags = Arbitraries.of(true, false);
+        Arbitrary<Optional<FileEdit>> lines = Combinators.combine(
+                        Arbitraries.of("a", "#a", "a.c", "é"),
+                        Arbitraries.of("^#?a", "a|é", "(a|#a).*|é", "a.c").injectNull(0.4),
+                        flags,
+                        flags,
+                        anchors)
+                .as((text, match, plain, first, anchor) ->
+                        valid(() -> new LineEdit(text, match, new LineEdit.Search(plain, first), anchor, false)));
+        Arbitrary<Optional<FileEdit>> rewrites = Combinators.combine(
+                        expressions(), Arbitraries.of("b", "\\1", "&\\2/\\", "\\1 b \\1"), flags)
+                .as((match, text, first) -> valid(() -> new LineRewrite(match, text, first)));
+        Arbitrary<Optional<FileEdit>> replacements = Combinators.combine(
+                        expressions(),
+                        Arbitraries.of("", "c", "\\1", "&\\2/\\", "c\n\\1\n"),
+                        Arbitraries.of("^a", "^$", "b").injectNull(0.6),
+                        Arbitraries.of("^a", "^$", "b").injectNull(0.6))
+                .as((match, text, after, before) -> valid(() -> new ReplaceEdit(match, text, after, before)));
+        Arbitrary<Optional<FileEdit>> gone = Arbitraries.<FileEdit>of(
+                        new LineEdit("a", null, LineEdit.Search.LAST, Anchor.END, true),
+                        new LineEdit(null, "^[^a]*$", LineEdit.Search.LAST, Anchor.END, true),
+                        new LineEdit(null, "a.", new LineEdit.Search(true, false), Anchor.END, true))
+                .map(Optional::of);
+        Arbitrary<Optional<FileEdit>> blocks = Combinators.combine(
+                        Arbitraries.of("", "a", "b\n", "\n", "a\n\nb", "a\r\nb\r\n")
+                                .map(Bytes::of)
+                                .injectNull(0.3),
+                        anchors,
+                        flags,
+                        flags)
+                .as((content, anchor, before, after) ->
+                        Optional.of(new BlockEdit("# {mark}", content, anchor, before, after)));
+        return Arbitraries.oneOf(lines, rewrites, replacements, gone, blocks)
+                .filter(Optional::isPresent)
+                .map(Optional::get);
+    }
+
+    private static Arbitrary<String> expressions() {
+        return Arbitraries.of("a", "^(#?)(a.*)$", "^#?", "(a|aa)", "[^a]+$", "( *)(a)( *)", "^$", "a*", "é|\\.");
+    }
+
+    /** Returns the edit, or empty if it is invalid. */
+    private static Optional<FileEdit> valid(Supplier<FileEdit> edit) {
+        try {
+            return Optional.of(edit.get());
+        } catch (BadResource e) {
+            return Optional.empty();
+        }
+    }
+
+    private static void applyAndCheck(LocalNode node, Resource resource) {
+        assertThat(node.apply(resource).operations()).isNotEmpty();
+        assertThat(resource.plan(node.read(resource), false)).isEqualTo(Plan.nothing());
+        node.run(resource.plan(node.read(resource), true));
+        assertThat(resource.plan(node.read(resource), false)).isEqualTo(Plan.nothing());
+    }
+}
