@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record Expiry(@Nullable Boolean locked, Map<Days, Long> days) {
 
     /** Leaves everything unchanged. */
-    public static final Expiry UNCHANGED = new Expiry(null, Map.of());
+    static final Expiry UNCHANGED = new Expiry(null, Map.of());
 
     public Expiry {
         days = Map.copyOf(days);

@@ -56,7 +56,7 @@ public record FileState(
     }
 
     /** A path that was not read because it leads through a link that another user can change. */
-    public static FileState refused(String why) {
+    static FileState refused(String why) {
         return new FileState(Type.UNKNOWN, 0, UNKNOWN.owner, UNKNOWN.group, 0, null, null, why.strip());
     }
 
@@ -113,7 +113,7 @@ public record FileState(
     }
 
     /** Returns a copy with {@code path} as the resolved target. */
-    public FileState at(String path) {
+    FileState at(String path) {
         return new FileState(type, mode, owner, group, size, sha256, content, path);
     }
 

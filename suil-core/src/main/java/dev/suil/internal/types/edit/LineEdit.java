@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param anchor the position of a new line
  * @param absent true to remove lines
  */
-public record LineEdit(@Nullable String text, @Nullable String match, Search search, Anchor anchor, boolean absent)
+record LineEdit(@Nullable String text, @Nullable String match, Search search, Anchor anchor, boolean absent)
         implements FileEdit {
 
     /**
@@ -28,7 +28,7 @@ public record LineEdit(@Nullable String text, @Nullable String match, Search sea
      * @param plain true if {@code match} is plain text, false for an {@link Ere}
      * @param first true to use the first line that matches, false for the last
      */
-    public record Search(boolean plain, boolean first) {
+    record Search(boolean plain, boolean first) {
 
         static final Search LAST = new Search(false, false);
 
@@ -45,7 +45,7 @@ public record LineEdit(@Nullable String text, @Nullable String match, Search sea
         }
     }
 
-    public LineEdit {
+    LineEdit {
         Predicate<String> matching = match == null ? line -> true : search.matching(match);
         if (text == null && (match == null || !absent)) {
             throw new BadResource(

@@ -14,9 +14,9 @@ import java.util.function.Predicate;
  * @param text the new line; see {@link Substitution}
  * @param first true to replace the first line that matches, false for the last
  */
-public record LineRewrite(String match, String text, boolean first) implements FileEdit {
+record LineRewrite(String match, String text, boolean first) implements FileEdit {
 
-    public LineRewrite {
+    LineRewrite {
         new Substitution(match, LineEdit.checked("text", text));
     }
 

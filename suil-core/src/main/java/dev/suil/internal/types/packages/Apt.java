@@ -17,7 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** apt and dpkg, as used by Debian and its derivatives. */
-public enum Apt implements PackageManager {
+enum Apt implements PackageManager {
     INSTANCE;
 
     @Override

@@ -6,7 +6,7 @@ import dev.suil.resource.ResourceType.BadResource;
 import java.util.Optional;
 
 /** The fields of types that use the package index. */
-public record IndexFields(
+record IndexFields(
         @Description("For apt: update the package index before it is used. Default: no.")
         boolean updateCache,
 
@@ -14,9 +14,9 @@ public record IndexFields(
         Optional<Long> cacheValidTime) {
 
     /** Accepts an index of any age. */
-    public static final IndexFields ANY = new IndexFields(false, Optional.empty());
+    static final IndexFields ANY = new IndexFields(false, Optional.empty());
 
-    public IndexFields {
+    IndexFields {
         if (cacheValidTime.orElse(0L) < 0) {
             throw new BadResource(Messages.text("IndexFields.invalidCacheTime"));
         }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The fields that control how packages are installed and removed. They require apt. */
-public record PackageOptions(
+record PackageOptions(
         IndexFields index,
 
         @Description("For apt: the release to install from, such as `bookworm-backports`. Packages that are already"
@@ -57,7 +57,7 @@ public record PackageOptions(
             false,
             false);
 
-    public PackageOptions {
+    PackageOptions {
         if (!defaultRelease.orElse("x").matches("[A-Za-z0-9][A-Za-z0-9./_-]*")) {
             throw new BadResource(Messages.text("PackageOptions.invalidRelease"));
         }
@@ -77,7 +77,7 @@ public record PackageOptions(
     }
 
     /** Where to look for the newest versions. */
-    public PackageIndex newest() {
+    PackageIndex newest() {
         return new PackageIndex(index.age().orElse(null), defaultRelease.orElse(null));
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Reboots the host if upgraded packages request it. The {@code reboot} handler does the work. */
-public record RestartResource() implements BuiltInResource {
+record RestartResource() implements BuiltInResource {
 
     /** Debian's packages create this file to request a reboot. */
     private static final String ASKED = "/run/reboot-required";

@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
  *
  * @param autoremove true to also remove dependencies that no package needs any more
  */
-public record UpgradeResource(PackageManager manager, IndexFields index, boolean autoremove) implements BuiltInResource {
+record UpgradeResource(PackageManager manager, IndexFields index, boolean autoremove) implements BuiltInResource {
 
     @Override
     public ResourceId id() {

@@ -20,7 +20,7 @@ public record CronResource(FileResource file) implements BuiltInResource {
     private static final String FOLDER = "/etc/cron.d/";
 
     /** A job to remove. */
-    public static CronResource absent(String name) {
+    static CronResource absent(String name) {
         return new CronResource(FileResource.absent(FOLDER + name));
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.Nodes;
 import dev.suil.internal.types.OnEveryNode;
-import dev.suil.internal.types.PlanCasesTest;
+import dev.suil.internal.types.Fixtures;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FileScripts;
@@ -164,7 +164,7 @@ class EditOnNodeTest {
                 new ReplaceEdit("  ", " ", null, null),
                 new ReplaceEdit("(.*)", "\\1;", null, null),
                 new LineRewrite("^PATH=(.*)", "PATH=\\1:/opt/bin", false))) {
-            Facts facts = Facts.of(FilesSource.predict("/etc/x", PlanCasesTest.regular(0644, "PATH=/bin     # all\n")));
+            Facts facts = Facts.of(FilesSource.predict("/etc/x", Fixtures.regular(0644, "PATH=/bin     # all\n")));
             assertThatExceptionOfType(PlanException.class)
                     .isThrownBy(() -> edited.plan(edit, facts, false))
                     .withMessage(FileEdit.AGAIN);
@@ -206,7 +206,7 @@ class EditOnNodeTest {
     @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
     void editIsRefusedOrIdempotent(@ForAll("texts") String text, @ForAll("edits") FileEdit edit) {
         EditedFile file = new EditedFile("/etc/x", false, null, false);
-        Facts facts = Facts.of(FilesSource.predict("/etc/x", PlanCasesTest.regular(0644, text)));
+        Facts facts = Facts.of(FilesSource.predict("/etc/x", Fixtures.regular(0644, text)));
         try {
             facts = facts.with(file.plan(edit, facts, false).predicted());
         } catch (PlanException e) {
