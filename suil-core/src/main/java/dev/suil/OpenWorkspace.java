@@ -161,7 +161,9 @@ public interface OpenWorkspace {
      * Checks all nodes, modules and exports, as far as this is possible without their hosts. This can compile and run
      * module code. Errors in the workspace are part of the result, and never cause an exception.
      */
-    Checked check();
+    default Checked check() {
+        throw notOpenedBySuil("check");
+    }
 
     /**
      * Returns the changes that an apply would make on a host, without SSH. Changes nothing and writes nothing.
@@ -180,7 +182,14 @@ public interface OpenWorkspace {
      *
      * @param ageKeys the age identities that decrypt the secrets, {@code AGE-SECRET-KEY-1...}
      */
-    NodePlan plan(String node, Shell shell, List<String> ageKeys) throws IOException;
+    default NodePlan plan(String node, Shell shell, List<String> ageKeys) throws IOException {
+        throw notOpenedBySuil("plan");
+    }
+
+    /** Other implementations need not have these methods, but only suil's own can load modules. */
+    private static UnsupportedOperationException notOpenedBySuil(String method) {
+        return new UnsupportedOperationException(method + " needs a workspace from Suil.open");
+    }
 
     /** Returns all nodes with readable files, sorted by name, and the other nodes' problems. */
     NodeNames nodes();

@@ -121,14 +121,14 @@ public final class RunSettings {
     /**
      * Sets the timeout for operations that do not have their own.
      *
-     * @throws IllegalArgumentException if it is less than 1 or more than {@link Integer#MAX_VALUE} seconds
+     * @throws IllegalArgumentException if it is zero or negative
      */
     public RunSettings withTimeout(Duration limit) {
-        if (limit.toSeconds() < 1 || limit.toSeconds() > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException(
-                    Messages.text("RunSettings.invalidTimeout", Integer.MAX_VALUE, limit.toSeconds()));
-        }
-        return with(copy -> copy.timeout = limit);
+        if (limit.isNegative() || limit.isZero()) {
+throw new IllegalArgumentException(Messages.text("RunSettings.invalidTimeout", limit.toSeconds()));
+}
+Duration longest = Duration.ofSeconds(Integer.MAX_VALUE);
+return with(copy -> copy.timeout = limit.compareTo(longest) > 0 ? longest : limit);
     }
 
     /**

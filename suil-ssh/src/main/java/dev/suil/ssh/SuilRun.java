@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  * with {@code future.cancel(true)}, this is the same as {@link #stop}: the result is still returned, after the last
  * event, and the thread stays interrupted.
  *
- * <p>A method that cannot honour a setting throws an {@link IllegalArgumentException} before it connects. Only
- * {@link #apply} takes a plan. {@link #exec}, {@link #read} and {@link #history} cannot be limited to modules.
- * {@link #exec} and {@link #read} refuse a dry run, because suil cannot know what a script changes.
+ * <p>Every method honours a dry run, except that {@link #exec} and {@link #read} throw an
+ * {@link IllegalArgumentException}: suil cannot know what a script changes. A reviewed plan concerns only
+ * {@link #apply}, and the selected modules do not concern scripts or the history.
  */
 public final class SuilRun {
 
@@ -73,7 +73,6 @@ public final class SuilRun {
 
     /** Reads and caches every node's OS and facts. Changes nothing on the nodes. */
     public RunResult facts(RunListener listener) {
-        refusePlan("facts");
         return finish(() -> engine(listener, true).run());
     }
 
@@ -86,8 +85,8 @@ public final class SuilRun {
      * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult exec(String script, @Nullable String user, RunListener listener) {
-        refuseForScript("exec");
-        if (user != null && !user.matches("[A-Za-z0-9_][A-Za-z0-9_.@-]*")) {
+        refuseDryRun("exec");
+        if (user != null && (user.isBlank() || user.startsWith("-"))) {
             throw new IllegalArgumentException(Messages.text("SuilRun.invalidUser", user));
         }
         Operation command = Operation.of(Messages.text("SuilRun.commandTitle"), "set +e\n" + script);
@@ -103,7 +102,7 @@ public final class SuilRun {
      * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult read(String script, BiConsumer<String, Bytes> outputs, RunListener listener) {
-        refuseForScript("read");
+        refuseDryRun("read");
         return finish(() -> eachHost(listener).read(script, outputs));
     }
 
@@ -115,8 +114,6 @@ public final class SuilRun {
      * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult history(Instant since, BiConsumer<String, List<LogEntry>> logs, RunListener listener) {
-        refusePlan("history");
-        refuse("history", "withModules", !settings.modules().isEmpty());
         return finish(() -> eachHost(listener).history(since, logs));
     }
 
@@ -127,7 +124,6 @@ public final class SuilRun {
      * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult handlers(BiConsumer<String, List<HandlerRef>> pending, RunListener listener) {
-        refusePlan("handlers");
         return finish(() -> eachHost(listener).handlers(pending));
     }
 
@@ -141,8 +137,6 @@ public final class SuilRun {
      */
     public RunResult dropHandlers(
             @Nullable String which, BiConsumer<String, List<HandlerRef>> dropped, RunListener listener) {
-        refusePlan("dropHandlers");
-        refuse("dropHandlers", "withHandlersLater", settings.handlersLater());
         return finish(() -> eachHost(listener).dropHandlers(which, dropped));
     }
 
@@ -194,19 +188,9 @@ public final class SuilRun {
         }
     }
 
-    private void refuseForScript(String method) {
-        refusePlan(method);
-        refuse(method, "withDryRun", settings.dryRun());
-        refuse(method, "withModules", !settings.modules().isEmpty());
-    }
-
-    private void refusePlan(String method) {
-        refuse(method, "withPlan", settings.plan() != null);
-    }
-
-    private static void refuse(String method, String setting, boolean isSet) {
-        if (isSet) {
-            throw new IllegalArgumentException(Messages.text("SuilRun.refusedSetting", method, setting));
+    private void refuseDryRun(String method) {
+        if (settings.dryRun()) {
+            throw new IllegalArgumentException(Messages.text("SuilRun.refusedSetting", method, "withDryRun"));
         }
     }
 

@@ -100,24 +100,22 @@ final class RunGuardsTest extends WorkspaceFixture {
     }
 
     @Test
-    void settingsThatAMethodCannotHonourAreRefused() {
+    void settingsOfAnApplyAlsoServeOtherMethods() {
         RunSettings planned =
                 settings.withPlan(new SavedPlan(Map.of("all", true), null, false, List.of(), false, "now", List.of()));
         RunSettings one = settings.withModules(Set.of("one"));
 
-        assertThatThrownBy(() -> on(planned).exec("true", null, events::add)).hasMessageContaining("withPlan");
-        assertThatThrownBy(() -> on(planned).facts(events::add)).hasMessageContaining("withPlan");
-        assertThatThrownBy(() -> dropped(planned)).hasMessageContaining("withPlan");
-        assertThatThrownBy(() -> dropped(settings.withHandlersLater(true))).hasMessageContaining("withHandlersLater");
-        assertThatThrownBy(() -> on(one).exec("true", null, events::add)).hasMessageContaining("withModules");
-        assertThatThrownBy(() -> on(one).history(Instant.EPOCH, (node, log) -> {}, events::add))
-                .hasMessageContaining("withModules");
-        assertThat(nodes.connections).hasValue(0);
+for (RunSettings shared : List.of(planned, one, settings.withHandlersLater(true))) {
+assertThat(on(shared).exec("true", null, events::add).ok()).isTrue();
+assertThat(on(shared).facts(events::add).ok()).isTrue();
+assertThat(on(shared).history(Instant.EPOCH, (node, log) -> {}, events::add).ok()).isTrue();
+assertThat(dropped(shared)).isEmpty();
+}
     }
 
     @Test
     void valuesOutOfRangeAreRefused() {
-        for (Duration limit : List.of(Duration.ofSeconds(-1), Duration.ZERO, Duration.ofSeconds(Long.MAX_VALUE))) {
+        for (Duration limit : List.of(Duration.ofSeconds(-1), Duration.ZERO)) {
             assertThatThrownBy(() -> settings.withTimeout(limit)).isInstanceOf(IllegalArgumentException.class);
         }
         assertThatThrownBy(() -> settings.withParallel(-1)).isInstanceOf(IllegalArgumentException.class);
