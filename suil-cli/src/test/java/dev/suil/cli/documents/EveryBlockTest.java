@@ -22,7 +22,7 @@ final class EveryBlockTest {
      * Each row has a page, the test that reads it, the number of blocks (* for all), and a pattern for how they start.
      */
     private static final String TESTS = """
-            architecture.md             NewTypeTest              1  java
+            resource-types.md           NewTypeTest              1  java
             cookbook.md                 RealNodesCookbookTest    *  \\w+ \\S
             cookbook.md                 RealNodesCookbookTest    2  (sh|crontab)\\n
             embedding.md                EmbeddingTest            2  java\\nimport|indented

@@ -27,7 +27,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the example resource type from {@code docs/architecture.md}. */
+/** Tests the example resource type from {@code docs/resource-types.md}. */
 class NewTypeTest {
 
     @TempDir
@@ -36,7 +36,7 @@ class NewTypeTest {
     @Test
     void documentedTypeIsCompleteAndProducesAPlan() throws IOException, ClassNotFoundException {
         Matcher java = Pattern.compile("```java\n(package .*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("..", "docs", "architecture.md")));
+                .matcher(Files.readString(Path.of("..", "docs", "resource-types.md")));
         assertThat(java.find()).isTrue();
         Path source = Files.writeString(folder.resolve("SelinuxBooleanType.java"), java.group(1));
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
@@ -54,7 +54,7 @@ class NewTypeTest {
 
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
-            Class<?> type = loader.loadClass("dev.suil.internal.types.SelinuxBooleanType");
+            Class<?> type = loader.loadClass("com.example.SelinuxBooleanType");
             Workspace workspace = new Workspace(folder)
                     .file(
                             "modules/m/module.yaml",
