@@ -125,10 +125,10 @@ public final class RunSettings {
      */
     public RunSettings withTimeout(Duration limit) {
         if (limit.isNegative() || limit.isZero()) {
-throw new IllegalArgumentException(Messages.text("RunSettings.invalidTimeout", limit.toSeconds()));
-}
-Duration longest = Duration.ofSeconds(Integer.MAX_VALUE);
-return with(copy -> copy.timeout = limit.compareTo(longest) > 0 ? longest : limit);
+            throw new IllegalArgumentException(Messages.text("RunSettings.invalidTimeout", limit.toSeconds()));
+        }
+        Duration longest = Duration.ofSeconds(Integer.MAX_VALUE);
+        return with(copy -> copy.timeout = limit.compareTo(longest) > 0 ? longest : limit);
     }
 
     /**

@@ -80,7 +80,8 @@ public record SavedPlan(
     public static SavedPlan read(byte[] json) throws IOException {
         StoredFormat stored = StoredFormat.of(json);
         if (stored.isNewer()) {
-            throw new IOException(stored.refusal(Messages.text("SavedPlan.plan")).message());
+            throw new IOException(
+                    stored.refusal(Messages.text("SavedPlan.plan")).message());
         }
         SavedPlan plan = RecordReader.read(json, SavedPlan.class);
         if (plan == null || plan.run == null || RunJson.read(plan.run).isEmpty()) {

@@ -86,8 +86,8 @@ final class ApplyCommand implements Subcommand {
                 .withKeepGoing(invocation.has(KEEP_GOING))
                 .withKeep(HostCommands.number(invocation, KEEP));
         Set<String> modules = Set.copyOf(invocation.options(MODULE));
-        RunSettings settings = plan.map(saved -> saved.settings(given))
-                .orElse(modules.isEmpty() ? given : given.withModules(modules));
+        RunSettings settings =
+                plan.map(saved -> saved.settings(given)).orElse(modules.isEmpty() ? given : given.withModules(modules));
         Diffs diffs = diffs(invocation);
         boolean markdown = PlanOptions.markdown(invocation, dryRun || plan.isPresent());
         Optional<Path> out = PlanOptions.out(invocation, dryRun);

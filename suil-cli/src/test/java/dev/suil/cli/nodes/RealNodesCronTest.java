@@ -42,15 +42,21 @@ final class RealNodesCronTest {
         });
         List<String> wanted = new ArrayList<>(VALUES);
         wanted.addAll(WORDS);
-        assertThat(nodes.shell(host, "rm /etc/cron.d/job*; cd /srv/got && cat $(ls -v)").lines())
-                .containsExactlyElementsOf(wanted.stream().map(one -> "<" + one + ">").toList());
+        assertThat(nodes.shell(host, "rm /etc/cron.d/job*; cd /srv/got && cat $(ls -v)")
+                        .lines())
+                .containsExactlyElementsOf(
+                        wanted.stream().map(one -> "<" + one + ">").toList());
     }
 
     private static Map<String, Object> job(int number, String word, String value) {
         return Map.of(
-                "cron", "job" + number,
-                "schedule", "@reboot",
-                "command", "printf '<%s>\\n' " + word + " >/srv/got/" + number,
-                "environment", Map.of("MAILTO", "", "V", value));
+                "cron",
+                "job" + number,
+                "schedule",
+                "@reboot",
+                "command",
+                "printf '<%s>\\n' " + word + " >/srv/got/" + number,
+                "environment",
+                Map.of("MAILTO", "", "V", value));
     }
 }

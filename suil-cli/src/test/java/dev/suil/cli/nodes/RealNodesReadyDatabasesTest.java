@@ -89,7 +89,8 @@ final class RealNodesReadyDatabasesTest {
         String plan = dryRun(site).all();
         site.apply("--all");
         assertThat(nodes.shell(host, "ls /srv/other").lines()).contains("old").doesNotContain("shop");
-        assertThat(nodes.shell(host, "mariadb --no-defaults -e 'SHOW DATABASES; SELECT Host FROM mysql.user'").lines())
+        assertThat(nodes.shell(host, "mariadb --no-defaults -e 'SHOW DATABASES; SELECT Host FROM mysql.user'")
+                        .lines())
                 .contains("shop")
                 .doesNotContain("old", "192.0.2.1");
         assertThat(plan).contains("present in MariaDB at /run/mysqld/mysqld.sock");
@@ -103,7 +104,8 @@ final class RealNodesReadyDatabasesTest {
             nodes.shell(host, "user=" + user + "\n" + """
                     printf '%s\\n' [client] socket=/srv/other/sock user=$user "password='$user #1'" \\
                       [mysql] table vertical verbose xml force safe-updates database=gone >/root/.my.cnf""");
-            site.file("data/roles/server.yaml", role.replace("NEW", "by_" + user)).apply("--all");
+            site.file("data/roles/server.yaml", role.replace("NEW", "by_" + user))
+                    .apply("--all");
             assertThat(dump(host, "mariadb")).contains("`shop`", "`by_" + user + "`");
         }
     }

@@ -35,7 +35,8 @@ final class FirstReleaseTest {
         assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
 
         Path printed = folder.resolve("printed");
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {folder.toUri().toURL()});
+        try (URLClassLoader loader =
+                        new URLClassLoader(new URL[] {folder.toUri().toURL()});
                 PrintStream out = new PrintStream(printed.toFile(), StandardCharsets.UTF_8)) {
             loader.loadClass("DocumentedCalls")
                     .getMethod("print", Path.class, Path.class, PrintStream.class)

@@ -71,7 +71,12 @@ final class ReleasedFilesTest {
 
             site.apply("--confirm");
 
-            assertThat(PastRuns.of(site.workspace).list().get(0).node("web").orElseThrow().planned())
+            assertThat(PastRuns.of(site.workspace)
+                            .list()
+                            .get(0)
+                            .node("web")
+                            .orElseThrow()
+                            .planned())
                     .allMatch(planned -> planned.changes().isEmpty());
             assertThat(site.host.resolve("handled")).hasContent("ran");
             site.apply("--dry-run --detailed-exit-code");
@@ -112,7 +117,8 @@ final class ReleasedFilesTest {
                         .containsAll(keys(lastRun(release.file("workspace")).resolve(name)));
             }
             // The other facts depend on the machine that runs the test.
-            assertThat(new FactsFolder(site.workspace).host("web")).containsKeys("hostname", "kernel", "cpus", "memory");
+            assertThat(new FactsFolder(site.workspace).host("web"))
+                    .containsKeys("hostname", "kernel", "cpus", "memory");
         }
     }
 
@@ -121,7 +127,8 @@ final class ReleasedFilesTest {
     void compiledProgramModuleAndTypeRun(Release release) throws IOException, ReflectiveOperationException {
         Path jar = release.file("programs.jar");
         try (UpgradedSite site = new UpgradedSite(release, folder);
-                URLClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()})) {
+                URLClassLoader loader =
+                        new URLClassLoader(new URL[] {jar.toUri().toURL()})) {
             Path module = Files.createDirectories(site.workspace.resolve("modules/markers"));
             Files.copy(jar, module.resolve("markers.jar"));
             Path marks = site.host.resolve("marks");

@@ -40,8 +40,8 @@ final class StoredFormatsTest {
                             folder.resolve("plan.json"),
                             run.resolve("run.json"),
                             run.resolve("web/record.json")))
-                    .allSatisfy(file ->
-                            assertThat(StoredFormat.of(Files.readAllBytes(file))).isEqualTo(StoredFormat.CURRENT));
+                    .allSatisfy(file -> assertThat(StoredFormat.of(Files.readAllBytes(file)))
+                            .isEqualTo(StoredFormat.CURRENT));
             assertThat(site.workspace.resolve("facts/web/suil.yaml"))
                     .content()
                     .contains("format: " + StoredFormat.NUMBER, StoredFormat.VERSION);

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.logging.Handler;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the handlers that resources notify. */

@@ -21,7 +21,11 @@ public final class Undo {
 
     /** The script that saves state and undoes changes on the host. */
     public static String script() {
-        return FolderScripts.MAKE + FolderScripts.REMOVE + OtherUsers.FOLLOW + SystemdScripts.STATES + Bundled.text(Undo.class, "undo.sh");
+        return FolderScripts.MAKE
+                + FolderScripts.REMOVE
+                + OtherUsers.FOLLOW
+                + SystemdScripts.STATES
+                + Bundled.text(Undo.class, "undo.sh");
     }
 
     /** Returns the shell calls that back up {@code footprint}. Each call is one line. */

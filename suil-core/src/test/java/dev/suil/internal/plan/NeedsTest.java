@@ -37,11 +37,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Mistakes that are found before an apply: a prerequisite is neither on the node nor declared earlier. */
 class NeedsTest {
 
-private static final Origin PLACE = new Origin("modules/m/module.yaml", 2, 3);
+    private static final Origin PLACE = new Origin("modules/m/module.yaml", 2, 3);
 
-static List<Mistake> mistakes() { return TypeCases.collect(TypeCases::mistakes); }
+    static List<Mistake> mistakes() {
+        return TypeCases.collect(TypeCases::mistakes);
+    }
 
-@ParameterizedTest
+    @ParameterizedTest
     @MethodSource("mistakes")
     void missingPrerequisiteIsReportedWithItsLocation(Mistake mistake) {
         NodePlan plan = plan(mistake.resource(), file("/etc/other", Attributes.ANY));
@@ -52,18 +54,21 @@ static List<Mistake> mistakes() { return TypeCases.collect(TypeCases::mistakes);
                     .contains(mistake.why());
             assertThat(problem.place()).isEqualTo(PLACE);
         });
-        assertThat(plan.certain()).containsExactly(file("/etc/other", Attributes.ANY).id()); }
+        assertThat(plan.certain())
+                .containsExactly(file("/etc/other", Attributes.ANY).id());
+    }
 
-@ParameterizedTest
+    @ParameterizedTest
     @MethodSource("mistakes")
     void prerequisiteMayBeDeclaredEarlierOrComeFromAPackage(Mistake mistake) {
         if (mistake.earlier() != null) {
             assertThat(plan(mistake.earlier(), mistake.resource()).problems()).isEmpty();
         }
         Resource any = PackageResource.of("debian", List.of("new"), new PackageState.Present());
-        assertThat(plan(any, mistake.resource()).problems()).isEmpty(); }
+        assertThat(plan(any, mistake.resource()).problems()).isEmpty();
+    }
 
-@Test
+    @Test
     void allMistakesOfARunAreReportedTogether() {
         Resource[] all = mistakes().stream()
                 .filter(mistake ->
@@ -71,16 +76,18 @@ static List<Mistake> mistakes() { return TypeCases.collect(TypeCases::mistakes);
                 .map(Mistake::resource)
                 .toArray(Resource[]::new);
 
-        assertThat(plan(all).problems()).hasSizeGreaterThanOrEqualTo(14); }
+        assertThat(plan(all).problems()).hasSizeGreaterThanOrEqualTo(14);
+    }
 
-@Test
+    @Test
     void oneMistakeIsReportedOnce() {
         assertThat(plan(member("ann", "nosuch", null), file("/home/ann/.profile", new Attributes("ann", "ann", null)))
                         .problems())
                 .extracting(Problem::message)
-                .containsExactly("user ann would fail: the group 'nosuch' does not exist"); }
+                .containsExactly("user ann would fail: the group 'nosuch' does not exist");
+    }
 
-@Test
+    @Test
     void anOptionalResourceIsLeftOutWithAWarning() {
         DeclaredResource optional = new DeclaredResource(file("/no/such/f", Attributes.ANY), List.of(), true, PLACE);
 
@@ -88,15 +95,18 @@ static List<Mistake> mistakes() { return TypeCases.collect(TypeCases::mistakes);
 
         assertThat(plan.problems()).isEmpty();
         assertThat(plan.isEmpty()).isTrue();
-        assertThat(plan.warnings()).hasSize(1); }
+        assertThat(plan.warnings()).hasSize(1);
+    }
 
-@Test
+    @Test
     void folderUnderALinkIsNotReportedAsMissing() {
         Resource link = LinkResource.of("/srv/current", "/srv/releases/2");
 
-        assertThat(plan(link, file("/srv/current/conf/f", Attributes.ANY)).problems()).isEmpty(); }
+        assertThat(plan(link, file("/srv/current/conf/f", Attributes.ANY)).problems())
+                .isEmpty();
+    }
 
-/** Archives, Git trees and mounts create missing parent folders, as a {@code directory} resource does. */
+    /** Archives, Git trees and mounts create missing parent folders, as a {@code directory} resource does. */
     @Test
     void newFolderMayHaveMissingParents() {
         for (Resource made : List.of(
@@ -110,30 +120,35 @@ static List<Mistake> mistakes() { return TypeCases.collect(TypeCases::mistakes);
                         new Unpacking("tar", 0, List.of(), List.of())),
                 new GitResource("/opt/app/new", "https://x/y", "v2", false, false),
                 new MountResource("/opt/app/new", "tmpfs /opt/app/new tmpfs defaults 0 0", true))) {
-            NodePlan plan = plan(made, new LinkResource("/opt/app/current", "new", false), file("/opt/app/new/x", Attributes.ANY));
+            NodePlan plan = plan(
+                    made, new LinkResource("/opt/app/current", "new", false), file("/opt/app/new/x", Attributes.ANY));
             assertThat(plan.problems().toString()).doesNotContain("declare a directory");
-        } }
+        }
+    }
 
-@Test
+    @Test
     void unchangedResourceHasNoPrerequisites() {
         assertThat(plan(FileResource.absent("/no/such/f")).problems()).isEmpty();
         assertThat(plan(new SystemdServiceResource("nosuch", false, false, null))
                         .problems())
                 .isEmpty();
         assertThat(plan(file("/etc/f", new Attributes("4242", "4242", null))).problems())
-                .isEmpty(); }
+                .isEmpty();
+    }
 
-private static NodePlan plan(Resource... resources) {
+    private static NodePlan plan(Resource... resources) {
         List<DeclaredResource> declared = new ArrayList<>();
         for (Resource resource : resources) {
             declared.add(new DeclaredResource(resource, List.of(), PLACE));
         }
-        return plan(declared); }
+        return plan(declared);
+    }
 
-private static NodePlan plan(List<DeclaredResource> declared) {
+    private static NodePlan plan(List<DeclaredResource> declared) {
         Desired desired = Desired.open("m", new Declarations(declared, Map.of()));
         Map<Fact<?, ?>, Object> facts = new HashMap<>();
         desired.reads().forEach(fact -> facts.put(fact, TypeCases.answerTo(fact)));
         desired.needs().forEach(fact -> facts.put(fact, TypeCases.answerTo(fact)));
-        return Planner.plan(List.of(desired), Facts.of(facts), Set.of()); }
+        return Planner.plan(List.of(desired), Facts.of(facts), Set.of());
+    }
 }

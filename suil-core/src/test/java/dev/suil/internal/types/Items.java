@@ -29,7 +29,8 @@ public final class Items {
     private Items() {}
 
     /** Returns an item's resources, or throws its first problem. */
-    public static List<Resource> declare(String type, List<String> names, Map<String, Object> fields, NodeContext node) {
+    public static List<Resource> declare(
+            String type, List<String> names, Map<String, Object> fields, NodeContext node) {
         TypeRecord found = TypeRecord.installed().stream()
                 .filter(any -> any.name().equals(type))
                 .findFirst()

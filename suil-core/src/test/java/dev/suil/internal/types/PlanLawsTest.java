@@ -29,26 +29,29 @@ import net.jqwik.api.Tuple;
 @Tag("slow")
 class PlanLawsTest {
 
-@Property(tries = 5000, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 5000, edgeCases = EdgeCasesMode.NONE)
     void thePredictedStateNeedsNoChange(@ForAll("cases") States.Case any) {
         Plan plan = any.resource().plan(any.facts(), false);
         Facts then = any.facts().with(plan.predicted());
-        assertThat(any.resource().plan(then, false)).isEqualTo(Plan.nothing()); }
+        assertThat(any.resource().plan(then, false)).isEqualTo(Plan.nothing());
+    }
 
-@Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
     void thePredictedStateOfAForcedRunNeedsNoChange(@ForAll("cases") States.Case any) {
         Facts then = any.facts().with(any.resource().plan(any.facts(), true).predicted());
-        assertThat(any.resource().plan(then, false)).isEqualTo(Plan.nothing()); }
+        assertThat(any.resource().plan(then, false)).isEqualTo(Plan.nothing());
+    }
 
-@Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
     void planHasOperationsIfAndOnlyIfItHasDifferences(@ForAll("cases") States.Case any) {
         Plan plan = any.resource().plan(any.facts(), false);
         assertThat(plan.operations().isEmpty()).isEqualTo(plan.changes().isEmpty());
         if (plan.operations().isEmpty()) {
             assertThat(plan).isEqualTo(Plan.nothing());
-        } }
+        }
+    }
 
-@Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
     void forceAddsOperationsButNoDifferences(@ForAll("cases") States.Case any) {
         Facts facts = any.facts().has(DpkgInterrupted.FACT)
                 ? any.facts().with(Map.of(DpkgInterrupted.FACT, false))
@@ -61,9 +64,10 @@ class PlanLawsTest {
         boolean nothingToForce = TypeCases.ALL.stream().anyMatch(type -> type.hasNothingToForce(any.resource(), facts));
         if (!nothingToForce) {
             assertThat(forced.operations()).isNotEmpty();
-        } }
+        }
+    }
 
-@Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
     void predictedFactsBelongToSourcesThatAreReadOrShared(@ForAll("cases") States.Case any) {
         Plan plan = any.resource().plan(any.facts(), true);
         Set<String> sources = new HashSet<>(Set.of(
@@ -73,24 +77,32 @@ class PlanLawsTest {
                 FilesSource.attributes("/").source().name()));
         any.facts().all().forEach(fact -> sources.add(fact.source().name()));
         assertThat(plan.predicted().keySet())
-                .allMatch(fact -> sources.contains(fact.source().name())); }
+                .allMatch(fact -> sources.contains(fact.source().name()));
+    }
 
-@Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
     void scriptsAndSummariesOmitContentAndPasswords(@ForAll("cases") States.Case any) {
         for (Operation operation : any.resource().plan(any.facts(), true).operations()) {
             assertThat(operation.script() + operation.summary()).doesNotContain("s3cret");
-        } }
+        }
+    }
 
-/** Otherwise suil would report that the resource conflicts with itself. */
+    /** Otherwise suil would report that the resource conflicts with itself. */
     @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
     void fullyManagedFileIsNotAlsoEdited(@ForAll("cases") States.Case any) {
         assertThat(Collections.disjoint(any.resource().fills(), any.resource().edits()))
-                .isTrue(); }
+                .isTrue();
+    }
 
-@Provide
-Arbitrary<States.Case> cases() { return Arbitraries.frequencyOf(Tuple.of(3, Arbitraries.oneOf(TypeCases.collect(TypeCases::generated))), Tuple.of(1, States.ofEach(Arbitraries.of(TypeCases.collect(TypeCases::resources))))).filter(PlanLawsTest::isNotRefused); }
+    @Provide
+    Arbitrary<States.Case> cases() {
+        return Arbitraries.frequencyOf(
+                        Tuple.of(3, Arbitraries.oneOf(TypeCases.collect(TypeCases::generated))),
+                        Tuple.of(1, States.ofEach(Arbitraries.of(TypeCases.collect(TypeCases::resources)))))
+                .filter(PlanLawsTest::isNotRefused);
+    }
 
-/** Force does not override a refusal. */
+    /** Force does not override a refusal. */
     private static boolean isNotRefused(States.Case any) {
         try {
             any.resource().plan(any.facts(), false);
@@ -99,5 +111,6 @@ Arbitrary<States.Case> cases() { return Arbitraries.frequencyOf(Tuple.of(3, Arbi
                     .isThrownBy(() -> any.resource().plan(any.facts(), true));
             return false;
         }
-        return true; }
+        return true;
+    }
 }

@@ -1,7 +1,5 @@
 package dev.suil.internal.types;
 
-
-
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
@@ -15,13 +13,13 @@ import net.jqwik.api.Combinators;
 /** Arbitrary node states: for each fact that a resource reads, any answer that its source could give. */
 public final class States {
 
-private States() {}
+    private States() {}
 
-/** A resource, and a node in any state. */
-public record Case(Resource resource, Facts facts) {}
+    /** A resource, and a node in any state. */
+    public record Case(Resource resource, Facts facts) {}
 
-/** {@code resource} on a node in any state. */
-public static Arbitrary<Case> of(Resource resource) {
+    /** {@code resource} on a node in any state. */
+    public static Arbitrary<Case> of(Resource resource) {
         Arbitrary<Map<Fact<?, ?>, Object>> answers = Arbitraries.just(Map.of());
         for (Fact<?, ?> fact : resource.reads()) {
             answers = Combinators.combine(answers, TypeCases.statesOf(fact)).as((known, answer) -> {
@@ -30,12 +28,15 @@ public static Arbitrary<Case> of(Resource resource) {
                 return more;
             });
         }
-        return answers.map(known -> new Case(resource, Facts.of(known))); }
+        return answers.map(known -> new Case(resource, Facts.of(known)));
+    }
 
-/** All resources in {@code all}, each on a node in any state. */
-public static Arbitrary<Case> ofEach(Arbitrary<? extends Resource> all) {
-        return all.flatMap(States::of); }
+    /** All resources in {@code all}, each on a node in any state. */
+    public static Arbitrary<Case> ofEach(Arbitrary<? extends Resource> all) {
+        return all.flatMap(States::of);
+    }
 
-public static <T> Arbitrary<T> maybe(List<T> values) {
-        return Arbitraries.of(values).injectNull(0.4); }
+    public static <T> Arbitrary<T> maybe(List<T> values) {
+        return Arbitraries.of(values).injectNull(0.4);
+    }
 }

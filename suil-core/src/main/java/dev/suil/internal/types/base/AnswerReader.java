@@ -30,8 +30,7 @@ public final class AnswerReader {
     }
 
     /** The next line; null if there is none. Characters after the last newline are not a line. */
-    public @Nullable
-    String peek() {
+    public @Nullable String peek() {
         int end = text.indexOf('\n', at);
         return end < 0 ? null : text.substring(at, end);
     }

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 public record Fetched(String url, String checksum) implements FileContent {
 
     /** The description of the field {@code url}. */
-    public static final String URL = "The URL. The node downloads it with curl or wget; `file:///...` is a file on the node.";
+    public static final String URL =
+            "The URL. The node downloads it with curl or wget; `file:///...` is a file on the node.";
 
     /** The output of {@link #check} if the file matches the checksum. */
     private static final Output SAME = new Output("same\n");

@@ -30,7 +30,8 @@ public final class FileScripts {
      * Edits part of the file; see {@link FileEdit#script}. If the result is the same, the file is not touched. If
      * all lines end in CRLF, those line endings are preserved.
      */
-    public static String edit(String path, boolean create, Attributes fresh, @Nullable Command validate, FileEdit edit) {
+    public static String edit(
+            String path, boolean create, Attributes fresh, @Nullable Command validate, FileEdit edit) {
         String missing = create ? ": > \"$old\"" : "suil_fail \"$path does not exist\"";
         String produce = """
                 in=./in old=./old

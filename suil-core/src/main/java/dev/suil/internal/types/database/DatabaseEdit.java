@@ -73,9 +73,9 @@ final class DatabaseEdit {
     /** Requires {@code thing}, the subject of {@code fact}, to exist. */
     static Need exists(Fact<Question, Entry> fact, String thing) {
         return Need.of(
-                fact,
-                entry -> entry.server() != Server.ANSWERS || entry.exists(),
-                Messages.text("DatabaseEdit.missing", thing))
+                        fact,
+                        entry -> entry.server() != Server.ANSWERS || entry.exists(),
+                        Messages.text("DatabaseEdit.missing", thing))
                 // A port, a cluster and the default can all mean the same server.
                 .orBroughtBy(changed -> changed.key() instanceof Question other
                         && other.about().equals(fact.key().about())

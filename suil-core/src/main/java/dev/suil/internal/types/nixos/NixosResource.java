@@ -105,8 +105,8 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.of(id())
-                .saved(Backup.script(Bundled.script(NixosResource.class, "nixos-backup.sh"))));
+        return Footprint.of(
+                Claim.of(id()).saved(Backup.script(Bundled.script(NixosResource.class, "nixos-backup.sh"))));
     }
 
     @Override

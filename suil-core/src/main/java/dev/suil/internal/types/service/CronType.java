@@ -57,7 +57,8 @@ record CronType(
         if (line.chars().anyMatch(c -> c == '\n' || c == '\0')) {
             throw new BadResource(Messages.text("CronType.multilineCommand"));
         }
-        CronSyntax syntax = new CronSyntax(environment.orElse(Map.of()), node.os().family().equals("debian"));
+        CronSyntax syntax =
+                new CronSyntax(environment.orElse(Map.of()), node.os().family().equals("debian"));
         StringBuilder text = new StringBuilder("# managed by suil\n").append(syntax.variables());
         return text.append(disabled ? "# " : "")
                 .append(when())

@@ -31,7 +31,8 @@ public final class GitTrees implements FactSource<GitTrees.Key, GitTrees.Tree> {
      * @param changes true to find files that were changed by hand, even if the commit is already right
      * @param submodules true if a submodule at another commit counts as such a change
      */
-    public record Key(String path, String version, @Nullable Remote remote, boolean changes, boolean submodules) implements Trees.Filled {
+    public record Key(String path, String version, @Nullable Remote remote, boolean changes, boolean submodules)
+            implements Trees.Filled {
         @Override
         public String toString() {
             return path + " " + version;

@@ -15,15 +15,14 @@ import org.junit.jupiter.api.Test;
 
 class UserTypeTest {
 
-
-
-@Test
+    @Test
     void publicFormOfASecretIsAcceptedAsAPassword() {
         String digest = "sha256:" + "0".repeat(64);
         assertThat(declare("user", List.of("ann"), Map.of("password", digest), "debian"))
-                .hasSize(1); }
+                .hasSize(1);
+    }
 
-@Test
+    @Test
     void usersAndGroupsRequireUseradd() {
         for (Resource resource : List.of(UserResource.of("ann"), new UserAbsent("ann", false), group("web", null))) {
             assertThat(resource.needs()).anySatisfy(need -> {
@@ -32,5 +31,6 @@ class UserTypeTest {
                 assertThat(need.missing()).startsWith("useradd is not installed");
                 assertThat(need.isMet(Facts.of(missing), Set.of())).isFalse();
             });
-        } }
+        }
+    }
 }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 final class FileFactCases implements TypeCases {
 
-private static final Map<String, Long> IDS = Map.of("root", 0L, "www-data", 33L, "ann", 1000L);
-private static final Set<String> FOLDERS = Set.of(
+    private static final Map<String, Long> IDS = Map.of("root", 0L, "www-data", 33L, "ann", 1000L);
+    private static final Set<String> FOLDERS = Set.of(
             "/etc",
             "/etc/systemd/system",
             "/etc/init.d",
@@ -28,14 +28,14 @@ private static final Set<String> FOLDERS = Set.of(
             "/opt",
             "/home");
 
-@Override
-public List<Sample<?, ?>> samples() {
-Ident root = new Ident("root", 0L);
-FileKey motd = FileKey.content("/etc/motd", null);
-FileKey missing = FileKey.attributes("/missing");
-FileKey link = FileKey.attributes("/link");
-return List.of(
-new Sample<>(
+    @Override
+    public List<Sample<?, ?>> samples() {
+        Ident root = new Ident("root", 0L);
+        FileKey motd = FileKey.content("/etc/motd", null);
+        FileKey missing = FileKey.attributes("/missing");
+        FileKey link = FileKey.attributes("/link");
+        return List.of(
+                new Sample<>(
                         FilesSource.INSTANCE,
                         List.of(motd, missing, link),
                         "there 0 2\n81a4:0:4242:3:root:UNKNOWN\na1ff:0:0:2:root:root\nlink L3kK\nfiles 0\n" + SUM
@@ -55,7 +55,7 @@ new Sample<>(
                                 FileState.ABSENT,
                                 link,
                                 new FileState(FileState.Type.LINK, 0777, root, root, 2, null, null, "/y"))),
-new Sample<>(
+                new Sample<>(
                         FilesSource.INSTANCE,
                         List.of(missing, link),
                         "there 0 1\na1ff:0:0:2:root:root\nagain\ngone\na1ff:0:0:2:root:root\nlink L3k=\nend\n",
@@ -64,7 +64,7 @@ new Sample<>(
                                 FileState.ABSENT,
                                 link,
                                 new FileState(FileState.Type.LINK, 0777, root, root, 2, null, null, "/y"))),
-new Sample<>(
+                new Sample<>(
                         FollowedFiles.INSTANCE,
                         List.of(missing, motd, link),
                         "at L21pc3Npbmc=\nthere\nat L21vdGQ=\nthere 0\n81a4:0:0:3:root:root\nfiles 0\n" + SUM
@@ -76,12 +76,12 @@ new Sample<>(
                                 new FileState(FileState.Type.FILE, 0644, root, root, 3, SUM, null, "/motd"),
                                 link,
                                 FileState.refused("no"))),
-new Sample<>(
+                new Sample<>(
                         MountPoints.INSTANCE,
                         List.of("/srv", "/mnt"),
                         "at /srv\nat /srv/a\\040b\\134\nend\nend\n",
                         Map.of("/srv", List.of("/srv", "/srv/a b\\"), "/mnt", List.of())),
-new Sample<>(
+                new Sample<>(
                         Trees.INSTANCE,
                         List.of(Trees.Key.all("/srv/a"), new Trees.Key("/srv/b", "ann", null, "0750")),
                         "in Li94CnkALi94AA==\nin \n",
@@ -90,24 +90,24 @@ new Sample<>(
                                 new Trees.Entries(List.of("/srv/a/x\ny", "/srv/a/x"), true),
                                 new Trees.Key("/srv/b", "ann", null, "0750"),
                                 Trees.Entries.NONE)));
-}
+    }
 
-@Override
-public @Nullable Object answer(Fact<?, ?> fact) {
-Object key = fact.key();
-if (key instanceof FileKey file) {
+    @Override
+    public @Nullable Object answer(Fact<?, ?> fact) {
+        Object key = fact.key();
+        if (key instanceof FileKey file) {
             return FOLDERS.contains(file.path())
                     ? state(FileState.Type.DIRECTORY)
                     : file.path().equals("/etc/locale.gen")
                             ? state(FileState.Type.FILE).withContent(Bytes.of(""))
                             : FileState.ABSENT;
         }
-return null;
-}
+        return null;
+    }
 
-@Override
-public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
-if (fact.source() instanceof FilesSource) {
+    @Override
+    public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
+        if (fact.source() instanceof FilesSource) {
             return files(((FileKey) fact.key()).digest());
         } else if (fact.source() instanceof FollowedFiles) {
             return files(((FileKey) fact.key()).digest()).filter(file -> file.type() != FileState.Type.LINK);
@@ -119,10 +119,10 @@ if (fact.source() instanceof FilesSource) {
                     new Trees.Entries(List.of("/srv/x/a", "/srv/x/b"), true),
                     new Trees.Entries(List.of("/srv/x/a"), false));
         }
-return null;
-}
+        return null;
+    }
 
-private static Arbitrary<FileState> files(boolean digest) {
+    private static Arbitrary<FileState> files(boolean digest) {
         Arbitrary<FileState> there = Combinators.combine(
                         Arbitraries.of(FileState.Type.FILE, FileState.Type.DIRECTORY, FileState.Type.SPECIAL),
                         Arbitraries.of(0644, 0600, 0755, 04755),
@@ -145,14 +145,17 @@ private static Arbitrary<FileState> files(boolean digest) {
         return Arbitraries.oneOf(
                 there,
                 Arbitraries.just(FileState.ABSENT),
-                Arbitraries.of("/a", "b", "").map(FileState::link)); }
+                Arbitraries.of("/a", "b", "").map(FileState::link));
+    }
 
-private static Arbitrary<Ident> idents() {
+    private static Arbitrary<Ident> idents() {
         return Arbitraries.oneOf(
                 Arbitraries.of(IDS.keySet()).map(name -> new Ident(name, IDS.get(name))),
-                Arbitraries.just(new Ident(null, 4242L))); }
+                Arbitraries.just(new Ident(null, 4242L)));
+    }
 
-private static FileState state(FileState.Type type) {
+    private static FileState state(FileState.Type type) {
         Ident root = new Ident("root", 0L);
-        return new FileState(type, 0755, root, root, 0, null, null, null); }
+        return new FileState(type, 0755, root, root, 0, null, null, null);
+    }
 }

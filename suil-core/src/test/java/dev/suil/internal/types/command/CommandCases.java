@@ -23,12 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 final class CommandCases implements TypeCases {
 
-
-
-@Override
-public List<Good> good() {
-return List.of(
-new Good(
+    @Override
+    public List<Good> good() {
+        return List.of(
+                new Good(
                         "command",
                         List.of("make", "x"),
                         Map.of("creates", "/x", "timeout", "5"),
@@ -41,30 +39,30 @@ new Good(
                                 null,
                                 null,
                                 Duration.ofSeconds(5)))),
-new Good(
+                new Good(
                         "command",
                         List.of("make"),
                         Map.of("creates", "/x", "name", "all of it"),
                         List.of(new CommandResource(
                                 "all of it", new Command(List.of("make"), true), "/x", null, null, null, null, null))));
-}
+    }
 
-@Override
-public List<Bad> bad() {
-return List.of(
-new Bad("run_handlers", "later", Map.of(), "takes yes or no"),
-new Bad("command", "x", Map.of(), "creates, unless, only_if or triggers"),
-new Bad("command", "x", Map.of("triggers", "1", "environment", "x"), "NAME=value"),
-new Bad("command", "x", Map.of("triggers", "1", "environment", "A-B=x"), "letters, digits"),
-new Bad("command", "x", Map.of("creates", "x"), "must start with /"),
-new Bad("command", "x", Map.of("creates", "/x", "timeout", "0"), "at least 1 second"),
-new Bad("command", "x", Map.of("unless", "y", "only_if", "y"), "never run"));
-}
+    @Override
+    public List<Bad> bad() {
+        return List.of(
+                new Bad("run_handlers", "later", Map.of(), "takes yes or no"),
+                new Bad("command", "x", Map.of(), "creates, unless, only_if or triggers"),
+                new Bad("command", "x", Map.of("triggers", "1", "environment", "x"), "NAME=value"),
+                new Bad("command", "x", Map.of("triggers", "1", "environment", "A-B=x"), "letters, digits"),
+                new Bad("command", "x", Map.of("creates", "x"), "must start with /"),
+                new Bad("command", "x", Map.of("creates", "/x", "timeout", "0"), "at least 1 second"),
+                new Bad("command", "x", Map.of("unless", "y", "only_if", "y"), "never run"));
+    }
 
-@Override
-public List<Case> plans() {
-return List.of(
-new Case(
+    @Override
+    public List<Case> plans() {
+        return List.of(
+                new Case(
                         "command that is done by one of its conditions",
                         new CommandResource(
                                 "x",
@@ -80,49 +78,48 @@ new Case(
                                 CommandChecks.succeeds(new Command(List.of("y"), true)), true),
                         List.of(),
                         List.of()),
-new Case(
+                new Case(
                         "command that is not done",
                         new CommandResource("x", new Command(List.of("x"), true), "/x", null, null, null, null, null),
                         Map.of(CommandChecks.exists("/x"), false),
                         List.of("command: not done -> done"),
                         List.of("run x")));
-}
+    }
 
-@Override
-public List<Mistake> mistakes() {
-return List.of(
-new Mistake(
+    @Override
+    public List<Mistake> mistakes() {
+        return List.of(
+                new Mistake(
                         command(new Command(List.of("/usr/bin/build", "--all"), false), null),
                         "/usr/bin/build does not exist",
                         file("/usr/bin/build", Attributes.ANY)),
-new Mistake(
+                new Mistake(
                         command(new Command(List.of("build --all"), true), null),
                         "build is not installed",
                         file("/usr/bin/build", Attributes.ANY)),
-new Mistake(
+                new Mistake(
                         command(new Command(List.of("x=1; true"), true), "/srv/app"),
                         "/srv/app does not exist",
                         directory("/srv/app")));
-}
+    }
 
-@Override
-public List<Arbitrary<States.Case>> generated() {
-return List.of(
-commands());
-}
+    @Override
+    public List<Arbitrary<States.Case>> generated() {
+        return List.of(commands());
+    }
 
-@Override
-public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
-if (fact.source() instanceof Triggers) {
+    @Override
+    public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
+        if (fact.source() instanceof Triggers) {
             return Arbitraries.of("", "old", "s3cret")
                     .map(value -> value.isEmpty()
                             ? Triggers.Recorded.NONE
                             : Triggers.Recorded.of(new Trigger("make x", Bytes.of(value))));
         }
-return null;
-}
+        return null;
+    }
 
-private static Arbitrary<States.Case> commands() {
+    private static Arbitrary<States.Case> commands() {
         Command done = new Command(List.of("test", "-e", "/x"), false);
         Command needed = new Command(List.of("test -e /y"), true);
         return States.ofEach(Combinators.combine(
@@ -144,9 +141,11 @@ private static Arbitrary<States.Case> commands() {
                                 unless,
                                 onlyIf,
                                 triggers),
-                        null))); }
+                        null)));
+    }
 
-private static Resource command(Command command, @Nullable String folder) {
+    private static Resource command(Command command, @Nullable String folder) {
         return new CommandResource(
-                String.join(" ", command.words()), command, "/srv/made", null, null, folder, null, null); }
+                String.join(" ", command.words()), command, "/srv/made", null, null, folder, null, null);
+    }
 }

@@ -1,7 +1,5 @@
 package dev.suil.internal.types.database;
 
-
-
 import dev.suil.internal.types.TypeCases;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.resource.Bytes;
@@ -19,12 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 final class DatabaseCases implements TypeCases {
 
-
-
-@Override
-public List<Good> good() {
-return List.of(
-new Good(
+    @Override
+    public List<Good> good() {
+        return List.of(
+                new Good(
                         "postgresql_user",
                         List.of("shop"),
                         Map.of("attributes", "CREATEDB", "privileges", Map.of("a", " temporary,CONNECT", "b", "read")),
@@ -36,7 +32,7 @@ new Good(
                                 Optional.of(Map.of("a", "CONNECT, TEMPORARY", "b", "read")),
                                 new PostgresqlPort(Optional.empty(), Optional.empty()),
                                 false))),
-new Good(
+                new Good(
                         "mariadb_user",
                         List.of("shop", "a@b@%"),
                         Map.of(
@@ -51,36 +47,35 @@ new Good(
                                         Optional.of(Map.of("my_shop.*", "ALL", "*.*", "GRANT, REPLICATION CLIENT")),
                                         false))
                                 .toList()));
-}
+    }
 
-@Override
-public List<Bad> bad() {
-return List.of(
-new Bad("postgresql_user", "a".repeat(64), Map.of(), "at most 63 bytes"),
-new Bad("postgresql_user", "\u00e4".repeat(32), Map.of(), "at most 63 bytes"),
-new Bad("postgresql_user", "a\0b", Map.of(), "no control characters"),
-new Bad("postgresql_user", "a", Map.of("attributes", "nologin"), "list only the attributes"),
-new Bad("postgresql_user", "a", Map.of("privileges", Map.of("b", "SELECT")), "read, write, none"),
-new Bad("postgresql_user", "a", Map.of("password", "nai\u0308ve"), "use ASCII characters"),
-new Bad("postgresql_user", "a", Map.of("port", "0"), "from 1 to 65535"),
-new Bad("postgresql_user", "postgres", Map.of("absent", "true"), "only its password"),
-new Bad("postgresql_database", "template1", Map.of("absent", "true"), "the server itself needs"),
-new Bad("postgresql_database", "a", Map.of("remove_data", "true"), "absent: true"),
-new Bad("mariadb_user", "root", Map.of("privileges", Map.of("*.*", "ALL")), "only its password"),
-new Bad("mariadb_user", "a", Map.of("privileges", Map.of("shop", "ALL")), "such as shop.*"),
-new Bad("mariadb_user", "a", Map.of("privileges", Map.of("*.t", "ALL")), "such as shop.*"),
-new Bad("mariadb_user", "a", Map.of("privileges", Map.of("b.*", "ALL; DROP")), "must be a list"),
-new Bad("mariadb_database", "a", Map.of("charset", "utf8; DROP"), "such as utf8mb4"),
-new Bad("mariadb_database", "mysql", Map.of("absent", "true"), "the server itself needs"));
-}
+    @Override
+    public List<Bad> bad() {
+        return List.of(
+                new Bad("postgresql_user", "a".repeat(64), Map.of(), "at most 63 bytes"),
+                new Bad("postgresql_user", "\u00e4".repeat(32), Map.of(), "at most 63 bytes"),
+                new Bad("postgresql_user", "a\0b", Map.of(), "no control characters"),
+                new Bad("postgresql_user", "a", Map.of("attributes", "nologin"), "list only the attributes"),
+                new Bad("postgresql_user", "a", Map.of("privileges", Map.of("b", "SELECT")), "read, write, none"),
+                new Bad("postgresql_user", "a", Map.of("password", "nai\u0308ve"), "use ASCII characters"),
+                new Bad("postgresql_user", "a", Map.of("port", "0"), "from 1 to 65535"),
+                new Bad("postgresql_user", "postgres", Map.of("absent", "true"), "only its password"),
+                new Bad("postgresql_database", "template1", Map.of("absent", "true"), "the server itself needs"),
+                new Bad("postgresql_database", "a", Map.of("remove_data", "true"), "absent: true"),
+                new Bad("mariadb_user", "root", Map.of("privileges", Map.of("*.*", "ALL")), "only its password"),
+                new Bad("mariadb_user", "a", Map.of("privileges", Map.of("shop", "ALL")), "such as shop.*"),
+                new Bad("mariadb_user", "a", Map.of("privileges", Map.of("*.t", "ALL")), "such as shop.*"),
+                new Bad("mariadb_user", "a", Map.of("privileges", Map.of("b.*", "ALL; DROP")), "must be a list"),
+                new Bad("mariadb_database", "a", Map.of("charset", "utf8; DROP"), "such as utf8mb4"),
+                new Bad("mariadb_database", "mysql", Map.of("absent", "true"), "the server itself needs"));
+    }
 
-@Override
-public List<Sample<?, ?>> samples() {
-return List.of(
-new Sample<>(
-                        DatabaseEntries.INSTANCE,
-                        List.of(question("a", ""), question("b", "5433"), question("c", "")),
-                        """
+    @Override
+    public List<Sample<?, ?>> samples() {
+        return List.of(new Sample<>(
+                DatabaseEntries.INSTANCE,
+                List.of(question("a", ""), question("b", "5433"), question("c", "")),
+                """
                         answers
                         name\ta
                         member_of\tx\\\\y\\tz
@@ -94,54 +89,53 @@ new Sample<>(
                         end
                         silent
                         """,
-                        Map.of(
-                                question("a", ""),
-                                new DatabaseEntries.Entry(
-                                        DatabaseEntries.Server.ANSWERS,
-                                        Map.of(
-                                                "name", Set.of("a"),
-                                                "member_of", Set.of("x\\y\tz", "w"),
-                                                "digest", Set.of("abc"),
-                                                "privileges on *.*", Set.of("GRANT OPTION"),
-                                                "privileges on `a\\_b`.*",
-                                                        Set.of("SELECT", "INSERT", "SELECT (`a`, `b`)"))),
-                                question("b", "5433"),
-                                DatabaseEntries.Entry.UNKNOWN,
-                                question("c", ""),
-                                DatabaseEntries.Entry.ABSENT)));
-}
+                Map.of(
+                        question("a", ""),
+                        new DatabaseEntries.Entry(
+                                DatabaseEntries.Server.ANSWERS,
+                                Map.of(
+                                        "name", Set.of("a"),
+                                        "member_of", Set.of("x\\y\tz", "w"),
+                                        "digest", Set.of("abc"),
+                                        "privileges on *.*", Set.of("GRANT OPTION"),
+                                        "privileges on `a\\_b`.*", Set.of("SELECT", "INSERT", "SELECT (`a`, `b`)"))),
+                        question("b", "5433"),
+                        DatabaseEntries.Entry.UNKNOWN,
+                        question("c", ""),
+                        DatabaseEntries.Entry.ABSENT)));
+    }
 
-@Override
-public List<Mistake> mistakes() {
-return List.of(
-new Mistake(role("report", "readers"), "the role 'readers' does not exist", role("readers", null)),
-new Mistake(database("shop", "ann"), "the role 'ann' does not exist", role("ann", null)),
-new Mistake(
+    @Override
+    public List<Mistake> mistakes() {
+        return List.of(
+                new Mistake(role("report", "readers"), "the role 'readers' does not exist", role("readers", null)),
+                new Mistake(database("shop", "ann"), "the role 'ann' does not exist", role("ann", null)),
+                new Mistake(
                         new MariadbDatabaseType(
                                 "shop", Optional.empty(), Optional.empty(), new DatabaseRemoval(false, false)),
                         "MariaDB does not answer on its socket: install and start it first",
                         null));
-}
+    }
 
-@Override
-public @Nullable Object answer(Fact<?, ?> fact) {
-Object key = fact.key();
-if (key instanceof DatabaseEntries.Question question) {
+    @Override
+    public @Nullable Object answer(Fact<?, ?> fact) {
+        Object key = fact.key();
+        if (key instanceof DatabaseEntries.Question question) {
             boolean answers = question.server().product().equals("postgresql");
             return answers ? DatabaseEntries.Entry.ABSENT : DatabaseEntries.Entry.MISSING;
         }
-return null;
-}
+        return null;
+    }
 
-@Override
-public List<Resource> resources() {
-PostgresqlPort port = new PostgresqlPort(Optional.empty(), Optional.empty());
-Optional<Bytes> password = Optional.of(Bytes.of("s3cret"));
-Optional<String> none = Optional.empty();
-return List.of(
-new PostgresqlUserType(
+    @Override
+    public List<Resource> resources() {
+        PostgresqlPort port = new PostgresqlPort(Optional.empty(), Optional.empty());
+        Optional<Bytes> password = Optional.of(Bytes.of("s3cret"));
+        Optional<String> none = Optional.empty();
+        return List.of(
+                new PostgresqlUserType(
                         "x", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), port, false),
-new PostgresqlUserType(
+                new PostgresqlUserType(
                         "x",
                         password,
                         Optional.of(List.of("createdb")),
@@ -149,9 +143,9 @@ new PostgresqlUserType(
                         Optional.of(Map.of("shop", "read", "old", "none")),
                         port,
                         false),
-new PostgresqlUserType(
+                new PostgresqlUserType(
                         "x", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), port, true),
-new PostgresqlDatabaseType(
+                new PostgresqlDatabaseType(
                         "x",
                         Optional.of("shop"),
                         Optional.of("UTF-8"),
@@ -159,26 +153,28 @@ new PostgresqlDatabaseType(
                         Optional.of(List.of("pg_trgm")),
                         port,
                         new DatabaseRemoval(false, false)),
-new PostgresqlDatabaseType(
+                new PostgresqlDatabaseType(
                         "x", none, none, none, Optional.empty(), port, new DatabaseRemoval(true, false)),
-new MariadbUserType(
+                new MariadbUserType(
                         "x",
                         password,
                         Optional.of(Map.of("shop.*", "SELECT, INSERT", "shop.orders", "ALL, GRANT OPTION")),
                         false),
-new MariadbUserType("x", Optional.empty(), Optional.empty(), true),
-new MariadbDatabaseType("x", Optional.of("utf8"), none, new DatabaseRemoval(false, false)),
-new MariadbDatabaseType("x", none, none, new DatabaseRemoval(true, true)));
-}
+                new MariadbUserType("x", Optional.empty(), Optional.empty(), true),
+                new MariadbDatabaseType("x", Optional.of("utf8"), none, new DatabaseRemoval(false, false)),
+                new MariadbDatabaseType("x", none, none, new DatabaseRemoval(true, true)));
+    }
 
-@Override
-public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
-if (fact.source() instanceof DatabaseEntries) { return entries(); }
-return null;
-}
+    @Override
+    public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
+        if (fact.source() instanceof DatabaseEntries) {
+            return entries();
+        }
+        return null;
+    }
 
-/** Each entry has values of all kinds; a resource uses only those that apply to it. */
-private static Arbitrary<?> entries() {
+    /** Each entry has values of all kinds; a resource uses only those that apply to it. */
+    private static Arbitrary<?> entries() {
         Arbitrary<Entry> there = Combinators.combine(
                         Arbitraries.of("login", "superuser").set(),
                         Arbitraries.of("readers", "writers").set(),
@@ -198,12 +194,14 @@ private static Arbitrary<?> entries() {
                         .with("digest", Set.of("other"))
                         .with("salt", salt.isEmpty() ? Set.of() : Set.of(salt))
                         .with("missing", missing ? Set.of("3") : Set.of()));
-        return Arbitraries.oneOf(there, Arbitraries.of(Entry.ABSENT, Entry.MISSING, Entry.UNKNOWN)); }
+        return Arbitraries.oneOf(there, Arbitraries.of(Entry.ABSENT, Entry.MISSING, Entry.UNKNOWN));
+    }
 
-private static DatabaseEntries.Question question(String name, String port) {
-        return new DatabaseEntries.Question(name, new DatabaseServer("postgresql", port), null, "SELECT"); }
+    private static DatabaseEntries.Question question(String name, String port) {
+        return new DatabaseEntries.Question(name, new DatabaseServer("postgresql", port), null, "SELECT");
+    }
 
-private static Resource role(String name, @Nullable String memberOf) {
+    private static Resource role(String name, @Nullable String memberOf) {
         return new PostgresqlUserType(
                 name,
                 Optional.empty(),
@@ -211,9 +209,10 @@ private static Resource role(String name, @Nullable String memberOf) {
                 Optional.ofNullable(memberOf).map(List::of),
                 Optional.empty(),
                 new PostgresqlPort(Optional.empty(), Optional.empty()),
-                false); }
+                false);
+    }
 
-private static Resource database(String name, String owner) {
+    private static Resource database(String name, String owner) {
         Optional<String> none = Optional.empty();
         return new PostgresqlDatabaseType(
                 name,
@@ -222,5 +221,6 @@ private static Resource database(String name, String owner) {
                 none,
                 Optional.empty(),
                 new PostgresqlPort(Optional.empty(), Optional.empty()),
-                new DatabaseRemoval(false, false)); }
+                new DatabaseRemoval(false, false));
+    }
 }

@@ -3,10 +3,10 @@ package dev.suil.internal.types.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.suil.internal.types.Fixtures;
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.Nodes;
 import dev.suil.internal.types.OnEveryNode;
-import dev.suil.internal.types.Fixtures;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FileScripts;

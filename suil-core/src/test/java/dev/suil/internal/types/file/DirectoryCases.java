@@ -17,12 +17,10 @@ import net.jqwik.api.Combinators;
 
 final class DirectoryCases implements TypeCases {
 
-
-
-@Override
-public List<Good> good() {
-return List.of(
-new Good(
+    @Override
+    public List<Good> good() {
+        return List.of(
+                new Good(
                         "directory",
                         List.of("/srv"),
                         Map.of("source", "www", "owner", "ann", "mode", "750"),
@@ -40,47 +38,44 @@ new Good(
                                         "/srv/outside",
                                         Bytes.of("file www/outside"),
                                         new Attributes("ann", null, null)))),
-new Good(
+                new Good(
                         "directory",
                         List.of("/a/"),
                         Map.of("absent", "true", "recurse", "true"),
                         List.of(new DirectoryResource("/a", Attributes.ANY, true, true))));
-}
+    }
 
-@Override
-public List<Bad> bad() {
-return List.of(
-new Bad("directory", "/a", Map.of("recurse", "true"), "recurse needs"),
-new Bad("directory", "/a", Map.of("purge", "true", "absent", "true"), "purge cannot be used"));
-}
+    @Override
+    public List<Bad> bad() {
+        return List.of(
+                new Bad("directory", "/a", Map.of("recurse", "true"), "recurse needs"),
+                new Bad("directory", "/a", Map.of("purge", "true", "absent", "true"), "purge cannot be used"));
+    }
 
-@Override
-public List<Case> plans() {
-return List.of(
-new Case(
-                        "new folder with a mode in letters",
-                        DirectoryResource.of("/srv/x", new Attributes(null, null, "g+ws,o=")),
-                        file("/srv/x", FileState.ABSENT),
-                        List.of("type: absent -> directory", "mode: null -> 2770"),
-                        List.of("create /srv/x")));
-}
+    @Override
+    public List<Case> plans() {
+        return List.of(new Case(
+                "new folder with a mode in letters",
+                DirectoryResource.of("/srv/x", new Attributes(null, null, "g+ws,o=")),
+                file("/srv/x", FileState.ABSENT),
+                List.of("type: absent -> directory", "mode: null -> 2770"),
+                List.of("create /srv/x")));
+    }
 
-@Override
-public List<Mistake> mistakes() {
-return List.of(
-new Mistake(
-                        DirectoryResource.of("/srv/d", new Attributes(null, "web", null)),
-                        "the group 'web' does not exist",
-                        group("web", null)));
-}
+    @Override
+    public List<Mistake> mistakes() {
+        return List.of(new Mistake(
+                DirectoryResource.of("/srv/d", new Attributes(null, "web", null)),
+                "the group 'web' does not exist",
+                group("web", null)));
+    }
 
-@Override
-public List<Arbitrary<States.Case>> generated() {
-return List.of(
-directories());
-}
+    @Override
+    public List<Arbitrary<States.Case>> generated() {
+        return List.of(directories());
+    }
 
-private static Arbitrary<States.Case> directories() {
+    private static Arbitrary<States.Case> directories() {
         return States.ofEach(Combinators.combine(
                         FileCases.attributes(),
                         Arbitraries.of(true, false),
@@ -92,5 +87,6 @@ private static Arbitrary<States.Case> directories() {
                         absent,
                         recurse && (absent || !attributes.equals(Attributes.ANY)),
                         purge && !absent,
-                        Set.of("/srv/x/a")))); }
+                        Set.of("/srv/x/a"))));
+    }
 }

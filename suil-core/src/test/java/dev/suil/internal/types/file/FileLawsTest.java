@@ -14,17 +14,18 @@ import net.jqwik.api.Tag;
 @Tag("slow")
 class FileLawsTest {
 
-
-
-@Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
     void readingDoesNotDependOnContent(@ForAll("files") States.Case any) {
         FileResource file = (FileResource) any.resource();
         if (file.content() != null) {
             FileResource other = new FileResource(
                     file.path(), Bytes.of("other"), file.attributes(), file.absent(), file.validate(), true);
             assertThat(other.reads()).isEqualTo(file.reads());
-        } }
+        }
+    }
 
-@Provide
-Arbitrary<States.Case> files() { return FileCases.files(); }
+    @Provide
+    Arbitrary<States.Case> files() {
+        return FileCases.files();
+    }
 }

@@ -17,12 +17,10 @@ import java.util.Map;
 
 final class FirewallCases implements TypeCases {
 
-
-
-@Override
-public List<Good> good() {
-return List.of(
-new Good(
+    @Override
+    public List<Good> good() {
+        return List.of(
+                new Good(
                         "firewall",
                         List.of("web"),
                         Map.of(
@@ -38,53 +36,53 @@ new Good(
                                         ip6 saddr 2001:db8::1 tcp dport { 80, 443, 8000-8020 } accept
                                         ip6 saddr 2001:db8::1 udp dport { 80, 443, 8000-8020 } accept
                                         """), true, false))),
-new Good(
+                new Good(
                         "firewall",
                         List.of("ssh"),
                         Map.of("ports", "22"),
                         List.of(new FirewallRules("ssh", Bytes.of("tcp dport { 22 } accept\n"), false, false))),
-new Good(
+                new Good(
                         "firewall",
                         List.of("office"),
                         Map.of("from", "192.0.2.1"),
                         List.of(new FirewallRules("office", Bytes.of("ip saddr 192.0.2.1 accept\n"), true, false))),
-new Good(
+                new Good(
                         "firewall",
                         List.of("default"),
                         Map.of("policy", "reject"),
                         List.of(new FirewallDefault("reject"))),
-new Good("firewall", List.of("default"), Map.of("absent", "true"), List.of(new FirewallDefault(null))));
-}
+                new Good("firewall", List.of("default"), Map.of("absent", "true"), List.of(new FirewallDefault(null))));
+    }
 
-@Override
-public List<Bad> bad() {
-return List.of(
-new Bad("firewall", "web", Map.of(), "needs ports, from or both"),
-new Bad("firewall", "a/b", Map.of("ports", "1"), "is not a valid name for a firewall item"),
-new Bad("firewall", "web", Map.of("ports", "http"), "numbers from 1 to 65535"),
-new Bad("firewall", "web", Map.of("ports", "90-80"), "ranges such as"),
-new Bad("firewall", "web", Map.of("ports", "65536"), "numbers from 1 to 65535"),
-new Bad("firewall", "web", Map.of("ports", "80", "protocol", "http"), "must be tcp, udp or both"),
-new Bad("firewall", "web", Map.of("from", "192.0.2.1", "protocol", "tcp"), "protocol needs ports"),
-new Bad("firewall", "web", Map.of("ports", "80", "from", "example.com"), "addresses or networks"),
-new Bad("firewall", "web", Map.of("ports", "80", "from", "192.0.2.0/33"), "addresses or networks"),
-new Bad("firewall", "web", Map.of("ports", "80", "from", "999.0.2.1"), "addresses or networks"),
-new Bad("firewall", "web", Map.of("ports", "80", "policy", "drop"), "only for the item"),
-new Bad("firewall", "default", Map.of("ports", "80", "policy", "drop"), "takes only policy"),
-new Bad("firewall", "default", Map.of(), "needs a policy"),
-new Bad("firewall", "default", Map.of("policy", "accept"), "drop or reject"),
-new Bad("firewall", "default", Map.of("policy", "drop"), "alpine", List.of("needs systemd")));
-}
+    @Override
+    public List<Bad> bad() {
+        return List.of(
+                new Bad("firewall", "web", Map.of(), "needs ports, from or both"),
+                new Bad("firewall", "a/b", Map.of("ports", "1"), "is not a valid name for a firewall item"),
+                new Bad("firewall", "web", Map.of("ports", "http"), "numbers from 1 to 65535"),
+                new Bad("firewall", "web", Map.of("ports", "90-80"), "ranges such as"),
+                new Bad("firewall", "web", Map.of("ports", "65536"), "numbers from 1 to 65535"),
+                new Bad("firewall", "web", Map.of("ports", "80", "protocol", "http"), "must be tcp, udp or both"),
+                new Bad("firewall", "web", Map.of("from", "192.0.2.1", "protocol", "tcp"), "protocol needs ports"),
+                new Bad("firewall", "web", Map.of("ports", "80", "from", "example.com"), "addresses or networks"),
+                new Bad("firewall", "web", Map.of("ports", "80", "from", "192.0.2.0/33"), "addresses or networks"),
+                new Bad("firewall", "web", Map.of("ports", "80", "from", "999.0.2.1"), "addresses or networks"),
+                new Bad("firewall", "web", Map.of("ports", "80", "policy", "drop"), "only for the item"),
+                new Bad("firewall", "default", Map.of("ports", "80", "policy", "drop"), "takes only policy"),
+                new Bad("firewall", "default", Map.of(), "needs a policy"),
+                new Bad("firewall", "default", Map.of("policy", "accept"), "drop or reject"),
+                new Bad("firewall", "default", Map.of("policy", "drop"), "alpine", List.of("needs systemd")));
+    }
 
-@Override
-public List<Case> plans() {
-return List.of(
-firewall(
+    @Override
+    public List<Case> plans() {
+        return List.of(
+                firewall(
                         "port of a firewall that is on",
                         Map.of("/etc/suil/firewall.nft", regular(0644, "x")),
                         List.of("type: absent -> file", "mode: null -> 0644", "content: null -> tcp"),
                         List.of("write the firewall rules web")),
-firewall(
+                firewall(
                         "port of a firewall that is off",
                         Map.of(),
                         List.of(
@@ -92,26 +90,26 @@ firewall(
                                 "mode: null -> 0644",
                                 "content (no effect without 'firewall: default'): null -> tcp"),
                         List.of("write /etc/suil/firewall/web.nft")));
-}
+    }
 
-@Override
-public List<Mistake> mistakes() {
-return List.of(
-new Mistake(new FirewallDefault("drop"), "nft is not installed", file("/usr/bin/nft", Attributes.ANY)),
-new Mistake(new FirewallRules("db", Bytes.of("x"), true, false), "everyone can use these ports", null));
-}
+    @Override
+    public List<Mistake> mistakes() {
+        return List.of(
+                new Mistake(new FirewallDefault("drop"), "nft is not installed", file("/usr/bin/nft", Attributes.ANY)),
+                new Mistake(new FirewallRules("db", Bytes.of("x"), true, false), "everyone can use these ports", null));
+    }
 
-@Override
-public List<Resource> resources() {
-return List.of(
-new FirewallRules("web", Bytes.of("one"), false, false),
-new FirewallRules("web", null, false, false),
-new FirewallDefault("drop"),
-new FirewallDefault(null));
-}
+    @Override
+    public List<Resource> resources() {
+        return List.of(
+                new FirewallRules("web", Bytes.of("one"), false, false),
+                new FirewallRules("web", null, false, false),
+                new FirewallDefault("drop"),
+                new FirewallDefault(null));
+    }
 
-/** A firewall port case. The host already has the rules folder and {@code files}. */
-private static Case firewall(
+    /** A firewall port case. The host already has the rules folder and {@code files}. */
+    private static Case firewall(
             String name, Map<String, FileState> files, List<String> changes, List<String> operations) {
         Ident root = new Ident("root", 0L);
         FileState folder = new FileState(FileState.Type.DIRECTORY, 0755, root, root, 0, null, null, null);
@@ -120,5 +118,6 @@ private static Case firewall(
             FileState none = path.endsWith("firewall") ? folder : FileState.ABSENT;
             facts.putAll(FilesSource.predict(path, files.getOrDefault(path, none)));
         }
-        return new Case(name, new FirewallRules("web", Bytes.of("tcp"), false, false), facts, changes, operations); }
+        return new Case(name, new FirewallRules("web", Bytes.of("tcp"), false, false), facts, changes, operations);
+    }
 }

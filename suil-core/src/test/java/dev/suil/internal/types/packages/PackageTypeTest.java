@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class PackageTypeTest {
 
-
-
-@Test
+    @Test
     void unknownLatestVersionPredictsAFailureWithItsCause() {
         Resource newest = PackageCases.packages("curl", Map.of("latest", "true", "default_release", "sid"));
 
@@ -30,12 +28,13 @@ class PackageTypeTest {
         assertThat(missing(new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, false), "", true))
                 .singleElement()
                 .asString()
-                .startsWith("the host cannot list its upgrades"); }
+                .startsWith("the host cannot list its upgrades");
+    }
 
-@Test
+    @Test
     void upgradeAndPackageInOneRunDoNotDuplicateWork() {
-        Facts before =
-                Facts.of(UpgradeCases.upgrades(new PackageUpgrades(Map.of("curl", new PackageUpgrades.Step("7.0", "7.1")), true)));
+        Facts before = Facts.of(UpgradeCases.upgrades(
+                new PackageUpgrades(Map.of("curl", new PackageUpgrades.Step("7.0", "7.1")), true)));
         Resource upgrade = new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, true);
         Resource exact = new PackageResource(Apt.INSTANCE, List.of("curl"), new PackageState.Version("7.1"));
         Facts known = before.with(Map.of(AptUnlisted.of("curl"), false));
@@ -44,15 +43,17 @@ class PackageTypeTest {
         assertThat(exact.plan(upgraded, false)).isEqualTo(Plan.nothing());
 
         Facts installed = known.with(exact.plan(known, false).predicted());
-        assertThat(upgrade.plan(installed, false)).isEqualTo(Plan.nothing()); }
+        assertThat(upgrade.plan(installed, false)).isEqualTo(Plan.nothing());
+    }
 
-@Test
-void otherFamiliesAcceptTheFieldsThatTheySupport() {
+    @Test
+    void otherFamiliesAcceptTheFieldsThatTheySupport() {
         assertThat(declare("package", List.of("curl"), Map.of("version", "8.0*"), "alpine"))
                 .isNotEmpty();
-        assertThat(declare("upgrade", List.of("all"), Map.of(), "redhat")).hasSize(1);}
+        assertThat(declare("upgrade", List.of("all"), Map.of(), "redhat")).hasSize(1);
+    }
 
-private static List<String> missing(Resource resource, String candidate, boolean release) {
+    private static List<String> missing(Resource resource, String candidate, boolean release) {
         Map<Fact<?, ?>, Object> facts = new HashMap<>();
         for (Need need : resource.needs()) {
             for (Fact<?, ?> fact : need.reads()) {
@@ -66,5 +67,6 @@ private static List<String> missing(Resource resource, String candidate, boolean
         return resource.needs().stream()
                 .filter(need -> !need.isMet(Facts.of(facts), Set.of()))
                 .map(Need::missing)
-                .toList(); }
+                .toList();
+    }
 }

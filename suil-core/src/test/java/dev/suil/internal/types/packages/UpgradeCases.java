@@ -18,32 +18,29 @@ import org.jspecify.annotations.Nullable;
 
 final class UpgradeCases implements TypeCases {
 
+    @Override
+    public List<Good> good() {
+        return List.of(new Good(
+                "upgrade",
+                List.of("all"),
+                Map.of("update_cache", "true", "reboot", "true"),
+                List.of(
+                        new UpgradeResource(Apt.INSTANCE, new IndexFields(true, Optional.empty()), false),
+                        new RestartResource())));
+    }
 
+    @Override
+    public List<Bad> bad() {
+        return List.of(
+                new Bad("upgrade", "nginx", Map.of(), "use package with latest"),
+                new Bad("upgrade", "all", Map.of("cache_valid_time", "-1"), "number of seconds"),
+                new Bad("upgrade", "all", Map.of("reboot", "true"), "redhat", List.of("no other fields")));
+    }
 
-@Override
-public List<Good> good() {
-return List.of(
-new Good(
-                        "upgrade",
-                        List.of("all"),
-                        Map.of("update_cache", "true", "reboot", "true"),
-                        List.of(
-                                new UpgradeResource(Apt.INSTANCE, new IndexFields(true, Optional.empty()), false),
-                                new RestartResource())));
-}
-
-@Override
-public List<Bad> bad() {
-return List.of(
-new Bad("upgrade", "nginx", Map.of(), "use package with latest"),
-new Bad("upgrade", "all", Map.of("cache_valid_time", "-1"), "number of seconds"),
-new Bad("upgrade", "all", Map.of("reboot", "true"), "redhat", List.of("no other fields")));
-}
-
-@Override
-public List<Case> plans() {
-return List.of(
-new Case(
+    @Override
+    public List<Case> plans() {
+        return List.of(
+                new Case(
                         "upgrade with a new, a newer and an unneeded package",
                         new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, true),
                         upgrades(new PackageUpgrades(
@@ -60,36 +57,36 @@ new Case(
                                 "libnew: absent -> 1",
                                 "libold: 1 -> absent, since no package needs it"),
                         List.of("upgrade all packages")),
-new Case(
+                new Case(
                         "upgrade, but the repositories cannot be reached",
                         new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, true),
                         upgrades(PackageUpgrades.UNKNOWN),
                         List.of("packages: installed -> the newest versions"),
                         List.of("upgrade all packages")),
-new Case(
+                new Case(
                         "upgrade with nothing newer",
                         new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, true),
                         upgrades(PackageUpgrades.NONE),
                         List.of(),
                         List.of()),
-new Case(
+                new Case(
                         "restart that a package asked for",
                         new RestartResource(),
                         restart(regular(0644, ""), FileState.ABSENT),
                         List.of("restart: needed -> done"),
                         List.of("list the packages that need a restart")),
-new Case(
+                new Case(
                         "restart that is pending already",
                         new RestartResource(),
                         restart(regular(0644, ""), regular(0644, "")),
                         List.of(),
                         List.of()));
-}
+    }
 
-@Override
-public List<Sample<?, ?>> samples() {
-return List.of(
-new Sample<>(
+    @Override
+    public List<Sample<?, ?>> samples() {
+        return List.of(
+                new Sample<>(
                         AptUpgrades.INSTANCE,
                         List.of(new AptUpgrades.Key(null, true), new AptUpgrades.Key(60L, false)),
                         "is\tcurl\t7\t8\nis\tlibnew\t\t1\nis\tlibold\t1\t\nend\nunknown\nend\n",
@@ -106,24 +103,24 @@ new Sample<>(
                                         true),
                                 new AptUpgrades.Key(60L, false),
                                 PackageUpgrades.UNKNOWN)),
-new Sample<>(
+                new Sample<>(
                         new PackageList.Upgrades(PackageList.DNF),
                         List.of("all"),
                         "candidate\tmake\t2\nis\tmake\t1\nend\n",
                         Map.of("all", new PackageUpgrades(Map.of("make", new PackageUpgrades.Step("1", "2")), true))));
-}
+    }
 
-@Override
-public List<Resource> resources() {
-return List.of(
-new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, false),
-new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, true),
-new RestartResource());
-}
+    @Override
+    public List<Resource> resources() {
+        return List.of(
+                new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, false),
+                new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, true),
+                new RestartResource());
+    }
 
-@Override
-public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
-if (fact.source() instanceof AptUpgrades) {
+    @Override
+    public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
+        if (fact.source() instanceof AptUpgrades) {
             PackageUpgrades.Step newer = new PackageUpgrades.Step("1.0-1", "1.2-3");
             PackageUpgrades.Step unneeded = new PackageUpgrades.Step("1.0-1", null);
             return Arbitraries.of(
@@ -131,15 +128,15 @@ if (fact.source() instanceof AptUpgrades) {
                     PackageUpgrades.UNKNOWN,
                     new PackageUpgrades(Map.of("curl", newer, "old", unneeded), true));
         }
-return null;
-}
+        return null;
+    }
 
-@Override
-public boolean hasNothingToForce(Resource resource, Facts facts) {
-return resource instanceof RestartResource;
-}
+    @Override
+    public boolean hasNothingToForce(Resource resource, Facts facts) {
+        return resource instanceof RestartResource;
+    }
 
-static Map<Fact<?, ?>, Object> upgrades(PackageUpgrades upgrades) {
+    static Map<Fact<?, ?>, Object> upgrades(PackageUpgrades upgrades) {
         boolean autoremove = true;
         return Map.of(
                 AptUpgrades.of(null, autoremove),
@@ -147,10 +144,12 @@ static Map<Fact<?, ?>, Object> upgrades(PackageUpgrades upgrades) {
                 AptPackages.of("curl", false),
                 new PackageStatus(true, "7.0", null, null),
                 DpkgInterrupted.FACT,
-                false); }
+                false);
+    }
 
-private static Map<Fact<?, ?>, Object> restart(FileState asked, FileState pending) {
+    private static Map<Fact<?, ?>, Object> restart(FileState asked, FileState pending) {
         Map<Fact<?, ?>, Object> facts = new HashMap<>(file("/run/reboot-required", asked));
         facts.putAll(file("/run/suil/reboot", pending));
-        return facts; }
+        return facts;
+    }
 }

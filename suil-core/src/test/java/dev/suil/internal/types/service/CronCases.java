@@ -1,7 +1,5 @@
 package dev.suil.internal.types.service;
 
-
-
 import dev.suil.internal.types.TypeCases;
 import dev.suil.resource.Resource;
 import java.util.List;
@@ -9,46 +7,48 @@ import java.util.Map;
 
 final class CronCases implements TypeCases {
 
-
-
-@Override
-public List<Good> good() {
-return List.of(
-new Good(
+    @Override
+    public List<Good> good() {
+        return List.of(
+                new Good(
                         "cron",
                         List.of("job"),
                         Map.of("command", "date +%F \\%", "hour", "4", "user", "ann"),
                         List.of(CronResource.of("job", "# managed by suil\n* 4 * * * ann date +\\%F \\%\n"))),
-new Good(
+                new Good(
                         "cron",
                         List.of("job"),
                         Map.of("command", "date", "schedule", "@daily", "disabled", "true", "environment", "A=b"),
                         List.of(CronResource.of("job", "# managed by suil\nA=b\n# @daily root date\n"))),
-new Good(
+                new Good(
                         "cron",
                         List.of("a", "b"),
                         Map.of("absent", "true"),
                         List.of(CronResource.absent("a"), CronResource.absent("b"))));
-}
+    }
 
-@Override
-public List<Bad> bad() {
-return List.of(
-new Bad("cron", "a.b", Map.of("command", "x", "schedule", "@daily"), "is not a valid job name"),
-new Bad("cron", "a", Map.of("command", "x"), "needs a schedule"),
-new Bad("cron", "a", Map.of("command", "x", "schedule", "@daily", "hour", "1"), "not both"),
-new Bad("cron", "a", Map.of("command", "x", "schedule", "1 2 3"), "is not a valid schedule"),
-new Bad("cron", "a", Map.of("command", "x", "schedule", "61 * * * *"), "0 to 59"),
-new Bad("cron", "a", Map.of("command", "x", "schedule", "* * 0 * *"), "1 to 31"),
-new Bad("cron", "a", Map.of("command", "x", "schedule", "*/0 * * * *"), "0 to 59"),
-new Bad("cron", "a", Map.of("command", "x", "schedule", "* * * * fri-mon"), "0 to 7"),
-new Bad("cron", "a", Map.of("command", "x", "schedule", "* * * *"), "use five fields"),
-new Bad("cron", "x", Map.of("command", "x", "schedule", "@daily"), "alpine", List.of("alpine", "debian")));
-}
+    @Override
+    public List<Bad> bad() {
+        return List.of(
+                new Bad("cron", "a.b", Map.of("command", "x", "schedule", "@daily"), "is not a valid job name"),
+                new Bad("cron", "a", Map.of("command", "x"), "needs a schedule"),
+                new Bad("cron", "a", Map.of("command", "x", "schedule", "@daily", "hour", "1"), "not both"),
+                new Bad("cron", "a", Map.of("command", "x", "schedule", "1 2 3"), "is not a valid schedule"),
+                new Bad("cron", "a", Map.of("command", "x", "schedule", "61 * * * *"), "0 to 59"),
+                new Bad("cron", "a", Map.of("command", "x", "schedule", "* * 0 * *"), "1 to 31"),
+                new Bad("cron", "a", Map.of("command", "x", "schedule", "*/0 * * * *"), "0 to 59"),
+                new Bad("cron", "a", Map.of("command", "x", "schedule", "* * * * fri-mon"), "0 to 7"),
+                new Bad("cron", "a", Map.of("command", "x", "schedule", "* * * *"), "use five fields"),
+                new Bad(
+                        "cron",
+                        "x",
+                        Map.of("command", "x", "schedule", "@daily"),
+                        "alpine",
+                        List.of("alpine", "debian")));
+    }
 
-@Override
-public List<Resource> resources() {
-return List.of(
-CronResource.of("job", "@daily root true\n"));
-}
+    @Override
+    public List<Resource> resources() {
+        return List.of(CronResource.of("job", "@daily root true\n"));
+    }
 }

@@ -34,7 +34,8 @@ class CronSyntaxTest {
         assertThatThrownBy(() -> syntax.command("x".repeat(997) + "%")).hasMessageContaining("998 bytes");
         assertThatThrownBy(() -> variables(Map.of("V", "x".repeat(997)))).hasMessageContaining("998 bytes");
         assertThatThrownBy(() -> variables(Map.of("MAILTO", "\"Ann\" <a@b>"))).hasMessageContaining("MAILTO");
-        assertThatThrownBy(() -> variables(Map.of("SHELL", "/bin/csh", "V", " a"))).hasMessageContaining("SHELL");
+        assertThatThrownBy(() -> variables(Map.of("SHELL", "/bin/csh", "V", " a")))
+                .hasMessageContaining("SHELL");
     }
 
     private static String variables(Map<String, String> environment) {

@@ -10,9 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ServiceTypeTest {
 
-
-
-@Test
+    @Test
     void maskedUnitMustBeUnmaskedBeforeStartingOrEnabling() {
         Facts masked = Facts.of(Map.of(SystemdUnits.of("x.service"), ServiceCases.MASKED));
         for (SystemdServiceResource service : List.of(
@@ -20,5 +18,6 @@ class ServiceTypeTest {
             assertThatExceptionOfType(PlanException.class)
                     .isThrownBy(() -> service.plan(masked, false))
                     .withMessageContaining("x.service is masked: 'masked: false' unmasks it");
-        } }
+        }
+    }
 }

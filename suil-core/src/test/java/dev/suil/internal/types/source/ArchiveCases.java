@@ -15,12 +15,10 @@ import java.util.Map;
 
 final class ArchiveCases implements TypeCases {
 
-
-
-@Override
-public List<Good> good() {
-return List.of(
-new Good(
+    @Override
+    public List<Good> good() {
+        return List.of(
+                new Good(
                         "archive",
                         List.of("/a"),
                         Map.of("url", "https://x/y.tgz?z=1", "strip", "1", "mode", "750", "owner", "ann"),
@@ -31,7 +29,7 @@ new Good(
                                 "",
                                 new Attributes("ann", null, "0750"),
                                 Unpacking.all("tar.gz", 1)))),
-new Good(
+                new Good(
                         "archive",
                         List.of("/a"),
                         Map.of("source", "y.zip", "include", List.of("bin/", "*.conf"), "exclude", "doc"),
@@ -42,42 +40,42 @@ new Good(
                                 "sha256:" + Bytes.of("file y.zip").sha256(),
                                 Attributes.ANY,
                                 new Unpacking("zip", 0, List.of("bin", "*.conf"), List.of("doc"))))));
-}
+    }
 
-@Override
-public List<Bad> bad() {
-return List.of(
-new Bad("archive", "/a", Map.of("url", "y.tar.gz"), "must start with https://"),
-new Bad("archive", "/a", Map.of("source", "y.tgz", "include", "/bin"), "paths below the directory"),
-new Bad("archive", "/a", Map.of("source", "y.tgz", "mode", "4755"), "three digits"),
-new Bad("archive", "/a", Map.of("source", "y.rar"), "set format"),
-new Bad("archive", "/a", Map.of("source", "y.tgz", "checksum", "md5:1"), "sha256: and 64"));
-}
+    @Override
+    public List<Bad> bad() {
+        return List.of(
+                new Bad("archive", "/a", Map.of("url", "y.tar.gz"), "must start with https://"),
+                new Bad("archive", "/a", Map.of("source", "y.tgz", "include", "/bin"), "paths below the directory"),
+                new Bad("archive", "/a", Map.of("source", "y.tgz", "mode", "4755"), "three digits"),
+                new Bad("archive", "/a", Map.of("source", "y.rar"), "set format"),
+                new Bad("archive", "/a", Map.of("source", "y.tgz", "checksum", "md5:1"), "sha256: and 64"));
+    }
 
-@Override
-public List<Case> plans() {
-return List.of(
-archive(
+    @Override
+    public List<Case> plans() {
+        return List.of(
+                archive(
                         "archive from an address that is not asked again",
                         "https://x/y.tar",
                         "https://x/y.tar\n",
                         List.of()),
-archive(
+                archive(
                         "archive from another address",
                         "https://x/z.tar",
                         "https://x/y.tar\n",
                         List.of("archive: https://x/y.tar -> https://x/z.tar")),
-archive(
+                archive(
                         "archive on the node that has not changed",
                         "file:///y.tar",
                         "sha256:" + Bytes.of("new").sha256() + "\n",
                         List.of()),
-archive(
+                archive(
                         "archive on the node that has changed",
                         "file:///y.tar",
                         "sha256:1\n",
                         List.of("archive: sha256:1 -> sha256:" + Bytes.of("new").sha256())),
-new Case(
+                new Case(
                         "archive whose files should belong to another user",
                         new ArchiveResource(
                                 "/srv",
@@ -89,30 +87,33 @@ new Case(
                         unpacked("https://x/y\n"),
                         List.of("mode: 0644 -> 0640", "owner: root -> ann"),
                         List.of("unpack https://x/y into /srv")));
-}
+    }
 
-@Override
-public List<Resource> resources() {
-return List.of(
-archive("https://x/y.tar", "sha256:" + "0".repeat(64), Attributes.ANY),
-archive("https://x/y.tar", "", new Attributes("ann", "33", "0750")),
-archive("file:///srv/y.tar", "", Attributes.ANY));
-}
+    @Override
+    public List<Resource> resources() {
+        return List.of(
+                archive("https://x/y.tar", "sha256:" + "0".repeat(64), Attributes.ANY),
+                archive("https://x/y.tar", "", new Attributes("ann", "33", "0750")),
+                archive("file:///srv/y.tar", "", Attributes.ANY));
+    }
 
-private static Case archive(String name, String url, String stamp, List<String> changes) {
+    private static Case archive(String name, String url, String stamp, List<String> changes) {
         return new Case(
                 name,
                 new ArchiveResource("/srv", url, null, "", Attributes.ANY, Unpacking.all("tar", 0)),
                 unpacked(stamp),
                 changes,
-                changes.isEmpty() ? List.of() : List.of("unpack " + url + " into /srv")); }
+                changes.isEmpty() ? List.of() : List.of("unpack " + url + " into /srv"));
+    }
 
-private static Map<Fact<?, ?>, Object> unpacked(String stamp) {
+    private static Map<Fact<?, ?>, Object> unpacked(String stamp) {
         Map<Fact<?, ?>, Object> known = new HashMap<>(file("/srv/.suil-archive", regular(0644, stamp)));
         known.putAll(file("/srv", Attributes.ANY.predict(FileState.Type.DIRECTORY, FileState.ABSENT, "0755")));
         known.putAll(file("/y.tar", regular(0644, "new")));
-        return known; }
+        return known;
+    }
 
-private static Resource archive(String url, String checksum, Attributes attributes) {
-        return new ArchiveResource("/srv/x", url, null, checksum, attributes, Unpacking.all("tar", 1)); }
+    private static Resource archive(String url, String checksum, Attributes attributes) {
+        return new ArchiveResource("/srv/x", url, null, checksum, attributes, Unpacking.all("tar", 1));
+    }
 }

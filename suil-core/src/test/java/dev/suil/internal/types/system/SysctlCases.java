@@ -15,12 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 final class SysctlCases implements TypeCases {
 
-
-
-@Override
-public List<Good> good() {
-return List.of(
-new Good(
+    @Override
+    public List<Good> good() {
+        return List.of(
+                new Good(
                         "sysctl",
                         List.of(
                                 "net.ipv4.tcp_rmem",
@@ -31,24 +29,24 @@ new Good(
                                 new SysctlResource("net/ipv4/tcp_rmem", "1 2 3"),
                                 new SysctlResource("net/ipv4/conf/eth0.1/forwarding", "1 2 3"),
                                 new SysctlResource("net/ipv4/conf/eth0.2/forwarding", "1 2 3"))),
-new Good(
+                new Good(
                         "sysctl",
                         List.of("vm.swappiness"),
                         Map.of("absent", "true", "file", "/etc/sysctl.conf"),
                         List.of(new SysctlResource("vm/swappiness", null, "/etc/sysctl.conf"))));
-}
+    }
 
-@Override
-public List<Bad> bad() {
-return List.of(
-new Bad("sysctl", "vm.swappiness", Map.of(), "needs a value"),
-new Bad("sysctl", "../etc/passwd", Map.of("value", "1"), "is not a valid setting name"));
-}
+    @Override
+    public List<Bad> bad() {
+        return List.of(
+                new Bad("sysctl", "vm.swappiness", Map.of(), "needs a value"),
+                new Bad("sysctl", "../etc/passwd", Map.of("value", "1"), "is not a valid setting name"));
+    }
 
-@Override
-public List<Case> plans() {
-return List.of(
-new Case(
+    @Override
+    public List<Case> plans() {
+        return List.of(
+                new Case(
                         "kernel setting in a file with others",
                         new SysctlResource("vm/swappiness", "10", "/etc/x"),
                         with(
@@ -60,7 +58,7 @@ new Case(
                                         + " vm/swappiness = 10\nvm.dirty_ratio=5\n",
                                 "value: 60 -> 10"),
                         List.of("set vm.swappiness to 10")),
-new Case(
+                new Case(
                         "kernel setting that is written in another way",
                         new SysctlResource("vm/swappiness", "10", "/etc/x"),
                         with(
@@ -69,54 +67,52 @@ new Case(
                                 new Sysctls.Setting(true, true, "10")),
                         List.of(),
                         List.of()));
-}
+    }
 
-@Override
-public List<Sample<?, ?>> samples() {
-return List.of(
-new Sample<>(
-                        Sysctls.INSTANCE,
-                        List.of("vm/swappiness", "net/ipv4/tcp_rmem", "kernel/hostname", "no/such"),
-                        "open 60\nopen 4096 131072 6291456\nfixed \nabsent\n",
-                        Map.of(
-                                "vm/swappiness",
-                                new Sysctls.Setting(true, true, "60"),
-                                "net/ipv4/tcp_rmem",
-                                new Sysctls.Setting(true, true, "4096 131072 6291456"),
-                                "kernel/hostname",
-                                new Sysctls.Setting(true, false, ""),
-                                "no/such",
-                                Sysctls.Setting.ABSENT)));
-}
+    @Override
+    public List<Sample<?, ?>> samples() {
+        return List.of(new Sample<>(
+                Sysctls.INSTANCE,
+                List.of("vm/swappiness", "net/ipv4/tcp_rmem", "kernel/hostname", "no/such"),
+                "open 60\nopen 4096 131072 6291456\nfixed \nabsent\n",
+                Map.of(
+                        "vm/swappiness",
+                        new Sysctls.Setting(true, true, "60"),
+                        "net/ipv4/tcp_rmem",
+                        new Sysctls.Setting(true, true, "4096 131072 6291456"),
+                        "kernel/hostname",
+                        new Sysctls.Setting(true, false, ""),
+                        "no/such",
+                        Sysctls.Setting.ABSENT)));
+    }
 
-@Override
-public List<Mistake> mistakes() {
-return List.of(
-new Mistake(new SysctlResource("vm/nosuch", "1"), "the kernel has no setting vm.nosuch", null));
-}
+    @Override
+    public List<Mistake> mistakes() {
+        return List.of(new Mistake(new SysctlResource("vm/nosuch", "1"), "the kernel has no setting vm.nosuch", null));
+    }
 
-@Override
-public @Nullable Object answer(Fact<?, ?> fact) {
-if (fact.source() instanceof Sysctls) { return Sysctls.Setting.ABSENT; }
-return null;
-}
+    @Override
+    public @Nullable Object answer(Fact<?, ?> fact) {
+        if (fact.source() instanceof Sysctls) {
+            return Sysctls.Setting.ABSENT;
+        }
+        return null;
+    }
 
-@Override
-public List<Resource> resources() {
-return List.of(
-new SysctlResource("vm/swappiness", "10"),
-new SysctlResource("vm/swappiness", null));
-}
+    @Override
+    public List<Resource> resources() {
+        return List.of(new SysctlResource("vm/swappiness", "10"), new SysctlResource("vm/swappiness", null));
+    }
 
-@Override
-public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
-if (fact.source() instanceof Sysctls) {
+    @Override
+    public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
+        if (fact.source() instanceof Sysctls) {
             return Arbitraries.of(
                     Sysctls.Setting.ABSENT,
                     new Sysctls.Setting(true, true, "10"),
                     new Sysctls.Setting(true, true, "60"),
                     new Sysctls.Setting(true, false, "60"));
         }
-return null;
-}
+        return null;
+    }
 }

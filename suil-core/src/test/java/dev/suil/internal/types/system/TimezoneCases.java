@@ -1,7 +1,5 @@
 package dev.suil.internal.types.system;
 
-
-
 import dev.suil.internal.types.TypeCases;
 import dev.suil.resource.Resource;
 import java.util.List;
@@ -9,17 +7,13 @@ import java.util.Map;
 
 final class TimezoneCases implements TypeCases {
 
+    @Override
+    public List<Bad> bad() {
+        return List.of(new Bad("timezone", "../etc/passwd", Map.of(), "is not a valid time zone name"));
+    }
 
-
-@Override
-public List<Bad> bad() {
-return List.of(
-new Bad("timezone", "../etc/passwd", Map.of(), "is not a valid time zone name"));
-}
-
-@Override
-public List<Resource> resources() {
-return List.of(
-new TimezoneResource("Europe/Berlin"));
-}
+    @Override
+    public List<Resource> resources() {
+        return List.of(new TimezoneResource("Europe/Berlin"));
+    }
 }

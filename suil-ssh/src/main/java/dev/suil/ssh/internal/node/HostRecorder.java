@@ -197,7 +197,8 @@ final class HostRecorder {
 
     /** The selection, without parts that may be long or secret: the list of nodes, and the values of {@code --set}. */
     private Map<String, Object> selection() {
-        Map<String, Object> selection = new LinkedHashMap<>(RunJson.of(context.source().run()));
+        Map<String, Object> selection =
+                new LinkedHashMap<>(RunJson.of(context.source().run()));
         selection.remove("only");
         selection.computeIfPresent(
                 "set",

@@ -146,7 +146,8 @@ public final class NodeRun {
         Set<Fact<?, ?>> expected = modules.expected();
         state.probe = timeline.step(Step.PROBE, () -> factReader.probe(expected));
         if (state.probe.format() == Probe.NO_STATE) {
-            state.probe = state.probe.withRecorded(RecordedMemory.of(context.source().workspace(), name));
+            state.probe =
+                    state.probe.withRecorded(RecordedMemory.of(context.source().workspace(), name));
         }
         Probe probe = state.probe;
         state.secrets = probe.memory().secrets();

@@ -32,7 +32,8 @@ public final class Pruning {
         sweep(workspace);
         for (int i = 0; i < folders.size(); i++) {
             Path run = folders.get(i).resolve("run.json");
-            if (Files.isRegularFile(run) && StoredFormat.of(Files.readAllBytes(run)).isNewer()) {
+            if (Files.isRegularFile(run)
+                    && StoredFormat.of(Files.readAllBytes(run)).isNewer()) {
                 continue;
             }
             // Runs are sorted newest first, so the first success found for a node is its most recent one.

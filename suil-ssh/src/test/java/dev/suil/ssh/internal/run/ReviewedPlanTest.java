@@ -127,7 +127,8 @@ final class ReviewedPlanTest extends WorkspaceFixture {
 
     @Test
     void phasesOfAProgramAreKept() throws IOException {
-        SavedPlan plan = plan(Run.all().phases(List.of(CANARY, PhaseRule.rest("others").inParallel(3))));
+        SavedPlan plan =
+                plan(Run.all().phases(List.of(CANARY, PhaseRule.rest("others").inParallel(3))));
 
         assertThat(apply(plan).ok()).isTrue();
         assertThat(of(RunEvent.RunStarted.class).get(0).directory().phases())

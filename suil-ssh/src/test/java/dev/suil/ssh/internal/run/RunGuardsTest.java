@@ -105,12 +105,15 @@ final class RunGuardsTest extends WorkspaceFixture {
                 settings.withPlan(new SavedPlan(Map.of("all", true), null, false, List.of(), false, "now", List.of()));
         RunSettings one = settings.withModules(Set.of("one"));
 
-for (RunSettings shared : List.of(planned, one, settings.withHandlersLater(true))) {
-assertThat(on(shared).exec("true", null, events::add).ok()).isTrue();
-assertThat(on(shared).facts(events::add).ok()).isTrue();
-assertThat(on(shared).history(Instant.EPOCH, (node, log) -> {}, events::add).ok()).isTrue();
-assertThat(dropped(shared)).isEmpty();
-}
+        for (RunSettings shared : List.of(planned, one, settings.withHandlersLater(true))) {
+            assertThat(on(shared).exec("true", null, events::add).ok()).isTrue();
+            assertThat(on(shared).facts(events::add).ok()).isTrue();
+            assertThat(on(shared)
+                            .history(Instant.EPOCH, (node, log) -> {}, events::add)
+                            .ok())
+                    .isTrue();
+            assertThat(dropped(shared)).isEmpty();
+        }
     }
 
     @Test
