@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.source.GitResource;
+import dev.suil.internal.types.system.MountResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.DeclaredResource;
@@ -106,6 +107,15 @@ class FootprintsTest {
     @Test
     void nodeThatClearsNoFolderReadsNothingMore() {
         assertThat(Planner.reads(module(thing("a", Claim.path("~ann/a"))))).isEmpty();
+    }
+
+    @Test
+    void mountPointIsKeptWithoutBeingEntered() {
+        ClaimedPaths paths = new ClaimedPaths(module(new MountResource("/srv/a/nfs", null, false), PURGE));
+
+        assertThat(((DirectoryResource) paths.spared(PURGE, Facts.none())).kept())
+                .containsExactly("/srv/a/nfs");
+        assertThat(paths.reads()).noneMatch(fact -> fact.key().equals("/srv/a/nfs"));
     }
 
     private static Resource thing(String name, Claim claim) {

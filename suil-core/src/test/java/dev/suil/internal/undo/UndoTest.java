@@ -91,11 +91,12 @@ class UndoTest {
     private void save(Claim... claims) throws Exception {
         Set<String> calls = Undo.saving(Footprint.of(claims));
         assertThat(calls).noneMatch(call -> call.contains("\n"));
+        operations++;
         assertThat(run("save", String.join("\n", calls))).isEmpty();
     }
 
     private String run(String action, String input) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder("/bin/sh", script.toString(), action, "" + ++operations);
+        ProcessBuilder builder = new ProcessBuilder("/bin/sh", script.toString(), action, "" + operations);
         builder.environment().put("SUIL_NODE_STATE", folder.toString());
         builder.environment().put("PATH", folder.toString());
         Process shell = builder.redirectErrorStream(true).start();

@@ -33,7 +33,7 @@ final class AptScripts {
     }
 
     /**
-     * Sets the variables for {@link #INSTALL}, answers debconf questions, and lifts holds on the packages until the
+     * Sets the variables for {@link #installArguments}, answers debconf questions, and lifts holds on the packages until the
      * script ends.
      */
     private static String prepare(List<String> words, PackageOptions options) {

@@ -102,7 +102,12 @@ public record MountResource(
 
     /** The footprint of a file system or swap space. The name of swap space need not be a path. */
     static Footprint footprint(ResourceId id, boolean inFstab) {
-        Footprint mount = Footprint.of(Claim.of(id)).and(BuiltInResource.using(id.name()));
+        Claim thing = Claim.of(id);
+        Footprint mount = Footprint.of(thing);
+        // suil looks at a path that is merely used, which would hang if the server of the mount is gone.
+        for (Claim point : BuiltInResource.using(id.name()).claims()) {
+            mount = mount.and(point.saved(thing.backup()));
+        }
         return inFstab ? mount.and(Claim.partOf(FSTAB).shared()) : mount;
     }
 

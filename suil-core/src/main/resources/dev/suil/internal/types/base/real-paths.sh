@@ -2,10 +2,16 @@
 # change is not followed, or that user could protect any file from a purge.
 # A user who does not exist yet has the home that useradd would create.
 # shellcheck shell=sh
+suil_homes() {
+  awk -F : '
+    BEGIN { for (i = 2; i < ARGC; i++) { path[i] = ARGV[i]; ARGV[i] = "" } }
+    !(("~" $1) in home) { home["~" $1] = $6 }
+    END { for (i = 2; i < ARGC; i++) if (path[i] ~ /^~/) { split(path[i], part, "/"); print home[part[1]] } }
+  ' /etc/passwd "$@"
+}
 suil_home() {
-  while IFS=: read -r name _ _ _ _ home _; do
-    [ "$name" != "$1" ] || return 0
-  done </etc/passwd
+  IFS= read -r home || exit 1
+  [ -z "$home" ] || return 0
   home=$(getent passwd -- "$1" 2>/dev/null | cut -d : -f 6)
   [ -z "$home" ] || return 0
   home=$(sed -n 's/^HOME=//p' /etc/default/useradd 2>/dev/null)
@@ -15,7 +21,7 @@ suil_leads() {
   if [ -d "$1" ]; then suil_enter "$1"; printf %s "${PWD%/}"; else suil_real "$1"; fi
 }
 printf 'at '
-for path do
+suil_homes "$@" | for path do
   if [ "${path#/}" = "$path" ]; then
     user=${path%%/*}
     suil_home "${user#?}"

@@ -1,17 +1,16 @@
-package dev.suil.internal.types;
+package dev.suil.internal.types.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.suil.internal.types.LocalNode;
+import dev.suil.internal.types.OnEveryNode;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FollowedFiles;
-import dev.suil.internal.types.file.FileOnNodeTest;
-import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.FileResource.Existing;
-import dev.suil.internal.types.file.GivenContent;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
