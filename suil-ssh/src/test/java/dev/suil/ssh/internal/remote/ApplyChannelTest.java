@@ -8,7 +8,12 @@ import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.types.base.Triggers;
 import dev.suil.internal.types.base.Triggers.Recorded;
+import dev.suil.internal.types.network.FirewallDefault;
+import dev.suil.internal.undo.Undo;
+import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import dev.suil.resource.Trigger;
@@ -447,10 +452,15 @@ final class ApplyChannelTest {
                 """.formatted(table));
         assertThat(nft.toFile().setExecutable(true)).isTrue();
         ShellConnection connection = connection(shell).with("PATH", folder + ":" + System.getenv("PATH"));
+        Claim kernel = new FirewallDefault("drop").footprint().claims().stream()
+                .filter(claim -> claim.backup() instanceof Backup.Script)
+                .findFirst()
+                .orElseThrow();
+        String rules = String.join("\n", Undo.saving(Footprint.of(kernel)));
         try (ApplyChannel channel = ApplyChannel.open(connection, NONE, "me")) {
             channel.protect(LIMIT);
-            channel.send(saving("echo new >" + table, "firewall"));
-            channel.send(saving("echo newer >" + table, "firewall"));
+            channel.send(saving("echo new >" + table, rules));
+            channel.send(saving("echo newer >" + table, rules));
             assertThat(channel.await(started -> {}).status()).isZero();
             assertThat(channel.await(started -> {}).status()).isZero();
 
