@@ -452,10 +452,11 @@ final class ApplyChannelTest {
                 """.formatted(table));
         assertThat(nft.toFile().setExecutable(true)).isTrue();
         ShellConnection connection = connection(shell).with("PATH", folder + ":" + System.getenv("PATH"));
-        Claim kernel = new FirewallDefault("drop").footprint().claims().stream()
-                .filter(claim -> claim.backup() instanceof Backup.Script)
-                .findFirst()
-                .orElseThrow();
+        Claim kernel = new FirewallDefault("drop")
+                .footprint().claims().stream()
+                        .filter(claim -> claim.backup() instanceof Backup.Script)
+                        .findFirst()
+                        .orElseThrow();
         String rules = String.join("\n", Undo.saving(Footprint.of(kernel)));
         try (ApplyChannel channel = ApplyChannel.open(connection, NONE, "me")) {
             channel.protect(LIMIT);
