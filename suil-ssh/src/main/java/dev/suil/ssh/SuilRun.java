@@ -197,11 +197,11 @@ public final class SuilRun {
     private EachHost eachHost(RunListener listener) {
         RunInputs inputs = RunInputs.of(workspace);
         Directory directory = interruption.compute(() -> inputs.provisional(run, Map.of()));
-        return new EachHost(inputs, directory, settings, listener, interruption);
+        return new EachHost(inputs, directory, settings.withPlan(null), listener, interruption);
     }
 
     private RunEngine engine(RunListener listener, boolean factsOnly) {
-        return new RunEngine(
-                workspace.root(), RunInputs.of(workspace), run, settings, listener, interruption, factsOnly);
+        RunSettings used = factsOnly ? settings.withPlan(null) : settings;
+        return new RunEngine(workspace.root(), RunInputs.of(workspace), run, used, listener, interruption, factsOnly);
     }
 }
