@@ -8,7 +8,9 @@ import dev.suil.internal.json.RunJson;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -111,8 +113,9 @@ final class RunOptions {
 
     /** Repeats a past run without its shard, because the failed nodes can be in any shard. */
     private static Run again(PastRun past) {
-        return RunJson.read(past.record().run())
-                .map(run -> run.shard(null))
+        Map<String, Object> selection = new HashMap<>(past.record().run());
+        selection.remove("shard");
+        return RunJson.read(selection)
                 .orElseThrow(() -> CommandException.usage(
                         Messages.text("RunOptions.selectionNotRecorded", FAILED_OF, past.name()),
                         Messages.text("RunOptions.selectorHint")));
