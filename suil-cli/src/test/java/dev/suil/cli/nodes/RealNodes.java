@@ -91,6 +91,10 @@ final class RealNodes {
         List<String> command =
                 new ArrayList<>(List.of(SCRIPT.toAbsolutePath().normalize().toString()));
         command.addAll(List.of(words));
+        return run(command, input);
+    }
+
+    private String run(List<String> command, @Nullable Path input) {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("SUIL_NODES_STATE", state.toString());
         try {
@@ -113,6 +117,24 @@ final class RealNodes {
     /** Runs a shell command as root on a host and returns its output. Does not use the network. */
     String shell(String host, String line) {
         return script("exec", host, "--", "sh", "-c", line).strip();
+    }
+
+    /** Runs a shell command on this machine, with {@code $NODE}, {@code $ADDRESS} and {@code $SSH_CONFIG}. */
+    String outside(String host, String line) {
+        List<String> command = List.of(
+                "env",
+                "NODE=" + host,
+                "ADDRESS=" + host(host).address(),
+                "SSH_CONFIG=" + state.resolve("ssh_config"),
+                "sh",
+                "-c",
+                line);
+        return run(command, null).strip();
+    }
+
+    /** Shuts a host down, boots it, and waits until its services have started. */
+    void reboot(String host) {
+        script("reboot", host);
     }
 
     /** Copies a file to a host. Only root can read it there. */
