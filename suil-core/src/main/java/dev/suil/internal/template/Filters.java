@@ -3,6 +3,7 @@ package dev.suil.internal.template;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.Quoting;
 import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.resource.Sh;
 import io.pebbletemplates.pebble.extension.Filter;
@@ -25,6 +26,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,6 +40,10 @@ final class Filters {
 
     /** The placeholders in the format string of the {@code lines} filter. */
     private static final Pattern PLACE = Pattern.compile("\\{(key|value)}");
+
+    /** The filters that write a missing value as an empty word. */
+    private static final Set<String> QUOTING =
+            Set.of("sh", "quote", "cron", "systemd", "nginx", "postgresql", "mariadb", "redis", "haproxy", "logrotate");
 
     private final Map<String, Filter> filters = new LinkedHashMap<>();
     private final Map<String, String> descriptions = new LinkedHashMap<>();
@@ -100,8 +107,16 @@ final class Filters {
                 (x, args) -> text(x).replaceAll("\n(?=[^\n])", "\n" + " ".repeat(args.number(0, 4))));
         on("basename", Messages.text("Filters.basename"), x -> path(text(x), true));
         on("dirname", Messages.text("Filters.dirname"), x -> path(text(x), false));
-        on("sh", Messages.text("Filters.sh"), Filters::quoted);
-        on("quote", Messages.text("Filters.quote"), Filters::quoted);
+        on("sh", Messages.text("Filters.sh"), x -> words(x, Sh::quote));
+        on("quote", Messages.text("Filters.quote"), x -> words(x, Sh::quote));
+        on("cron", Messages.text("Filters.cron"), x -> words(x, Quoting::cron));
+        on("systemd", List.of("place"), Messages.text("Filters.systemd"), Filters::systemd);
+        on("nginx", List.of("variables"), Messages.text("Filters.nginx"), Filters::nginx);
+        on("postgresql", Messages.text("Filters.postgresql"), x -> Quoting.postgresql(text(x)));
+        on("mariadb", Messages.text("Filters.mariadb"), x -> Quoting.mariadb(text(x)));
+        on("redis", Messages.text("Filters.redis"), x -> words(x, Quoting::redis));
+        on("haproxy", Messages.text("Filters.haproxy"), x -> words(x, Quoting::haproxy));
+        on("logrotate", Messages.text("Filters.logrotate"), x -> words(x, Quoting::logrotate));
         on("json", Messages.text("Filters.json"), Filters::json);
         on("yaml", Messages.text("Filters.yaml"), YamlWriter::fragment);
         on(
@@ -182,10 +197,9 @@ final class Filters {
                 PebbleTemplate self,
                 EvaluationContext context,
                 int line) {
-            if (input == null) {
+            if (input == null && !QUOTING.contains(name)) {
                 return switch (name) {
                     case "length" -> 0L;
-                    case "sh", "quote" -> "''";
                     case "json", "yaml" -> "null";
                     default -> null;
                 };
@@ -197,7 +211,7 @@ final class Filters {
                 List<@Nullable Object> values = new ArrayList<>();
                 arguments.forEach(argument -> values.add(args.get(argument)));
                 Effort.checkTime(line, self.getName());
-                @Nullable Object result = rule.apply(input, new Arguments(values));
+                @Nullable Object result = rule.apply(input == null ? "" : input, new Arguments(values));
                 ValueOperator.checkSize(result);
                 return result;
             } catch (IllegalArgumentException e) {
@@ -323,10 +337,23 @@ final class Filters {
         return slash < 0 ? "." : slash == 0 ? "/" : plain.substring(0, slash).replaceFirst("(?<=.)/+$", "");
     }
 
-    private static String quoted(Object value) {
+    private static String words(Object value, UnaryOperator<String> quote) {
         return value instanceof Collection<?> words
-                ? words.stream().map(word -> Sh.quote(Printed.text(word))).collect(Collectors.joining(" "))
-                : Sh.quote(text(value));
+                ? words.stream().map(Printed::text).map(quote).collect(Collectors.joining(" "))
+                : quote.apply(text(value));
+    }
+
+    private static String systemd(Object value, Arguments arguments) {
+        return switch (arguments.text(0, "command")) {
+            case "command" -> words(value, Quoting::systemd);
+            case "list" -> words(value, Quoting::systemdWord);
+            case "line" -> Quoting.systemdLine(text(value));
+            default -> throw new IllegalArgumentException(Messages.text("Filters.unknownPlace"));
+        };
+    }
+
+    private static String nginx(Object value, Arguments arguments) {
+        return words(value, arguments.text(0, "").equals("true") ? Quoting::nginxWithVariables : Quoting::nginx);
     }
 
     private static String json(Object value) {
