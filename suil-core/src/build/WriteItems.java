@@ -33,7 +33,8 @@ import javax.tools.ToolProvider;
 public final class WriteItems {
 
     /** Replacements for names that are Java keywords. */
-    private static final Map<String, String> RENAMED = Map.of("package", "packages", "default", "defaultLocale");
+    private static final Map<String, String> RENAMED =
+            Map.of("package", "packages", "default", "defaultLocale", "assert", "assertion");
 
     private static final String PACKAGE = "dev.suil.module";
     private static final int WIDTH = 120;

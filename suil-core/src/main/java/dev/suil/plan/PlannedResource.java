@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param undecided whether the need for a change depends on earlier operations. For example, a package may install a
  *     file that should be absent, or start a service that should run
  * @param unsettles the facts that are unknown after the operations, until they are read again
+ * @param risks what cannot be taken back or will stop working, without secrets. A module's first change also has the
+ *     risks that the module declares
  */
 public record PlannedResource(
         DeclaredResource declared,
@@ -29,12 +31,26 @@ public record PlannedResource(
         @Nullable ResourceId with,
         List<HandlerRef> notifies,
         boolean undecided,
-        Set<Fact<?, ?>> unsettles) {
+        Set<Fact<?, ?>> unsettles,
+        List<String> risks) {
 
     public PlannedResource {
         changes = List.copyOf(changes);
         operations = List.copyOf(operations);
         notifies = List.copyOf(notifies);
+        risks = List.copyOf(risks);
+    }
+
+    /** A change without risks. */
+    public PlannedResource(
+            DeclaredResource declared,
+            List<PlannedChange> changes,
+            List<Operation> operations,
+            @Nullable ResourceId with,
+            List<HandlerRef> notifies,
+            boolean undecided,
+            Set<Fact<?, ?>> unsettles) {
+        this(declared, changes, operations, with, notifies, undecided, unsettles, List.of());
     }
 
     public ResourceId id() {

@@ -20,4 +20,7 @@ public @interface Description {
 
     /** Whether the field can only be set for a single resource, not for a list of names. A user ID is one example. */
     boolean single() default false;
+
+    /** Whether a {@code module.yaml} gives this boolean field as a condition, like {@code when}. */
+    boolean condition() default false;
 }

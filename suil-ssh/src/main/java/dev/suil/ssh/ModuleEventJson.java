@@ -16,6 +16,9 @@ final class ModuleEventJson {
             json.writeBooleanField("data_only", e.dataOnly());
         } else if (event instanceof RunEvent.ResourcePlanned e) {
             planned(e, json);
+        } else if (event instanceof RunEvent.RiskPlanned e) {
+            module(e.node(), e.module(), json);
+            json.writeStringField("message", e.message());
         } else if (event instanceof RunEvent.ResourceFails e) {
             json.writeStringField("node", e.node());
             json.writeStringField("place", e.place() == null ? null : e.place().toString());

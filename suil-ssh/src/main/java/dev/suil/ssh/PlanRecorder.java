@@ -48,6 +48,8 @@ public final class PlanRecorder implements RunListener {
             directory = e.directory();
         } else if (event instanceof RunEvent.CommandPlanned e) {
             keep(e.node(), e);
+        } else if (event instanceof RunEvent.RiskPlanned e) {
+            keep(e.node(), e);
         } else if (event instanceof RunEvent.ResourcePlanned e) {
             keep(e.node(), e);
         } else if (event instanceof RunEvent.HandlerPlanned e) {

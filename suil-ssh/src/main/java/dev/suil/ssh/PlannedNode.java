@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param commands the commands that would run on other nodes, before and after the change
  * @param resources the resources that would be changed, in order
  * @param handlers the handlers that would run after that, in order
+ * @param risks what could not be taken back, or would stop working
  */
 public record PlannedNode(
         String name,
@@ -25,12 +26,26 @@ public record PlannedNode(
         @Nullable String message,
         List<Command> commands,
         List<Resource> resources,
-        List<Handler> handlers) {
+        List<Handler> handlers,
+        List<String> risks) {
 
     public PlannedNode {
         commands = commands == null ? List.of() : List.copyOf(commands); // a plan file may omit these fields
         resources = resources == null ? List.of() : List.copyOf(resources);
         handlers = handlers == null ? List.of() : List.copyOf(handlers);
+        risks = risks == null ? List.of() : List.copyOf(risks);
+    }
+
+    /** A plan without risks. */
+    public PlannedNode(
+            String name,
+            String phase,
+            String result,
+            @Nullable String message,
+            List<Command> commands,
+            List<Resource> resources,
+            List<Handler> handlers) {
+        this(name, phase, result, message, commands, resources, handlers, List.of());
     }
 
     /** @param when {@code before} or {@code after} the change */
@@ -80,6 +95,7 @@ public record PlannedNode(
         List<Command> commands = new ArrayList<>();
         List<Resource> resources = new ArrayList<>();
         List<Handler> handlers = new ArrayList<>();
+        List<String> risks = new ArrayList<>();
         events.forEach(event -> {
             if (event instanceof RunEvent.NodePlanned e) {
                 digests.putAll(e.digests());
@@ -88,6 +104,8 @@ public record PlannedNode(
         for (RunEvent event : events) {
             if (event instanceof RunEvent.CommandPlanned e) {
                 commands.add(new Command(e.when(), e.on(), e.command()));
+            } else if (event instanceof RunEvent.RiskPlanned e) {
+                risks.add(e.module() + ": " + e.message());
             } else if (event instanceof RunEvent.ResourcePlanned e) {
                 resources.add(new Resource(
                         e.module(),
@@ -105,7 +123,7 @@ public record PlannedNode(
                         digests.get("handler " + e.module() + "/" + e.handler())));
             }
         }
-        return new PlannedNode(name, phase, result, message, commands, resources, handlers);
+        return new PlannedNode(name, phase, result, message, commands, resources, handlers, risks);
     }
 
     /** Whether nothing would be done on the node. */
@@ -129,6 +147,9 @@ public record PlannedNode(
         before.keySet().stream()
                 .filter(step -> !after.containsKey(step))
                 .forEach(step -> differences.add(Messages.text("PlannedNode.noLongerNeeded", step)));
+        now.risks.stream()
+                .filter(risk -> !risks.contains(risk))
+                .forEach(risk -> differences.add(Messages.text("PlannedNode.newRisk", risk)));
         if (differences.isEmpty() && !List.copyOf(before.keySet()).equals(List.copyOf(after.keySet()))) {
             differences.add(Messages.text("PlannedNode.changeOrder"));
         }

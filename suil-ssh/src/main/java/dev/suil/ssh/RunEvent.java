@@ -41,6 +41,9 @@ public sealed interface RunEvent {
     /** A module needs no changes: it has no code, or the node already matches it. */
     record ModuleUnchanged(String node, String module, boolean dataOnly) implements RunEvent {}
 
+    /** The plan does something that cannot be taken back, or makes something stop working. Sent before its changes. */
+    record RiskPlanned(String node, String module, String message) implements RunEvent {}
+
     /**
      * A resource differs and will be changed; in a dry run, it would be changed.
      *

@@ -63,6 +63,7 @@ public final class PlanMarkdown {
             text.append("Commit ").append(code(plan.commit()));
             text.append(plan.dirty() ? " " + Messages.text("PlanMarkdown.localChanges") + "\n\n" : "\n\n");
         }
+        risks(plan.nodes());
         failed.forEach(node -> {
             List<String> lines = String.valueOf(node.message()).lines().toList();
             text.append("**").append(node.name()).append("** failed: ").append(code(lines.get(0)));
@@ -75,6 +76,17 @@ public final class PlanMarkdown {
             text.append(Messages.text("PlanMarkdown.unchanged", names(unchanged)))
                     .append("\n");
         }
+    }
+
+    private void risks(List<PlannedNode> nodes) {
+        Map<String, List<PlannedNode>> risks = new LinkedHashMap<>();
+        for (PlannedNode node : nodes) {
+            node.risks()
+                    .forEach(risk -> risks.computeIfAbsent(risk, key -> new ArrayList<>())
+                            .add(node));
+        }
+        risks.forEach((risk, at) -> text.append(Messages.text("PlanMarkdown.risk", names(at), code(risk)))
+                .append("\n\n"));
     }
 
     private void add(List<PlannedNode> nodes) {

@@ -76,6 +76,9 @@ public final class ProgressText implements RunListener {
             progress(
                     -1,
                     (e.node() == null ? "" : e.node() + ": ") + (verbosity > 0 ? e.message() : shortened(e.message())));
+        } else if (event instanceof RunEvent.RiskPlanned e) {
+            String risk = Messages.text("ProgressText.risk", e.module(), e.message());
+            result(-1, e.node() + ": " + out.colours().failed(risk) + "\n");
         } else if (event instanceof RunEvent.ModuleUnchanged e) {
             unchanged(e);
         } else if (event instanceof RunEvent.ResourcePlanned e) {

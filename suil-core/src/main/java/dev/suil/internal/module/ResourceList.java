@@ -7,6 +7,7 @@ import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.RunAs;
+import dev.suil.internal.types.remark.Remark;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.DeclaredResource;
@@ -62,7 +63,7 @@ public record ResourceList(
             KeyPath item = path == null ? KeyPath.ROOT : path;
             for (ResourceType one : type.bind(about, fields, place, item, confidential || path == null, wrong)) {
                 for (Resource resource : one.resources(node, content)) {
-                    Resource declared = as.isPresent() ? new RunAs(resource, as.get()) : resource;
+                    Resource declared = as.map(user -> as(resource, user)).orElse(resource);
                     resources.add(new DeclaredResource(declared, notifies, optional, place));
                 }
             }
@@ -72,6 +73,10 @@ public record ResourceList(
         wrong.list()
                 .forEach(problem ->
                         problems.add(path == null ? problem.withPath(null).withPlace(place) : problem));
+    }
+
+    private static Resource as(Resource resource, String user) {
+        return resource instanceof Remark remark ? remark.as(user) : new RunAs(resource, user);
     }
 
     private void refused(TypeRecord type, @Nullable Origin place, BadResource e, boolean confidential) {

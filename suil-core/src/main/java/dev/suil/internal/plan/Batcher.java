@@ -86,6 +86,7 @@ final class Batcher {
                 with,
                 resource.notifies(),
                 resource.undecided(),
-                resource.unsettles());
+                resource.unsettles(),
+                resource.risks());
     }
 }

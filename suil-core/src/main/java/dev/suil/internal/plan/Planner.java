@@ -62,6 +62,9 @@ public final class Planner {
     private final @Nullable Set<ResourceId> only;
 
     private final Set<ResourceId> planned = new HashSet<>();
+
+    /** The modules that have a planned change. */
+    private final Set<String> changing = new HashSet<>();
     /**
      * The node's predicted state after the operations planned so far. Facts that cannot be predicted keep their current
      * values.
@@ -255,8 +258,8 @@ public final class Planner {
             problems.add(visible(shown));
             return Optional.empty();
         }
-        List<PlannedChange> changes =
-                changes(plan, secret ? publicly.confidential().plan(facts, force) : plan);
+        Plan visible = secret ? publicly.confidential().plan(facts, force) : plan;
+        List<PlannedChange> changes = changes(plan, visible);
         List<String> missing = missing(publicly, privately);
         if (!missing.isEmpty()) {
             if (!shown.optional()) {
@@ -268,7 +271,13 @@ public final class Planner {
         foresee(plan, false);
         List<HandlerRef> needs = List.copyOf(notifies.getOrDefault(id, Set.of()));
         needs.forEach(handler -> due(position, handler).add(id));
-        return Optional.of(new PlannedResource(shown, changes, plan.operations(), null, needs, undecided, unsettles));
+        List<String> risks = new ArrayList<>(plan.risks());
+        risks.retainAll(visible.risks());
+        if (changing.add(parts.get(position).module().module())) {
+            risks.addAll(Remarks.risks(parts.get(position).module(), known));
+        }
+        return Optional.of(
+                new PlannedResource(shown, changes, plan.operations(), null, needs, undecided, unsettles, risks));
     }
 
     /** Fails if a path was not read because another user can change a link in that path. Writing would fail too. */

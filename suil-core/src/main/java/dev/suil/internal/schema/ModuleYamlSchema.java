@@ -107,7 +107,11 @@ final class ModuleYamlSchema {
         ArrayNode required = Json.array(type.name());
         fields.set(type.name(), SchemaParts.scalars());
         for (RecordField field : type.fields()) {
-            fields.set(field.name(), described(field.description(), of(field.type())));
+            fields.set(
+                    field.name(),
+                    field.isCondition()
+                            ? expression(field.description())
+                            : described(field.description(), of(field.type())));
             if (field.isRequired()) {
                 required.add(field.name());
             }

@@ -9,7 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A string with placeholders, compiled once and rendered for every node. Thread-safe. */
-public sealed interface Text permits Text.Literal, Text.Encrypted, Text.Assignment, Text.Assignments, PebbleText {
+public sealed interface Text
+        permits Text.Literal, Text.Encrypted, Text.Truth, Text.Assignment, Text.Assignments, PebbleText {
 
     /**
      * The string with the values inserted.
@@ -51,6 +52,24 @@ public sealed interface Text permits Text.Literal, Text.Encrypted, Text.Assignme
         @Override
         public String render(Variables variables) {
             return variables.reveal(secret);
+        }
+    }
+
+    /** A condition, as {@code true} or {@code false}. */
+    record Truth(Expression condition) implements Text {
+        @Override
+        public String render(Variables variables) {
+            return String.valueOf(condition.isTrue(variables));
+        }
+
+        @Override
+        public List<Problem> check(VariableNames known) {
+            return condition.check(known);
+        }
+
+        @Override
+        public List<String> names() {
+            return condition.names();
         }
     }
 

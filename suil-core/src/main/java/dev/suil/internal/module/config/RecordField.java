@@ -72,6 +72,11 @@ public record RecordField(String name, RecordComponent component) {
         return description != null && description.withAbsent();
     }
 
+    public boolean isCondition() {
+        Description description = annotation();
+        return description != null && description.condition();
+    }
+
     boolean isSingle() {
         Description description = annotation();
         return description != null && description.single();

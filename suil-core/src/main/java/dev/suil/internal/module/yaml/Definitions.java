@@ -83,6 +83,18 @@ record Definitions(
         return before;
     }
 
+    /** The names whose values can depend on facts. */
+    Set<String> fromFacts() {
+        if (facts.isEmpty()) {
+            return Set.of();
+        }
+        Set<String> names = new LinkedHashSet<>(ModuleScope.OF_EACH);
+        names.add(ModuleScope.FACTS);
+        vars.forEach(one -> names.add(one.name()));
+        beforeFacts().forEach(one -> names.remove(one.name()));
+        return names;
+    }
+
     /** The facts that must be read from the node for {@link #values}. */
     Set<Fact<?, ?>> reads(Mapping configuration, NodeContext node, Problems problems) {
         Set<Fact<?, ?>> reads = new LinkedHashSet<>();

@@ -3,6 +3,7 @@ package dev.suil.internal.module.yaml;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
@@ -56,6 +57,13 @@ record FieldReader(Templates templates, Problems problems) {
         return well ? Optional.of(new Texts(variables, true, mapping.origin(), parent.child(key))) : Optional.empty();
     }
 
+    /** Reads the field {@code key} as a condition. */
+    Optional<Texts> condition(Entries<Value> entries, String key, KeyPath parent) {
+        Origin place = entries.value(entries.indexOf(key)).origin();
+        return expression(entries, key, parent)
+                .map(condition -> new Texts(List.of(new Text.Truth(condition)), false, place, parent.child(key)));
+    }
+
     /** The expression in the field {@code key}; empty if it is missing or invalid. */
     Optional<Expression> expression(Entries<Value> entries, String key, KeyPath parent) {
         Value value = entries.get(key);
@@ -83,7 +91,7 @@ record FieldReader(Templates templates, Problems problems) {
         if (!(value instanceof Sequence)) {
             return Messages.text("FieldReader.expressionHint");
         }
-        return key.equals("when")
+        return !key.equals("each")
                 ? Messages.text("FieldReader.joinConditions")
                 : Messages.text("FieldReader.quoteList");
     }

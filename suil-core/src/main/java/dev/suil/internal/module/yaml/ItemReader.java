@@ -134,7 +134,9 @@ record ItemReader(
             if (field != null) {
                 Optional<Texts> texts = field.type() == Map.class
                         ? this.fields.variables(entries, key, RESOURCES)
-                        : this.fields.texts(entries, key, RESOURCES);
+                        : field.isCondition()
+                                ? this.fields.condition(entries, key, RESOURCES)
+                                : this.fields.texts(entries, key, RESOURCES);
                 texts.ifPresent(value -> given.put(key, value));
             } else if (!key.equals(own) && !ModuleKeys.ITEM.contains(key)) {
                 List<String> all = new ArrayList<>(known.keySet());

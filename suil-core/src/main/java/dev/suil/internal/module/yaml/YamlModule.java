@@ -136,7 +136,7 @@ record YamlModule(
 
     private YamlResources declaration(Mapping configuration, NodeContext node, Problems problems) {
         Notifications notifications = new Notifications(yaml.handlers().keySet());
-        return new YamlResources(folder, templates, notifications, configuration, node, problems);
+        return new YamlResources(folder, templates, notifications, configuration, definitions, node, problems);
     }
 
     @Override

@@ -20,12 +20,14 @@ import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Text;
 import dev.suil.internal.template.Variables;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.remark.Assertion;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.NodeContext;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,7 @@ record YamlResources(
         Templates templates,
         Notifications notifications,
         Mapping configuration,
+        Definitions definitions,
         NodeContext node,
         Problems problems) {
 
@@ -202,6 +205,7 @@ record YamlResources(
         if (names.isEmpty() || problems.list().size() > before) {
             return;
         }
+        int first = resources.size();
         new ResourceList(node, new ModuleContent(folder, templates, variables), resources, problems, RESOURCES)
                 .add(
                         typed.type(),
@@ -211,6 +215,18 @@ record YamlResources(
                         as,
                         notifies,
                         optional);
+        resources.subList(first, resources.size()).replaceAll(declared -> settled(declared, typed));
+    }
+
+    /** An assertion that uses no facts is settled before the apply. */
+    private DeclaredResource settled(DeclaredResource declared, YamlItem.Typed item) {
+        if (declared.resource() instanceof Assertion assertion
+                && item.fields().values().stream()
+                        .flatMap(texts -> texts.parts().stream())
+                        .allMatch(part -> Collections.disjoint(part.names(), definitions.fromFacts()))) {
+            return new DeclaredResource(assertion.fixed(), declared.notifies(), declared.optional(), declared.place());
+        }
+        return declared;
     }
 
     /** The item's fields. A file or folder also inherits the fields of its groups. */

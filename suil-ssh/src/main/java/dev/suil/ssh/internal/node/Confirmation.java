@@ -164,7 +164,8 @@ final class Confirmation {
         }
     }
 
-    private static boolean pause() {
+    /** Waits a second. Returns false if the thread is interrupted. */
+    static boolean pause() {
         try {
             Thread.sleep(PAUSE.toMillis());
             return true;

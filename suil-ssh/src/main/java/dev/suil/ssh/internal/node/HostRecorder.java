@@ -4,6 +4,7 @@ import dev.suil.internal.json.RunJson;
 import dev.suil.internal.lookup.Lookups.NodeLookup;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.types.base.RunHandlers;
@@ -76,6 +77,8 @@ final class HostRecorder {
     void ended(NodeResult result, ApplyChannel channel) throws TransportException, ApplyRefusedException {
         if (result == NodeResult.CHANGED || result == NodeResult.UNCHANGED) {
             write(declared(), channel);
+        } else {
+            write(memory, channel);
         }
         LogEntry entry = entry(result.name().toLowerCase(Locale.ROOT), state.changedResources, state.handlers);
         channel.log(entry.json(), entry.journal());
@@ -103,11 +106,12 @@ final class HostRecorder {
     boolean isOutdated() {
         HostMemory now = declared();
         return !new HostMemory(now.digests(), now.resources(), now.secrets(), memory.lookups(), state.afterPending)
+                .withAsserts(state.asserts)
                 .equals(memory);
     }
 
     private void write(HostMemory changed, ApplyChannel channel) throws TransportException, ApplyRefusedException {
-        HostMemory fresh = changed.withAfter(state.afterPending);
+        HostMemory fresh = changed.withAfter(state.afterPending).withAsserts(state.asserts);
         if (olderFormat || !fresh.equals(memory)) {
             channel.remember(fresh);
             memory = fresh;
@@ -167,7 +171,7 @@ final class HostRecorder {
 
     private static Set<String> resources(Desired module) {
         return module.resources().stream()
-                .filter(item -> !(item.applied() instanceof RunHandlers))
+                .filter(item -> !(item.applied() instanceof RunHandlers) && !Remarks.isRemark(item))
                 .map(item -> item.id().toString())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }

@@ -37,11 +37,15 @@ final class NodeApply {
      */
     private static final int DECLARATIONS = 5;
 
+    /** How often an assertion is asked after an apply, with a second in between. */
+    private static final int TRIES = 5;
+
     private final RunContext context;
     private final NodeState state;
     private final Timeline timeline;
     private final FactReader factReader;
     private final Applier applier;
+    private final Assertions assertions;
     /** Resources that were changed or planned before. They must not differ again. */
     private final Set<ResourceId> seen = new HashSet<>();
 
@@ -55,12 +59,19 @@ final class NodeApply {
     }
 
     /** @param applier closed by the caller */
-    NodeApply(RunContext context, NodeState state, Timeline timeline, FactReader factReader, Applier applier) {
+    NodeApply(
+            RunContext context,
+            NodeState state,
+            Timeline timeline,
+            FactReader factReader,
+            Applier applier,
+            Assertions assertions) {
         this.context = context;
         this.state = state;
         this.timeline = timeline;
         this.factReader = factReader;
         this.applier = applier;
+        this.assertions = assertions;
     }
 
     /**
@@ -100,10 +111,26 @@ final class NodeApply {
             NodePlan left = timeline.step(Step.CHECK, () -> check(checked, again));
             due = context.settings().handlersLater() ? left.withoutHandlers() : left;
         }
+        awaitAssertions(declaring);
         return applier.operations().stream()
                         .anyMatch(operation -> operation.outcome().equals("done"))
                 ? NodeResult.CHANGED
                 : NodeResult.UNCHANGED;
+    }
+
+    /** A service may need a moment after its reload, so assertions that fail are asked again. */
+    private void awaitAssertions(Declaring declaring) throws NodeFailure, TransportException {
+        Set<String> failing = assertions.failing();
+        for (int tries = 1; tries < TRIES && !failing.isEmpty() && Confirmation.pause(); tries++) {
+            Set<String> modules = failing;
+            state.desired = declaring.now();
+            List<Desired> asked = state.desired.stream()
+                    .filter(module -> modules.contains(module.module()))
+                    .toList();
+            state.facts = factReader.again(reads(asked), applier.channel());
+            failing = assertions.failing();
+        }
+        assertions.afterApply();
     }
 
     /** Evaluates the modules again and returns those whose declarations changed. */
@@ -163,6 +190,12 @@ final class NodeApply {
     static Set<String> affected(Node node, NodePlan plan, Set<String> others) {
         Set<String> affected = new HashSet<>(others);
         plan.modules().stream().filter(module -> !module.isEmpty()).forEach(module -> affected.add(module.module()));
+        return requiring(node, affected);
+    }
+
+    /** Returns {@code modules} and all that require them directly or indirectly. */
+    static Set<String> requiring(Node node, Set<String> modules) {
+        Set<String> affected = new HashSet<>(modules);
         // The modules are in run order, so each comes after those that it requires.
         for (Node.NodeModule module : node.modules()) {
             if (module.requires().stream().anyMatch(affected::contains)) {

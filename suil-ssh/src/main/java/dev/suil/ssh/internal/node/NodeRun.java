@@ -152,6 +152,7 @@ public final class NodeRun {
         Probe probe = state.probe;
         state.secrets = probe.memory().secrets();
         state.lookups = probe.memory().lookups();
+        state.asserts = probe.memory().asserts();
         if (probe.damage() != null) {
             context.listener().on(new RunEvent.Notice(name, probe.damage()));
         }
@@ -193,6 +194,10 @@ public final class NodeRun {
         }
         state.changed = context.applies() ? 0 : plan.certain().size();
         refuse(plan.problems());
+        Assertions assertions = new Assertions(context, state, safe, probe, whole);
+        if (plan.isEmpty() || !context.applies()) {
+            assertions.withoutApply();
+        }
         HostRecorder recorder = new HostRecorder(context, state, safe, timeline.started(), probe.memory());
         if (plan.isEmpty() && !state.afterPending) {
             unchanged(plan, recorder, link);
@@ -202,7 +207,7 @@ public final class NodeRun {
         } else if (context.interruption().asked()) {
             return NodeResult.INTERRUPTED;
         }
-        return carriedOut(plan, around, recorder, link, factReader, deployment);
+        return carriedOut(plan, assertions, around, recorder, link, factReader, deployment);
     }
 
     /** Finishes a run that made no changes. Writes to the host only if its stored state needs updating. */
@@ -229,6 +234,7 @@ public final class NodeRun {
 
     private NodeResult carriedOut(
             NodePlan plan,
+            Assertions assertions,
             AroundChange around,
             HostRecorder recorder,
             NodeLink link,
@@ -245,7 +251,7 @@ public final class NodeRun {
             around.before(() -> recorder.after(applier.channel()));
             recorder.started(plan, applier.channel());
             try {
-                NodeApply apply = new NodeApply(context, state, timeline, factReader, applier);
+                NodeApply apply = new NodeApply(context, state, timeline, factReader, applier, assertions);
                 NodeResult result = confirmed(
                         confirmation,
                         applier,

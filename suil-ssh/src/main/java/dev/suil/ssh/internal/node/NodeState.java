@@ -37,6 +37,9 @@ final class NodeState {
     @Nullable
     Set<String> secrets;
 
+    /** What the host is to remember of its assertions. */
+    Map<String, Set<String>> asserts = Map.of();
+
     int changed;
 
     /** Whether the phase's {@code after} command must run once the node matches its configuration. */

@@ -46,6 +46,12 @@ final class PlanReporter {
     List<NodeRecord.Planned> report(Node node, List<Desired> desired, NodePlan plan, Set<String> changedCode) {
         Map<String, List<ModulePlan>> plans =
                 plan.modules().stream().collect(Collectors.groupingBy(ModulePlan::module));
+        plan.modules()
+                .forEach(module -> module.resources().stream()
+                        .flatMap(resource -> resource.risks().stream())
+                        .distinct()
+                        .forEach(risk ->
+                                context.listener().on(new RunEvent.RiskPlanned(node.name(), module.module(), risk))));
         changedCode.stream()
                 .sorted()
                 .forEach(module -> notice(node, Messages.text("PlanReporter.codeChanged", module)));

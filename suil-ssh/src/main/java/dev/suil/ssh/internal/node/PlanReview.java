@@ -54,7 +54,7 @@ final class PlanReview {
         }
         PlannedNode now = PlannedNode.of(node.name(), node.phase(), "", null, reported);
         List<String> differences = plan.node(node.name())
-                .map(reviewed -> plan.format() == 1 ? OlderPlan.updated(reviewed, current) : reviewed)
+                .map(reviewed -> plan.format() == 1 ? OlderPlan.updated(reviewed, current, now.risks()) : reviewed)
                 .map(reviewed -> reviewed.differences(now))
                 .orElse(List.of(Messages.text("PlanReview.nodeNotInPlan")));
         if (!differences.isEmpty()) {

@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.record;
 
 import dev.suil.internal.plan.PlanDigests;
 import dev.suil.ssh.PlannedNode;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,8 @@ public final class OlderPlan {
 
     private OlderPlan() {}
 
-    /** Returns {@code reviewed} with today's digests for the corrected scripts. */
-    public static PlannedNode updated(PlannedNode reviewed, Map<String, String> digests) {
+    /** Returns {@code reviewed} with today's digests for the corrected scripts. That format has no risks. */
+    public static PlannedNode updated(PlannedNode reviewed, Map<String, String> digests, List<String> risks) {
         return new PlannedNode(
                 reviewed.name(),
                 reviewed.phase(),
@@ -26,7 +27,8 @@ public final class OlderPlan {
                 reviewed.message(),
                 reviewed.commands(),
                 reviewed.resources().stream().map(old -> updated(old, digests)).toList(),
-                reviewed.handlers().stream().map(old -> updated(old, digests)).toList());
+                reviewed.handlers().stream().map(old -> updated(old, digests)).toList(),
+                risks);
     }
 
     private static PlannedNode.Resource updated(PlannedNode.Resource old, Map<String, String> digests) {

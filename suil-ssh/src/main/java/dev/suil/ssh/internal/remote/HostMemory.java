@@ -27,13 +27,15 @@ import java.util.TreeSet;
  * @param secrets the names of the resources that may have left a secret on the host
  * @param lookups for each lookup path, the nodes that supplied the host's current values
  * @param after whether the {@code after} command of the host's phase is pending
+ * @param asserts the assertions that were checked, each with the digests of the obstacles that an apply caused
  */
 public record HostMemory(
         Map<String, String> digests,
         Map<String, Set<String>> resources,
         Set<String> secrets,
         Map<String, Set<String>> lookups,
-        boolean after) {
+        boolean after,
+        Map<String, Set<String>> asserts) {
 
     /** The state of a host before its first apply. */
     public static final HostMemory NONE = new HostMemory(Map.of(), Map.of(), Set.of(), Map.of(), false);
@@ -49,6 +51,17 @@ public record HostMemory(
         resources = sorted(resources);
         secrets = Collections.unmodifiableSet(new TreeSet<>(secrets));
         lookups = sorted(lookups);
+        asserts = sorted(asserts);
+    }
+
+    /** The state of a host without assertions. */
+    public HostMemory(
+            Map<String, String> digests,
+            Map<String, Set<String>> resources,
+            Set<String> secrets,
+            Map<String, Set<String>> lookups,
+            boolean after) {
+        this(digests, resources, secrets, lookups, after, Map.of());
     }
 
     private static Map<String, Set<String>> sorted(Map<String, Set<String>> map) {
@@ -75,6 +88,7 @@ public record HostMemory(
         List<Set<String>> nodes = new ArrayList<>();
         Map<String, Integer> lookups = new TreeMap<>();
         boolean after = false;
+        Map<String, Set<String>> asserts = new TreeMap<>();
         try (JsonParser parser = new JsonFactory().createParser(json)) {
             expect(parser.nextToken(), JsonToken.START_OBJECT);
             while (parser.nextToken() != JsonToken.END_OBJECT) {
@@ -92,11 +106,12 @@ public record HostMemory(
                     }
                     case "lookups" -> entries(parser, name -> lookups.put(name, parser.getIntValue()));
                     case "after" -> after = parser.getBooleanValue();
+                    case "asserts" -> entries(parser, name -> asserts.put(name, strings(parser)));
                     default -> parser.skipChildren();
                 }
             }
         }
-        return new HostMemory(digests, resources, secrets, expanded(lookups, nodes), after);
+        return new HostMemory(digests, resources, secrets, expanded(lookups, nodes), after, asserts);
     }
 
     private static Map<String, Set<String>> expanded(Map<String, Integer> lookups, List<Set<String>> nodes)
@@ -119,7 +134,12 @@ public record HostMemory(
 
     /** Returns a copy with {@link #after} set to {@code pending}. */
     public HostMemory withAfter(boolean pending) {
-        return new HostMemory(digests, resources, secrets, lookups, pending);
+        return new HostMemory(digests, resources, secrets, lookups, pending, asserts);
+    }
+
+    /** Returns a copy with other {@link #asserts}. */
+    public HostMemory withAsserts(Map<String, Set<String>> checked) {
+        return new HostMemory(digests, resources, secrets, lookups, after, checked);
     }
 
     private interface Entry {
@@ -169,7 +189,8 @@ public record HostMemory(
             Set<String> secrets,
             Set<Set<String>> nodes,
             Map<String, Integer> lookups,
-            boolean after) {}
+            boolean after,
+            Map<String, Set<String>> asserts) {}
 
     /** Returns the state as a single line of JSON, without a trailing newline. */
     String json() {
@@ -187,6 +208,7 @@ public record HostMemory(
                 secrets,
                 nodes.keySet(),
                 positions,
-                after));
+                after,
+                asserts));
     }
 }
