@@ -26,7 +26,8 @@ public final class AllOrNothing {
                         plan.changes(),
                         List.of(of(summary, plan.operations(), files, undo)),
                         plan.predicted(),
-                        plan.unforeseen());
+                        plan.unforeseen(),
+                        plan.risks());
     }
 
     /**

@@ -19,6 +19,7 @@ public final class Parts {
     private final List<Change> changes = new ArrayList<>();
     private final List<Operation> operations = new ArrayList<>();
     private final Map<Fact<?, ?>, Object> predicted = new HashMap<>();
+    private final List<String> risks = new ArrayList<>();
     private final boolean force;
     private Facts facts;
 
@@ -48,6 +49,7 @@ public final class Parts {
                                     what, ((Change.Attribute) change).from(), ((Change.Attribute) change).to()));
         }
         operations.addAll(plan.operations());
+        risks.addAll(plan.risks());
         predicted.putAll(plan.predicted());
         facts = facts.with(plan.predicted());
         return this;
@@ -69,6 +71,6 @@ public final class Parts {
     }
 
     public Plan plan() {
-        return operations.isEmpty() ? Plan.nothing() : new Plan(changes, operations, predicted);
+        return operations.isEmpty() ? Plan.nothing() : new Plan(changes, operations, predicted, false, risks);
     }
 }

@@ -1,6 +1,9 @@
 package dev.suil.internal.types.network;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.types.LocalNode;
@@ -24,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 class CertificateOnNodeTest {
 
     private static final Path PROGRAM = Path.of("/usr/bin/openssl");
+    private static final String REQUEST =
+            "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 20 ";
 
     @TempDir
     Path folder;
@@ -105,6 +110,60 @@ class CertificateOnNodeTest {
         assertThat(output.status()).isNotZero();
         assertThat(output.err())
                 .matches("it must be valid for 90 more days, but it expires on 20\\d\\d-\\d\\d-\\d\\d\n");
+    }
+
+    @OnEveryNode
+    void certificateOfAnAuthorityIsNeverReplaced(LocalNode any) throws IOException {
+        LocalNode node = withOpenssl(any);
+        run(node, REQUEST + "-subj /CN=Authority -keyout ca.key -out ca.pem");
+        run(node, REQUEST + "-subj /CN=a -CA ca.pem -CAkey ca.key -keyout keys/a.key -out a.pem");
+
+        assertThatThrownBy(() -> node.apply(certificate(List.of("a"), 30, null)))
+                .hasMessageContaining("was issued by CN=Authority");
+    }
+
+    @OnEveryNode
+    void keyWithAPassphraseIsNeverReplaced(LocalNode any) throws IOException {
+        LocalNode node = withOpenssl(any);
+        run(node, "openssl genpkey -algorithm ed25519 -aes256 -pass pass:word -out keys/a.key");
+
+        assertThatThrownBy(() -> node.apply(certificate(List.of("a"), 30, null)))
+                .hasMessageContaining("passphrase");
+    }
+
+    @OnEveryNode
+    void foreignKeyIsKeptAlsoAtRenewal(LocalNode any) throws IOException {
+        LocalNode node = withOpenssl(any);
+        run(node, REQUEST + "-subj /O=Shop/CN=a -keyout keys/a.key -out a.pem");
+        String key = Files.readString(folder.resolve("keys/a.key"));
+
+        assertThat(node.apply(certificate(List.of("a"), 30, "0640")).risks())
+                .singleElement(STRING)
+                .contains("a.pem, which suil did not create");
+        assertThat(node.apply(certificate(List.of("a"), 30, "0640"))).isEqualTo(Plan.nothing());
+        assertThat(node.apply(certificate(List.of("a"), 70, "0640")).risks()).isEmpty();
+        assertThat(folder.resolve("keys/a.key")).content().isEqualTo(key);
+    }
+
+    @OnEveryNode
+    void certificateOfAnEarlierReleaseIsRenewedAsNoAuthority(LocalNode any) throws IOException {
+        LocalNode node = withOpenssl(any);
+        run(node, REQUEST + "-subj /CN=a -addext subjectAltName=DNS:a -keyout keys/a.key -out a.pem");
+
+        assertThat(node.apply(certificate(List.of("a"), 30, null)).risks())
+                .singleElement(STRING)
+                .contains("a new private key replaces");
+        assertThat(run(node, "openssl x509 -in a.pem -noout -text"))
+                .contains("CA:FALSE")
+                .doesNotContain("CA:TRUE");
+        assertThat(run(node, "openssl verify -CAfile a.pem -purpose sslserver -verify_hostname a a.pem"))
+                .contains("OK");
+    }
+
+    private String run(LocalNode node, String script) {
+        LocalNode.Output output = node.run(Operation.of("prepare", "cd " + folder + "\n" + script));
+        assertThat(output.status()).as(output.toString()).isZero();
+        return new String(output.out(), UTF_8);
     }
 
     private SelfSignedCertificate certificate(List<String> names, long days, @Nullable String mode) {
