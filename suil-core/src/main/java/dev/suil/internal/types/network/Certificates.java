@@ -6,9 +6,11 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.io.ByteArrayInputStream;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPublicKey;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Base64;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class Certificates implements FactSource<Certificates.Key, Certificates.Certificate> {
 
     public static final Certificates INSTANCE = new Certificates();
+
+    /** The part of a subject that marks a key which suil did not create, and so never replaces. */
+    static final String FOUND_KEY = "OU=self-signed by suil";
 
     private static final int SECONDS_OF_A_DAY = 86_400;
 
@@ -53,9 +58,36 @@ public final class Certificates implements FactSource<Certificates.Key, Certific
      * @param names the names and addresses that it covers. Addresses are in {@code InetAddress} format
      * @param hasKey whether the key belongs to it
      */
-    public record Certificate(String expires, long days, Set<String> names, boolean hasKey) {
+    public record Certificate(String expires, long days, Set<String> names, boolean hasKey, Making making) {
 
         public static final Certificate NONE = new Certificate("", -1, Set.of(), false);
+
+        /** A certificate that suil made, with no key of something else in the way. */
+        public Certificate(String expires, long days, Set<String> names, boolean hasKey) {
+            this(expires, days, names, hasKey, new Making(Maker.SUIL, "", OtherKey.NONE));
+        }
+    }
+
+    /**
+     * What decides if a certificate and its key may be replaced.
+     *
+     * @param issuer the name of the authority; empty for a self-signed certificate
+     */
+    public record Making(Maker maker, String issuer, OtherKey otherKey) {}
+
+    /** Who made a certificate, as far as its form shows. */
+    public enum Maker {
+        SUIL,
+        /** suil made the certificate for a key that it found. */
+        SUIL_FOR_FOUND_KEY,
+        OTHER
+    }
+
+    /** A key at the key's path that is not known to belong to the certificate. */
+    public enum OtherKey {
+        NONE,
+        READABLE,
+        UNREADABLE
     }
 
     /** The fact for the certificate at {@code path}; {@code key} is the path of its key, or empty. */
@@ -85,12 +117,14 @@ public final class Certificates implements FactSource<Certificates.Key, Certific
             long now = Long.parseLong(answer.next());
             for (Key key : keys) {
                 byte[] certificate = Base64.getDecoder().decode(answer.next());
-                boolean hasKey = switch (answer.next()) {
-                    case "yes" -> true;
-                    case "no" -> false;
+                String word = answer.next();
+                OtherKey other = switch (word) {
+                    case "yes", "no" -> OtherKey.NONE;
+                    case "other" -> OtherKey.READABLE;
+                    case "locked" -> OtherKey.UNREADABLE;
                     default -> throw answer.wrong();
                 };
-                found.put(key, certificate(certificate, now, hasKey));
+                found.put(key, certificate(certificate, now, word.equals("yes"), other));
             }
         } catch (IllegalArgumentException e) {
             throw answer.wrong();
@@ -99,19 +133,55 @@ public final class Certificates implements FactSource<Certificates.Key, Certific
         return found;
     }
 
-    private static Certificate certificate(byte[] bytes, long now, boolean hasKey) {
+    private static Certificate certificate(byte[] bytes, long now, boolean hasKey, OtherKey other) {
         try {
             X509Certificate read = (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(bytes));
             Instant end = read.getNotAfter().toInstant();
+            Set<String> names = names(read.getSubjectAlternativeNames());
+            String issuer =
+                    isSelfSigned(read) ? "" : read.getIssuerX500Principal().getName();
             return new Certificate(
                     end.atOffset(ZoneOffset.UTC).toLocalDate().toString(),
                     Math.floorDiv(end.getEpochSecond() - now, SECONDS_OF_A_DAY),
-                    names(read.getSubjectAlternativeNames()),
-                    hasKey);
+                    names,
+                    hasKey,
+                    new Making(issuer.isEmpty() ? maker(read, names) : Maker.OTHER, issuer, other));
         } catch (CertificateException e) {
-            return Certificate.NONE;
+            return new Certificate("", -1, Set.of(), false, new Making(Maker.SUIL, "", other));
         }
+    }
+
+    /** An authority can have the same name as the subject, so the signature counts too. */
+    private static boolean isSelfSigned(X509Certificate certificate) {
+        if (!certificate.getIssuerX500Principal().equals(certificate.getSubjectX500Principal())) {
+            return false;
+        }
+        try {
+            certificate.verify(certificate.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    /** suil's subject is one of the names, and its own keys are on the curve P-256. */
+    private static Maker maker(X509Certificate certificate, Set<String> names) {
+        String subject = certificate.getSubjectX500Principal().getName();
+        if (subject.endsWith("," + FOUND_KEY)) {
+            return Maker.SUIL_FOR_FOUND_KEY;
+        }
+        boolean named = names.stream().anyMatch(name -> subject.equals("CN=" + commonName(name)));
+        return named
+                        && certificate.getPublicKey() instanceof ECPublicKey key
+                        && key.getParams().getOrder().bitLength() == 256
+                ? Maker.SUIL
+                : Maker.OTHER;
+    }
+
+    /** The common name is limited to 64 characters, and programs do not use it any more. */
+    static String commonName(String name) {
+        return name.substring(0, Math.min(64, name.length()));
     }
 
     private static Set<String> names(@Nullable Collection<List<?>> all) {

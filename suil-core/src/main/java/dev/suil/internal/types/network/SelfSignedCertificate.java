@@ -12,6 +12,9 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.network.Certificates.Certificate;
+import dev.suil.internal.types.network.Certificates.Maker;
+import dev.suil.internal.types.network.Certificates.Making;
+import dev.suil.internal.types.network.Certificates.OtherKey;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -26,12 +29,14 @@ import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
  * A self-signed certificate. The host generates the certificate and its key, and the key never leaves the host.
+ * A key that suil did not create is used and never replaced.
  *
  * @param key the path of the key
  * @param names the names and addresses for which it is valid
@@ -45,6 +50,12 @@ public record SelfSignedCertificate(
 
     private static final String KEY_MODE = "0600";
     private static final String MODE = "0644";
+    private static final String NEW_KEY = " -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout \"$tmp\"";
+    private static final String PIN_KEY = """
+            suil_stage
+            suil_pin "$name"
+            [ -f "$was" ] && [ ! -L "$was" ] || suil_fail "$path is not a regular file"
+            """;
 
     @Override
     public ResourceId id() {
@@ -83,25 +94,59 @@ public record SelfSignedCertificate(
         List<Change> changes = changes(is, keyFile.exists());
         // Only checks the attributes of an existing key. A missing key is handled above.
         Plan others = new FileResource(key, null, attributes, false, null, true).plan(facts, false);
-        if (changes.isEmpty() && !force) {
+        Optional<String> refusal = refusal(is);
+        if (refusal.isPresent() && !changes.isEmpty()) {
+            throw new PlanException(refusal.get());
+        } else if (changes.isEmpty() && (!force || refusal.isPresent())) {
             return others;
         } else if (keyFile.exists()) {
             changes.addAll(others.changes());
         }
+        boolean keepsKey = keyFile.exists()
+                && (is.hasKey()
+                        ? is.making().maker() != Maker.SUIL
+                        : is.making().otherKey() == OtherKey.READABLE);
+        List<Operation> operations = new ArrayList<>(keepsKey ? others.operations() : List.of());
+        operations.add(Operation.of("make", script(keepsKey)));
+        Making making = new Making(keepsKey ? Maker.SUIL_FOR_FOUND_KEY : Maker.SUIL, "", OtherKey.NONE);
         return new Plan(
                 changes,
                 List.of(AllOrNothing.of(
                         Messages.text("SelfSignedCertificate.create", path),
-                        List.of(Operation.of("make", script())),
-                        List.of(key, path),
+                        operations,
+                        keepsKey ? List.of(path) : List.of(key, path),
                         "")),
                 Map.of(
                         fact(),
-                        new Certificate("later", validDays, Set.copyOf(names), true),
+                        new Certificate("later", validDays, Set.copyOf(names), true, making),
                         FilesSource.attributes(path),
                         Attributes.ANY.predict(Type.FILE, file, MODE),
                         FilesSource.attributes(key),
-                        attributes.predict(Type.FILE, keyFile, KEY_MODE)));
+                        attributes.predict(Type.FILE, keyFile, KEY_MODE)),
+                false,
+                risks(is, file, !keepsKey && (keyFile.size() > 0 || !is.expires().isEmpty())));
+    }
+
+    /** Why the files must not be replaced. */
+    private Optional<String> refusal(Certificate is) {
+        Making making = is.making();
+        if (!making.issuer().isEmpty()) {
+            return Optional.of(Messages.text("SelfSignedCertificate.otherIssuer", path, making.issuer()));
+        }
+        return making.otherKey() == OtherKey.UNREADABLE
+                ? Optional.of(Messages.text("SelfSignedCertificate.unreadableKey", key))
+                : Optional.empty();
+    }
+
+    private List<String> risks(Certificate is, FileState file, boolean replacesKey) {
+        List<String> risks = new ArrayList<>();
+        if (replacesKey) {
+            risks.add(Messages.text("SelfSignedCertificate.newKey", key));
+        }
+        if (is.expires().isEmpty() ? file.size() > 0 : is.making().maker() == Maker.OTHER) {
+            risks.add(Messages.text("SelfSignedCertificate.foreign", path));
+        }
+        return risks;
     }
 
     private List<Change> changes(Certificate is, boolean hasKeyFile) {
@@ -128,21 +173,25 @@ public record SelfSignedCertificate(
     }
 
     /**
-     * Generates the key in the private folder where every new file gets its owner and mode. Then generates the
-     * certificate.
+     * Generates the key in the private folder where every new file gets its owner and mode, or uses the existing key
+     * from there. Then generates the certificate.
      */
-    private String script() {
-        String name = names.get(0);
+    private String script(boolean keepsKey) {
         String alternatives = names.stream()
                 .map(each -> (Check.address(each).isPresent() ? "IP:" : "DNS:") + each)
                 .collect(Collectors.joining(","));
-        String make = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days " + validDays
-                // The common name is limited to 64 characters, and programs do not use it any more.
-                + " -subj " + Sh.quote("/CN=" + name.substring(0, Math.min(64, name.length())))
+        String subject = (keepsKey ? "/" + Certificates.FOUND_KEY : "") + "/CN=" + Certificates.commonName(names.get(0));
+        // The host's configuration of openssl would make the certificate an authority.
+        String make = "printf '[req]\\ndistinguished_name=name\\n[name]\\n' >./config\n"
+                + "openssl req -x509 -config ./config -days " + validDays + " -subj " + Sh.quote(subject)
+                + " -addext basicConstraints=critical,CA:FALSE -addext subjectKeyIdentifier=hash"
                 + " -addext " + Sh.quote("subjectAltName=" + alternatives)
-                + " -keyout \"$tmp\" -out ./certificate 2>./why || { cat ./why >&2; exit 1; }\n";
-        return "certificate=$(\nset -e\n" + FileScripts.replace(key, attributes, attributes.or(KEY_MODE), null, make)
-                + "cat ./certificate\n)\nprintf '%s\\n' \"$certificate\" | (\n"
+                + (keepsKey ? " -key \"$was\"" : NEW_KEY)
+                + " -out ./certificate 2>./why || { cat ./why >&2; exit 1; }\n";
+        String made = keepsKey
+                ? FileScripts.enter(key) + PIN_KEY + make
+                : FileScripts.replace(key, attributes, attributes.or(KEY_MODE), null, make);
+        return "certificate=$(\nset -e\n" + made + "cat ./certificate\n)\nprintf '%s\\n' \"$certificate\" | (\n"
                 + FileScripts.write(path, Attributes.ANY, Attributes.ANY.or(MODE), null) + ")\n";
     }
 

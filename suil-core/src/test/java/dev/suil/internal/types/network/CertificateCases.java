@@ -6,6 +6,9 @@ import static dev.suil.internal.types.Fixtures.regular;
 import dev.suil.internal.types.TypeCases;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.network.Certificates.Certificate;
+import dev.suil.internal.types.network.Certificates.Maker;
+import dev.suil.internal.types.network.Certificates.Making;
+import dev.suil.internal.types.network.Certificates.OtherKey;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;
 import java.util.HashMap;
@@ -107,7 +110,11 @@ final class CertificateCases implements TypeCases {
                 Map.of(
                         new Certificates.Key("/a", "/b"),
                         new Certificates.Certificate(
-                                "2027-12-22", 0, Set.of("site.example.com", "192.0.2.1", "2001:db8:0:0:0:0:0:1"), true),
+                                "2027-12-22",
+                                0,
+                                Set.of("site.example.com", "192.0.2.1", "2001:db8:0:0:0:0:0:1"),
+                                true,
+                                new Making(Maker.OTHER, "", OtherKey.NONE)),
                         new Certificates.Key("/c", ""),
                         Certificates.Certificate.NONE,
                         new Certificates.Key("/d", ""),
