@@ -1,5 +1,6 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Mode;
@@ -16,14 +17,33 @@ import org.jspecify.annotations.Nullable;
  * @param owner a user's name or number
  * @param group a group's name or number
  * @param mode four octal digits, or a change such as {@code u+x}, as in {@link Mode}
+ * @param program true for an existing program, which keeps the special rights that {@code chown} would clear
  */
 public record Attributes(
         @Nullable String owner,
         @Nullable String group,
-        @Nullable String mode) {
+        @Nullable String mode,
+        boolean program) {
 
     /** Leaves everything unchanged. */
     public static final Attributes ANY = new Attributes(null, null, null);
+
+    public Attributes(@Nullable String owner, @Nullable String group, @Nullable String mode) {
+        this(owner, group, mode, false);
+    }
+
+    /** Returns a copy for the existing file {@code before}, which may be a program with special rights. */
+    public Attributes keepingRights(FileState before) {
+        return new Attributes(owner, group, mode, (owner != null || group != null) && (before.mode() & 06111) != 0);
+    }
+
+    /** The mode that {@code before} keeps. A program never starts to run as its new owner or group. */
+    private int keptMode(FileState before) {
+        boolean file = before.type() == FileState.Type.FILE;
+        int setuid = file && owner != null && !before.owner().is(owner) ? 04000 : 0;
+        int setgid = file && group != null && !before.group().is(group) && (before.mode() & 010) != 0 ? 02000 : 0;
+        return before.mode() & ~setuid & ~setgid;
+    }
 
     /**
      * Returns these attributes with inherited values filled in. A missing owner or group comes from the nearest
@@ -85,7 +105,7 @@ public record Attributes(
         StringBuilder script = new StringBuilder();
         if (owner != null || group != null) {
             String owners = (owner == null ? "" : owner) + (group == null ? "" : ":" + group);
-            script.append("chown -h ")
+            script.append(program ? Bundled.script(Attributes.class, "chown.sh") + "suil_chown " : "chown -h ")
                     .append(Sh.quote(owners))
                     .append(' ')
                     .append(word)
@@ -104,7 +124,7 @@ public record Attributes(
      */
     public FileState predict(FileState.Type type, FileState before, String newMode) {
         boolean kept = before.type() == type;
-        String predicted = mode != null ? mode : kept ? before.modeText() : newMode;
+        String predicted = mode != null ? mode : kept ? FileState.modeText(keptMode(before)) : newMode;
         Ident root = new Ident("root", 0L);
         return new FileState(
                 type,

@@ -21,6 +21,8 @@ public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
     /** The file that records what was last unpacked into a directory. */
     public static final String STAMP = ".suil-archive";
 
+    private static final String PRIVILEGED = "privileged ";
+
     private Trees() {}
 
     /** The key of a fact about a directory whose files are not known one by one. */
@@ -84,14 +86,21 @@ public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
      *
      * @param paths the paths, with each folder before its entries
      * @param settled false if planned operations may add more entries
+     * @param privileged the files with a setuid or setgid bit or with capabilities, among those of another owner or
+     *     group
      */
-    public record Entries(List<String> paths, boolean settled) {
+    public record Entries(List<String> paths, boolean settled, List<String> privileged) {
 
         /** No entries. */
         public static final Entries NONE = new Entries(List.of(), true);
 
         public Entries {
             paths = List.copyOf(paths);
+            privileged = List.copyOf(privileged);
+        }
+
+        public Entries(List<String> paths, boolean settled) {
+            this(paths, settled, List.of());
         }
     }
 
@@ -121,7 +130,7 @@ public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
             if (fact.key() instanceof Key tree
                     && overlap(tree.path(), path)
                     && facts.get(fact) instanceof Entries entries) {
-                unsettled.put(fact, new Entries(entries.paths(), false));
+                unsettled.put(fact, new Entries(entries.paths(), false, entries.privileged()));
             }
         }
         return unsettled;
@@ -145,6 +154,10 @@ public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
                     .append(key.deep() ? " '' " : " '-maxdepth 1' ")
                     .append(key.test())
                     .append('\n');
+            String owners = new Key(key.path(), key.owner(), key.group(), null).test();
+            if (!owners.isEmpty()) {
+                script.append("suil_privileged " + Sh.quote(key.path()) + " " + owners + "\n");
+            }
         }
         return script.toString();
     }
@@ -154,20 +167,21 @@ public final class Trees implements FactSource<Trees.Key, Trees.Entries> {
         AnswerReader answer = new AnswerReader(name(), output);
         Map<Key, Entries> trees = new LinkedHashMap<>();
         for (Key key : keys) {
-            List<String> names = answer.names("in ");
-            if (!names.stream().allMatch(name -> name.startsWith("./"))) {
-                throw answer.wrong();
-            }
-            trees.put(
-                    key,
-                    new Entries(
-                            names.stream()
-                                    .map(name -> key.path() + name.substring(1))
-                                    .toList(),
-                            true));
+            List<String> paths = paths(answer, "in ", key);
+            String next = answer.peek();
+            boolean more = next != null && next.startsWith(PRIVILEGED);
+            trees.put(key, new Entries(paths, true, more ? paths(answer, PRIVILEGED, key) : List.of()));
         }
         answer.end();
         return trees;
+    }
+
+    private static List<String> paths(AnswerReader answer, String start, Key key) {
+        List<String> names = answer.names(start);
+        if (!names.stream().allMatch(name -> name.startsWith("./"))) {
+            throw answer.wrong();
+        }
+        return names.stream().map(name -> key.path() + name.substring(1)).toList();
     }
 
     @Override

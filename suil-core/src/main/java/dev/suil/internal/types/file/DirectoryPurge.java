@@ -30,7 +30,8 @@ public final class DirectoryPurge {
         return new Fact<>(Trees.INSTANCE, Trees.Key.all(path));
     }
 
-    static void plan(
+    /** Adds the removal to a plan, and returns its risks. */
+    static List<String> plan(
             DirectoryResource directory,
             Facts facts,
             boolean force,
@@ -47,13 +48,16 @@ public final class DirectoryPurge {
             String others = unwanted.isEmpty() ? Messages.text("Change.unknown") : shown(directory.path(), unwanted);
             changes.add(new Change.Attribute("others", others, Check.presence(false)));
         } else if (!force) {
-            return;
+            return List.of();
         }
         operations.add(Operation.of(
                 Messages.text("DirectoryPurge.purge", directory.path()), script(directory.path(), mounted, kept)));
         List<String> left =
                 is.paths().stream().filter(path -> !unwanted.contains(path)).toList();
         predicted.put(all(directory.path()), new Trees.Entries(left, true));
+        return unwanted.isEmpty()
+                ? List.of()
+                : List.of(Messages.text("DirectoryPurge.deleted", directory.path(), shown(directory.path(), unwanted)));
     }
 
     private static boolean isUnwanted(String path, Set<String> kept) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Sets the owner and group of everything in a directory, and the mode of the folders in it. */
 final class DirectoryRecurse {
@@ -71,6 +72,22 @@ final class DirectoryRecurse {
                 Messages.text("DirectoryRecurse.setAttributes", directory.path()),
                 script(directory.path(), attributes, mounted)));
         predicted.put(others(directory.path(), attributes), Trees.Entries.NONE);
+    }
+
+    /** The rights are not put back: a user's own setuid program would then run as the new owner. */
+    static List<String> risks(DirectoryResource directory, Facts facts) {
+        Set<String> mounted = MountedBelow.points(directory.path(), facts);
+        mounted.remove(directory.path());
+        Set<String> programs = new TreeSet<>(
+                facts.get(others(directory.path(), directory.attributes())).privileged());
+        programs.removeIf(path -> MountedBelow.holds(mounted, path));
+        if (programs.isEmpty()) {
+            return List.of();
+        }
+        String names = programs.stream()
+                .map(path -> path.substring(directory.path().length() + 1))
+                .collect(Collectors.joining(", "));
+        return List.of(Messages.text("DirectoryRecurse.lostRights", directory.path(), names));
     }
 
     private static String script(String path, Attributes attributes, Set<String> mounted) {

@@ -83,7 +83,7 @@ public record DirectoryResource(
         if (purge) {
             reads.add(DirectoryPurge.all(path));
         }
-        if (absent && !recurse) {
+        if (absent) {
             reads.add(children());
         }
         if (absent || recurse || purge) {
@@ -150,7 +150,16 @@ public record DirectoryResource(
                         ? List.of(new Change.Attribute("type", state.type().toString(), Type.ABSENT.toString()))
                         : List.of(),
                 List.of(Operation.of(Messages.text("Operation.remove", path), removeScript())),
-                predicted);
+                predicted,
+                false,
+                recurse && state.exists() ? lostContent(facts) : List.of());
+    }
+
+    private List<String> lostContent(Facts facts) {
+        List<String> content = facts.has(children()) ? facts.get(children()).paths() : List.of();
+        return content.isEmpty()
+                ? List.of()
+                : List.of(Messages.text("DirectoryResource.deleted", path, DirectoryPurge.shown(path, content)));
     }
 
     /** Fails early if the operation is already known to fail. */
@@ -189,11 +198,13 @@ public record DirectoryResource(
                     createScript(wanted)));
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>();
+        List<String> risks = new ArrayList<>();
         if (recurse) {
             DirectoryRecurse.plan(this, facts, force, changes, operations, predicted);
+            risks.addAll(DirectoryRecurse.risks(this, facts));
         }
         if (purge) {
-            DirectoryPurge.plan(this, facts, force, changes, operations, predicted);
+            risks.addAll(DirectoryPurge.plan(this, facts, force, changes, operations, predicted));
         }
         if (operations.isEmpty()) {
             return Plan.nothing();
@@ -202,7 +213,7 @@ public record DirectoryResource(
             predicted.putAll(above(path, facts));
         }
         predicted.putAll(FilesSource.predict(path, wanted.predict(Type.DIRECTORY, before, NEW_MODE)));
-        return new Plan(changes, operations, predicted);
+        return new Plan(changes, operations, predicted, false, risks);
     }
 
     /** Predicts the folders above {@code path} after the missing ones are created. */

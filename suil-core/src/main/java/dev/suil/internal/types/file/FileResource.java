@@ -188,7 +188,9 @@ public record FileResource(
         return new Plan(
                 changes,
                 List.of(Operation.of(Messages.text("Operation.remove", path), FileScripts.remove(path))),
-                FilesSource.predict(path, FileState.ABSENT));
+                FilesSource.predict(path, FileState.ABSENT),
+                false,
+                FileRisks.ofLosing(path, state));
     }
 
     private Plan planPresent(FileState state, Facts facts, boolean force) {
@@ -196,7 +198,8 @@ public record FileResource(
         refuse(state, content);
         FileState before = state.type() == Type.FILE ? state : FileState.ABSENT;
         String newMode = secret ? "0600" : wanted == null ? "0644" : wanted.newMode(facts);
-        Attributes there = attributes.on(before, Type.FILE, newMode);
+        Attributes resolved = attributes.on(before, Type.FILE, newMode);
+        Attributes there = (before.mode() & 06000) == 0 && isScript() ? resolved : resolved.keepingRights(before);
         Attributes fresh = attributes.on(FileState.ABSENT, Type.FILE, newMode).or(newMode);
         List<Change> changes = new ArrayList<>();
         if (!before.exists()) {
@@ -228,7 +231,16 @@ public record FileResource(
         if (content != null) {
             predicted.putAll(content.predict(path));
         }
-        return new Plan(changes, List.of(operation), predicted);
+        List<String> risks = new ArrayList<>(FileRisks.ofMode(at, before, then));
+        rewrite.ifPresent(any -> risks.addAll(FileRisks.ofLosing(at, before)));
+        return new Plan(changes, List.of(operation), predicted, false, risks);
+    }
+
+    /** The kernel ignores the capabilities of a script. */
+    private boolean isScript() {
+        Bytes content = existing.keep() ? null : content();
+        byte[] bytes = content == null ? new byte[0] : content.toArray();
+        return bytes.length > 1 && bytes[0] == '#' && bytes[1] == '!';
     }
 
     /** The path of the file itself. */

@@ -26,9 +26,15 @@ public record GivenContent(Bytes bytes) implements FileContent {
     @Override
     public Optional<Change> change(String path, FileState is, Facts facts) {
         Bytes old = is.content();
-        return bytes.sha256().equals(is.sha256())
-                ? Optional.empty()
-                : Optional.of(new Change.Content("content", old == null ? null : old.toArray(), bytes.toArray()));
+        if (bytes.sha256().equals(is.sha256())) {
+            return Optional.empty();
+        } else if (old == null && is.sha256() != null && is.size() > 0) {
+            return Optional.of(new Change.Attribute(
+                    "content",
+                    Messages.text("GivenContent.notRead", is.size()),
+                    Messages.text("GivenContent.size", bytes.size(), bytes.sha256())));
+        }
+        return Optional.of(new Change.Content("content", old == null ? null : old.toArray(), bytes.toArray()));
     }
 
     @Override

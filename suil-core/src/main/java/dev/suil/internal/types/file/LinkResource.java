@@ -111,7 +111,9 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
                 : new Plan(
                         changes,
                         List.of(Operation.of(Messages.text("LinkResource.link", path, target), linkScript(target))),
-                        FilesSource.predict(path, attributes.over(FileState.link(target))));
+                        FilesSource.predict(path, attributes.over(FileState.link(target))),
+                        false,
+                        FileRisks.ofLosing(path, state));
     }
 
     private void refuse(FileState state) {

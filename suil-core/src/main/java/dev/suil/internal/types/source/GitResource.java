@@ -128,8 +128,9 @@ public record GitResource(
             Map<Fact<?, ?>, Object> gone = new HashMap<>();
             FilesSource.below(path, facts).forEach(fact -> gone.put(fact, FileState.ABSENT));
             gone.put(fact(), Tree.ABSENT);
-            return new Plan(
+            Plan plan = new Plan(
                     changes, List.of(Operation.of(Messages.text("Operation.remove", path), removeScript())), gone);
+            return is.exists() ? plan.withRisk(Messages.text("GitResource.deleted", path)) : plan;
         }
         String commit = wanted(is).isEmpty() ? version : wanted(is);
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(FilesSource.unsettled(path, facts));
@@ -139,7 +140,11 @@ public record GitResource(
         return new Plan(
                 changes,
                 List.of(Operation.of(Messages.text("GitResource.checkOut", version, url, path), script())),
-                predicted);
+                predicted,
+                false,
+                force && !byHand(is).isEmpty()
+                        ? List.of(Messages.text("GitResource.discarded", path, DirectoryPurge.shown(path, byHand(is))))
+                        : List.of());
     }
 
     private static List<Change> absence(Tree is) {

@@ -1,6 +1,21 @@
 # `suil_tree PATH DEPTH TEST...` prints the entries of a folder that pass the tests of find.
+# `suil_privileged PATH TEST...` then prints those that would lose special rights with a new owner.
 # shellcheck shell=sh
-suil_tree() { printf 'in %s\n' "$(suil_entries "$@" 2>/dev/null)"; }
+suil_tree() {
+  found=$(suil_entries "$@" 2>/dev/null)
+  printf 'in %s\n' "$found"
+}
+suil_privileged() { [ -z "$found" ] || printf 'privileged %s\n' "$(suil_programs "$@" 2>/dev/null)"; }
+suil_programs() {
+  suil_enter "$1"
+  shift
+  find . -prune "$@" >/dev/null || set --
+  {
+    find . -xdev -type f "$@" '(' -perm -4000 -o -perm -2010 ')' -print0
+    find . -xdev -type f "$@" '(' -perm -100 -o -perm -010 -o -perm -001 ')' -exec getcap {} + |
+      sed -n 's/^\(\.\/.*\) [^ ]*[=+][eip]*$/\1/p' | tr '\n' '\0'
+  } | base64 | tr -d '\n'
+}
 suil_entries() {
   path=$1 depth=$2
   shift 2

@@ -1,0 +1,35 @@
+package dev.suil.internal.types.file;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.FileState;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a change to a regular file destroys. */
+final class FileRisks {
+
+    /** The size in MiB up to which the host keeps the original of a file. */
+    private static final long KEPT = 64;
+
+    private FileRisks() {}
+
+    /** The risks of overwriting or removing {@code before}. */
+    static List<String> ofLosing(String path, FileState before) {
+        return before.isFile() && before.size() > KEPT << 20
+                ? List.of(Messages.text("FileRisks.noCopy", path, KEPT))
+                : List.of();
+    }
+
+    /** The risks of giving a file the mode of {@code after}. */
+    static List<String> ofMode(String path, FileState before, FileState after) {
+        int lost = before.mode() & ~after.mode();
+        List<String> risks = new ArrayList<>();
+        if ((lost & 04000) != 0) {
+            risks.add(Messages.text("FileRisks.lostBit", path, "setuid", before.modeText()));
+        }
+        if ((lost & 02000) != 0) {
+            risks.add(Messages.text("FileRisks.lostBit", path, "setgid", before.modeText()));
+        }
+        return risks;
+    }
+}
