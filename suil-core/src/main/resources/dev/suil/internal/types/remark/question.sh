@@ -1,5 +1,6 @@
 # Runs $question as $user, and prints its status and then its output. A service that hangs is an answer too.
-# shellcheck shell=sh disable=SC2154 # set earlier: $question, $user
+# shellcheck disable=SC2154 # set earlier: $question, $user
+# shellcheck shell=sh
 if [ -z "$user" ]; then set -- sh -c "$question"
 elif command -v runuser >/dev/null; then set -- runuser -s /bin/sh -c "$question" "$user"
 else set -- su -s /bin/sh -c "$question" "$user"
