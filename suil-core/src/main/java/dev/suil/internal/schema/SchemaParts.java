@@ -178,6 +178,7 @@ final class SchemaParts {
             case SECONDS -> seconds();
             case WAIT -> Json.object("anyOf", Json.array(yesOrNo(), seconds()));
             case CONNECTOR -> oneOf(List.of("ssh", "local", "none"));
+            case FAILURE -> oneOf(List.of("restore", "keep"));
             case SUDO -> Json.object("anyOf", Json.array(yesOrNo(), oneOf(List.of("auto"))));
         };
     }

@@ -9,8 +9,10 @@ import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Sh;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,56 @@ public final class Undo {
                 + FolderScripts.REMOVE
                 + OtherUsers.FOLLOW
                 + SystemdScripts.STATES
+                + disk()
+                + Bundled.script(Undo.class, "originals.sh")
+                + Bundled.script(Undo.class, "going-back.sh")
                 + Bundled.text(Undo.class, "undo.sh");
+    }
+
+    /** The shell functions that put changes on the disk. */
+    public static String disk() {
+        return Bundled.script(Undo.class, "disk.sh");
+    }
+
+    /** Like {@link #saving}. The host also keeps for good each file that suil has not written before. */
+    public static Set<String> savingOriginals(Footprint footprint) {
+        Set<String> calls = new LinkedHashSet<>();
+        for (Claim claim : footprint.claims()) {
+            saving(claim).forEach(call -> calls.add(isFile(claim) ? "original " + call : call));
+        }
+        return calls;
+    }
+
+    /** The files, links and folders of {@code footprint}; none if restoring them would not take all of it back. */
+    public static List<Claim> files(Footprint footprint) {
+        List<Claim> changed = footprint.claims().stream()
+                .filter(claim -> claim.backup() != Backup.Copy.NOTHING)
+                .toList();
+        return changed.stream().allMatch(claim -> isFile(claim) || isFolder(claim)) ? changed : List.of();
+    }
+
+    private static boolean isFile(Claim claim) {
+        Backup backup = claim.backup();
+        return backup == Backup.Copy.PATH || backup == Backup.Copy.PATH_AND_FOLDER || backup == Backup.Copy.TARGET;
+    }
+
+    private static boolean isFolder(Claim claim) {
+        return claim.backup() == Backup.Copy.TREE || claim.backup() == Backup.Copy.OWNERS;
+    }
+
+    /**
+     * The input of {@code undo.sh back}.
+     *
+     * @param files the claims to restore, each with whether the host keeps the rejected file
+     * @param logged the units whose log is wanted
+     * @param served the units to stop if they did not run before the apply
+     */
+    public static String goingBack(Map<Claim, Boolean> files, Set<String> logged, Set<String> served) {
+        List<String> calls = new ArrayList<>();
+        logged.forEach(unit -> calls.add(call("logged", unit)));
+        served.forEach(unit -> calls.add(call("served", unit)));
+        files.forEach((claim, kept) -> saving(claim).forEach(call -> calls.add(kept ? "rejected " + call : call)));
+        return String.join("\n", calls) + "\n";
     }
 
     /** Returns the shell calls that back up {@code footprint}. Each call is one line. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param acceptUnknownHosts whether the key of a new host is accepted and saved; a changed key is never accepted
  * @param sudo whether commands run through sudo
  * @param confirm how long a host waits before undoing an unconfirmed apply; zero if applies need no confirmation
+ * @param goesBack whether the files that a service rejects are restored
  */
 public record Deployment(
         String node,
@@ -43,7 +44,8 @@ public record Deployment(
         Sudo sudo,
         @Nullable String sudoUser,
         @Nullable Credential sudoPassword,
-        Duration confirm) {
+        Duration confirm,
+        boolean goesBack) {
 
     /** How commands reach a node. */
     public enum Connector {

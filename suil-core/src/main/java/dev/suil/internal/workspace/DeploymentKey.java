@@ -30,7 +30,8 @@ public enum DeploymentKey {
     SUDO(Takes.SUDO),
     SUDO_USER(Takes.TEXT),
     SUDO_PASSWORD(Takes.CREDENTIAL),
-    CONFIRM(Takes.WAIT);
+    CONFIRM(Takes.WAIT),
+    ON_FAILURE(Takes.FAILURE);
 
     /** The kind of value that a key takes. */
     public enum Takes {
@@ -45,6 +46,7 @@ public enum DeploymentKey {
         /** A number of seconds, {@code no} for 0, or {@code yes} for the default. */
         WAIT(Messages.text("DeploymentKey.confirm")),
         CONNECTOR(Messages.text("DeploymentKey.transport")),
+        FAILURE(Messages.text("DeploymentKey.onFailure")),
         SUDO(Messages.text("DeploymentKey.sudo"));
 
         private final String words;

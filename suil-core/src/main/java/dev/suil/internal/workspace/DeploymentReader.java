@@ -91,6 +91,7 @@ public final class DeploymentReader {
             case SECONDS -> isSeconds(text);
             case WAIT -> Truth.ofWord(text) != null || isSeconds(text);
             case CONNECTOR -> word.equals("ssh") || word.equals("local") || word.equals("none");
+            case FAILURE -> word.equals("restore") || word.equals("keep");
             case SUDO -> word.equals("auto") || Truth.ofWord(text) != null;
         };
     }
@@ -127,7 +128,7 @@ public final class DeploymentReader {
             case PORT, COUNT -> new Scalar(Scalar.Type.INTEGER, value.text(), value.origin());
             case SECONDS -> new Scalar(Scalar.Type.FLOAT, value.text(), value.origin());
             case WAIT -> typed(value, isSeconds(value.text()) ? Takes.SECONDS : Takes.BOOLEAN);
-            case TEXT, TEXTS, CREDENTIAL, CONNECTOR -> value;
+            case TEXT, TEXTS, CREDENTIAL, CONNECTOR, FAILURE -> value;
         };
     }
 
@@ -165,7 +166,8 @@ public final class DeploymentReader {
                 reader.sudo(),
                 reader.text(DeploymentKey.SUDO_USER),
                 reader.credential(DeploymentKey.SUDO_PASSWORD),
-                reader.confirm());
+                reader.confirm(),
+                !"keep".equals(reader.word(DeploymentKey.ON_FAILURE)));
     }
 
     private @Nullable Value value(DeploymentKey key) {

@@ -20,6 +20,7 @@ has_systemd() { [ -d /run/systemd/system ] && has systemctl; }
 # Saves a path. For a folder, only the owner and mode are saved.
 file() {
   item=$undo/$n.$((k = k + 1))
+  saved_path=$1 unflushed=yes
   printf '%s' "$1" >"$item.path"
   missing= above=$1
   while ! suil_is "${above:-/}"; do
@@ -27,9 +28,23 @@ file() {
   done
   if [ -n "$missing" ]; then
     printf '%s' "$missing" >"$item.new"
-  elif ! (copy "$1"); then
-    rm -rf "$item.was"
+  else
+    copying
+    (copy "$1") || rm -rf "$item.was"
   fi
+}
+# A power failure can cut a copy short. So the copies of an operation count only once its file "saving" has content.
+copying() {
+  unflushed=yes copied=yes
+  true >"$undo/$n.saving"
+}
+# Puts everything on the disk that the undo needs. Only then may the operation start.
+saved_all() {
+  [ -n "$unflushed" ] || return 0
+  if [ -e "$undo/flushed" ] || [ ! -e "$boot_unit" ]; then suil_flush "$undo"; else suil_flush "$undo" "$units"; fi
+  true >"$undo/flushed"
+  [ -n "$copied" ] || return 0
+  if echo yes >"$undo/$n.saving"; then suil_flush_files "$undo/$n.saving"; else rm -f "$undo/$n.saving"; suil_flush "$undo"; fi
 }
 copy() {
   above=${1%/*} name=${1##*/}
@@ -90,8 +105,7 @@ copy_tree() {
   ! has_mounts "${PWD%/}/$name" || return 1
   [ "$(find "./$name" -xdev | head -n 10001 | wc -l)" -le 10000 ] || return 1
   size=$(du -skx "./$name")
-  # Without sync, a copy may be incomplete after a power failure, and nothing would show that.
-  [ "${size%%[!0-9]*}" -le 65536 ] && cp -a -- "./$name" "$item.was" && { sync -f "$item.was" || sync; }
+  [ "${size%%[!0-9]*}" -le 65536 ] && cp -a -- "./$name" "$item.was"
 }
 # Whether something is mounted at a path or in it, or at a folder above the path that is $2 or in $2.
 has_mounts() {
@@ -150,7 +164,7 @@ served_by() {
 }
 one_service() {
   ! cut -d ' ' -f 1 "$undo/services" 2>/dev/null | grep -qxF -e "$1" || return 0
-  was=$(service_state "$1")
+  was=$(service_state "$1") unflushed=yes
   case $was in inactive*) ! has_systemd || [ -z "$(suil_orphans "$1")" ] || was=${was#in} ;; esac
   printf '%s %s\n' "$1" "$was" >>"$undo/services"
 }
@@ -166,7 +180,7 @@ service_state() {
   fi
 }
 
-packages() { [ -e "$undo/packages" ] || installed >"$undo/packages"; }
+packages() { [ -e "$undo/packages" ] || { installed >"$undo/packages"; unflushed=yes; }; }
 # Prints the name and version of each package.
 installed() {
   if has dpkg-query; then dpkg-query -W -f '${db:Status-Status} ${binary:Package} ${Version}\n' | sed -n 's/^installed //p'
@@ -190,6 +204,7 @@ install_again() {
 # Saves the thing $1 with a resource's own script $4, once for the id $2. $3 says when it is restored.
 scripted() {
   [ ! -e "$undo/$2.script" ] || return 0
+  copying
   if printf '%s\n' "$4" >"$undo/$2.script" && run_script "$2" save 120; then
     printf '%s %s\n' "$2" "$1" >"$undo/$n.$((k = k + 1)).$3"
   else
@@ -214,7 +229,7 @@ run_script() {
 # Records a change that cannot be undone.
 other() { printf '%s\n' "$1" >>"$undo/others"; }
 # The apply itself saves its handlers: undoing the change notifies them again.
-handler() { :; }
+handler() { unflushed=yes; }
 not_again() { rm -f "$undo/$n.handler"; }
 
 # ---- Undoing
@@ -225,20 +240,22 @@ is_in_new() {
     op=${new##*/}
     [ -e "$new" ] && [ "${op%%.*}" -lt "${1%%.*}" ] || continue
     above_all=$(cat "$new")
+    [ -n "$above_all" ] || continue
     case $path/ in "$above_all"/*) return 0 ;; esac
   done
   return 1
 }
 
-# Restores one path.
+# Restores one path. $2 is set if the other paths stay as they are.
 put() {
   item=$undo/$1
   path=$(cat "$item.path" && echo .)
   path=${path%.}
+  [ -n "$path" ] || return 0 # the host lost its power before the operation started
   above=${path%/*} name=${path##*/}
   if [ -e "$item.new" ]; then
     put_nothing
-  elif is_in_new "$1"; then
+  elif [ -z "${2:-}" ] && is_in_new "$1"; then
     return 0
   elif [ -e "$item.was" ] || [ -L "$item.was" ]; then
     [ -s "$item.was" ] || [ -e "$item.empty" ] || [ -L "$item.was" ] || suil_fail 'its copy was lost when the host lost its power'
@@ -284,7 +301,12 @@ put_copy() {
 }
 
 left() { printf '%s\n' "$*" >>"$undo/left"; }
-saved() { ls "$undo" | sed -n "s/\.$1\$//p"; }
+saved() {
+  ls "$undo" | sed -n "s/\.$1\$//p" | while read -r one; do
+    [ ! -e "$undo/${one%%.*}.saving" ] || [ -s "$undo/${one%%.*}.saving" ] || continue
+    echo "$one"
+  done
+}
 
 # Prints the saved paths in the order in which they are restored. The last operation comes first. Within an operation,
 # new paths are removed first, a folder after its content. Then old paths are restored, a folder before its content.
@@ -452,6 +474,7 @@ put_back() {
     put_scripted late
     put_packages
     put_triggers
+    suil_flush_all
   } >/dev/null 2>&1
   for file in others left; do
     [ ! -e "$undo/$file" ] || awk '!seen[$0]++' "$undo/$file"
@@ -499,7 +522,7 @@ forget() {
     kill -- "-$watcher" || kill "$watcher"
   fi
   forget_scripted
-  rm -f "$boot_unit" "$boot_link"
+  rm -f "$undo/undo.sh" "$boot_unit" "$boot_link"
   rmdir "${boot_link%/*}"
   rm -rf "$undo"
 } 2>/dev/null
@@ -512,8 +535,9 @@ forget_scripted() {
   done
 }
 
-# Starts to protect the apply whose shell has the process ID $1.
+# Starts to protect the apply whose shell has the process ID $1. If $2 is 0, the host never undoes it by itself.
 begin() {
+  [ "$2" != 0 ] || return 0
   [ ! -e "$state/owed" ] || cp "$state/owed" "$undo/owed"
   cat "$state/triggers" >"$undo/triggers" 2>/dev/null
   at_start
@@ -556,17 +580,19 @@ alone() {
   ! has logger || logger -t suil "undid an apply that was not confirmed${rest:+, except: $rest}"
 }
 
-later=
+later= nl='
+'
 case $1 in
   save)
-    n=$2 k=0 nl='
-'
+    n=$2 k=0 unflushed= copied=
     eval "$(cat)"
+    saved_all
     ;;
-  put)
+  put | put_alone)
     set -e
-    put "$2"
+    put "$2" "${1#put}"
     ;;
+  back) go_back ;;
   begin) begin "$2" "$3" ;;
   forget) forget ;;
   now) put_back ;;

@@ -161,7 +161,8 @@ final class TestSettings {
                 Deployment.Sudo.AUTO,
                 null,
                 null,
-                Duration.ZERO);
+                Duration.ZERO,
+                true);
     }
 
     private static @Nullable Credential credential(@Nullable String plain) {

@@ -1,7 +1,6 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.SuilException;
-import dev.suil.data.Origin;
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.text.Messages;
@@ -12,6 +11,7 @@ import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
+import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
@@ -21,7 +21,6 @@ import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Outcome;
 import dev.suil.ssh.internal.remote.Request;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,7 +31,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,13 +43,15 @@ final class Applier implements AutoCloseable {
     /** How many operations are in flight at once. One runs while the next is queued on the node, to hide latency. */
     private static final int WINDOW = 2;
 
+    private static final Set<String> ATTRIBUTES = Set.of("mode", "owner", "group");
+
     private final String node;
     private final NodeState state;
     private final RunContext context;
-    private final SafeText safe;
     private final Rebooter rebooter;
     private final Confirmation confirmation;
-    private final List<NodeRecord.Operation> operations = new ArrayList<>();
+    private final GoingBack goingBack;
+    private final OperationLog log;
     private final Set<ResourceId> done = new LinkedHashSet<>();
     private final List<String> handlers = new ArrayList<>();
     private final Set<ResourceId> givenUp = new LinkedHashSet<>();
@@ -68,11 +68,13 @@ final class Applier implements AutoCloseable {
             SafeText safe,
             ApplyChannel channel,
             Rebooter rebooter,
-            Confirmation confirmation) {
+            Confirmation confirmation,
+            boolean goesBack) {
         this.node = state.node.name();
         this.state = state;
         this.context = context;
-        this.safe = safe;
+        this.log = new OperationLog(node, context, safe);
+        this.goingBack = new GoingBack(state, log, context.settings().timeout(), goesBack, done);
         this.channel = channel;
         this.rebooter = rebooter;
         this.confirmation = confirmation;
@@ -83,33 +85,9 @@ final class Applier implements AutoCloseable {
         List<PlannedResource> at(List<PlannedResource> resources) throws TransportException, NodeFailure;
     }
 
-    /**
-     * An operation to send.
-     *
-     * @param resources the resources that it changes; empty for a handler
-     * @param last whether it is the last operation of these resources
-     */
-    private record Task(
-            int number,
-            String module,
-            String resource,
-            List<ResourceId> resources,
-            boolean last,
-            @Nullable Origin place,
-            Request request) {
-
-        String summary() {
-            return request.operation().summary();
-        }
-
-        boolean optional() {
-            return request.kind() == Request.Kind.OPTIONAL;
-        }
-    }
-
     /** The operations that were sent, with their outcomes. */
     List<NodeRecord.Operation> operations() {
-        return Collections.unmodifiableList(operations);
+        return Collections.unmodifiableList(log.operations());
     }
 
     /** The resources whose operations all succeeded. */
@@ -149,6 +127,16 @@ final class Applier implements AutoCloseable {
         }
     }
 
+    /** Goes back on the changes that made the checks of {@code modules} fail. Returns the failure to throw. */
+    NodeFailure checksFailed(Set<String> modules, NodeFailure cause) {
+        return goingBack.afterChecks(modules, cause, channel);
+    }
+
+    /** Goes back on the changes that keep {@code resource} from its declared state. Returns the failure to throw. */
+    NodeFailure resourceFailed(String module, PlannedResource resource, NodeFailure cause) {
+        return goingBack.afterResource(module, resource, cause, channel);
+    }
+
     /** Call this after rereading all of the node's facts. */
     void readAgain() {
         stale.clear();
@@ -175,7 +163,13 @@ final class Applier implements AutoCloseable {
                     left.addFirst(again.get(i));
                 }
             } else {
-                stream(tasks(module.module(), next), false);
+                Task failed = stream(tasks(module.module(), next), false);
+                next.forEach(goingBack::sent);
+                for (PlannedResource resource : next) {
+                    if (failure != null && failed != null && failed.resources().contains(resource.id())) {
+                        failure = resourceFailed(module.module(), resource, failure);
+                    }
+                }
                 next.forEach(resource -> stale.addAll(resource.unsettles()));
             }
         }
@@ -240,10 +234,21 @@ final class Applier implements AutoCloseable {
         return tasks;
     }
 
-    private static Set<String> saving(List<PlannedResource> resources) {
-        return resources.stream()
-                .flatMap(resource -> Undo.saving(resource.declared().resource().footprint()).stream())
-                .collect(Collectors.toCollection(LinkedHashSet::new));
+    private Set<String> saving(List<PlannedResource> resources) {
+        Set<String> calls = new LinkedHashSet<>();
+        for (PlannedResource resource : resources) {
+            Footprint footprint = resource.declared().resource().footprint();
+            calls.addAll(mayReplaceOriginal(resource) ? Undo.savingOriginals(footprint) : Undo.saving(footprint));
+        }
+        return calls;
+    }
+
+    /** False if the content stays, or holds a secret of an earlier apply, which must not be kept. */
+    private boolean mayReplaceOriginal(PlannedResource resource) {
+        return resource.changes().stream()
+                        .anyMatch(change -> !ATTRIBUTES.contains(change.change().what()))
+                && (state.probe == null
+                        || !state.probe.memory().secrets().contains(resource.id().toString()));
     }
 
     /**
@@ -253,7 +258,7 @@ final class Applier implements AutoCloseable {
      * @return whether there were any handlers to run
      */
     private boolean handlers(ModulePlan module) throws TransportException, ApplyRefusedException, NodeFailure {
-        List<Task> tasks = new ArrayList<>();
+        List<PlannedHandler> due = new ArrayList<>();
         List<Task> afterReboot = new ArrayList<>();
         @Nullable PlannedHandler reboot = null;
         for (PlannedHandler handler : module.due(done)) {
@@ -262,7 +267,7 @@ final class Applier implements AutoCloseable {
             } else if (Desired.isCheck(state.desired, handler.handler())) {
                 afterReboot.add(task(module, handler));
             } else {
-                tasks.add(task(module, handler));
+                due.add(handler);
             }
         }
         if (failure == null && !givenUp.isEmpty()) {
@@ -271,12 +276,17 @@ final class Applier implements AutoCloseable {
                     .map(PlannedHandler::handler)
                     .toList());
         }
-        stream(tasks, true);
+        for (PlannedHandler handler : due) {
+            if (handler.isDue(done)) {
+                run(module, handler);
+            }
+        }
         if (reboot != null && failure == null && !context.interruption().asked()) {
             // Confirm before rebooting. Afterwards, suil has to log in again anyway.
             confirmation.confirm(channel);
+            goingBack.forget();
             try {
-                channel = rebooter.reboot(channel, reboot.handler(), module.module(), operations);
+                channel = rebooter.reboot(channel, reboot.handler(), module.module(), log.operations());
             } catch (NodeFailure e) {
                 if (!afterReboot.isEmpty()) {
                     context.stop(); // the new system may lock suil out of the next host too
@@ -287,7 +297,21 @@ final class Applier implements AutoCloseable {
             handlers.add(reboot.handler().toString());
         }
         stream(afterReboot, false);
-        return !tasks.isEmpty() || reboot != null;
+        return !due.isEmpty() || reboot != null;
+    }
+
+    /** Runs one handler. The next one waits for it, because going back can make that one unnecessary. */
+    private void run(ModulePlan module, PlannedHandler handler) throws TransportException, NodeFailure {
+        @Nullable NodeFailure before = failure;
+        failure = null;
+        goingBack.sent(handler);
+        stream(List.of(task(module, handler)), true);
+        if (failure != null) {
+            NodeFailure rejected = goingBack.afterHandler(handler, failure, channel);
+            failure = before == null ? rejected : rejected.equals(failure) ? before : before.and(rejected);
+        } else {
+            failure = before;
+        }
     }
 
     private Task task(ModulePlan module, PlannedHandler handler) {
@@ -316,7 +340,9 @@ final class Applier implements AutoCloseable {
         return new Request(number++, kind, operation, context.settings().timeout(), notified, completed, saves);
     }
 
-    private void stream(List<Task> tasks, boolean handlers) throws TransportException, NodeFailure {
+    /** Runs tasks, and returns the one that failed the apply; null if none did. */
+    private @Nullable Task stream(List<Task> tasks, boolean handlers) throws TransportException, NodeFailure {
+        @Nullable Task failed = null;
         Deque<Task> waiting = new ArrayDeque<>(tasks);
         Deque<Task> sent = new ArrayDeque<>();
         Set<Integer> started = new HashSet<>();
@@ -333,25 +359,22 @@ final class Applier implements AutoCloseable {
                     channel.send(task.request());
                 }
                 if (sent.isEmpty()) {
-                    return;
+                    return failed;
                 }
                 Task first = sent.element();
                 Outcome outcome = channel.await(n -> {
                     started.add(n);
-                    started(first);
+                    log.started(first);
                 });
                 sent.remove();
                 if (!ended(first, outcome)) {
                     waiting.removeIf(task -> task.resource().equals(first.resource()));
+                    failed = failed == null && failure != null ? first : failed;
                 }
             } catch (TransportException e) {
-                throw lost(sent, started, e);
+                throw log.lost(sent, started, e);
             }
         }
-    }
-
-    private void started(Task task) {
-        context.listener().on(new RunEvent.OperationStarted(node, task.module(), task.resource(), task.summary()));
     }
 
     /** Records an outcome. Returns false if the operation failed or was skipped. */
@@ -360,14 +383,7 @@ final class Applier implements AutoCloseable {
         if (status == Outcome.SKIPPED) {
             return false;
         }
-        String output = safe.ofOutput(outcome.output().strip());
-        report(task, status, output, outcome.took());
-        keep(
-                task,
-                status == 0 ? "done" : status == Outcome.TIMED_OUT ? "timed out" : "failed",
-                status,
-                output,
-                outcome.took());
+        String output = log.ended(task, outcome);
         if (status == 0) {
             if (task.last()) {
                 done.addAll(task.resources());
@@ -377,7 +393,7 @@ final class Applier implements AutoCloseable {
             }
             return true;
         }
-        NodeFailure failed = failed(task, status, output);
+        NodeFailure failed = OperationLog.failed(task, status, output);
         if (task.optional()) {
             givenUp.addAll(task.resources());
             context.listener()
@@ -386,55 +402,5 @@ final class Applier implements AutoCloseable {
             failure = failed;
         }
         return false;
-    }
-
-    private NodeFailure failed(Task task, int status, String output) {
-        String where = task.resource() + (task.place() == null ? "" : " (" + task.place() + ")");
-        String reason = Reason.in(output).map(line -> ": " + line).orElse("");
-        if (status == Outcome.TIMED_OUT) {
-            return new NodeFailure(
-                    Messages.text(
-                            "Applier.timedOut",
-                            where,
-                            task.summary(),
-                            task.request().timeout().toSeconds(),
-                            reason),
-                    Messages.text("Applier.timeoutHint"));
-        }
-        return new NodeFailure(
-                Messages.text("Applier.failed", where, task.summary(), status, reason), Reason.advice(output));
-    }
-
-    /** Creates the failure for a lost connection. The outcome of the sent operations is unknown. */
-    private NodeFailure lost(Deque<Task> sent, Set<Integer> started, TransportException cause) {
-        @Nullable Task first = sent.peek();
-        if (first == null) {
-            return NodeFailure.of(cause);
-        }
-        if (!started.contains(first.number())) {
-            started(first);
-        }
-        report(first, -1, "", Duration.ZERO);
-        sent.forEach(task -> keep(task, "unknown", null, "", Duration.ZERO));
-        return new NodeFailure(
-                Messages.text("Applier.unknownOutcome", cause.getMessage(), first.summary(), first.resource()),
-                cause.hint());
-    }
-
-    private void report(Task task, int status, String output, Duration took) {
-        context.listener()
-                .on(new RunEvent.OperationEnded(
-                        node, task.module(), task.resource(), task.summary(), status, output, took));
-    }
-
-    private void keep(Task task, String outcome, @Nullable Integer status, String output, Duration took) {
-        operations.add(new NodeRecord.Operation(
-                task.module(),
-                task.resource(),
-                task.summary(),
-                outcome,
-                status != null && status < 0 ? null : status,
-                output,
-                took.toMillis()));
     }
 }

@@ -65,9 +65,7 @@ final class Confirmation {
 
     /** Makes the host back up everything that is changed through {@code channel}. */
     void protect(ApplyChannel channel) throws TransportException {
-        if (!limit.isZero()) {
-            channel.protect(limit);
-        }
+        channel.protect(limit);
     }
 
     /**
@@ -78,6 +76,9 @@ final class Confirmation {
      */
     void confirm(ApplyChannel channel) throws NodeFailure {
         if (failed || !channel.isUnconfirmed()) {
+            return;
+        } else if (limit.isZero()) {
+            keep(channel);
             return;
         }
         failed = true;
@@ -118,6 +119,17 @@ final class Confirmation {
                         except(rest.replaceFirst(".*\n?", "")),
                         safe.of(rest.lines().findFirst().orElse(""))),
                 Messages.text("Confirmation.fixConnectionHint"));
+    }
+
+    /** Ends an apply that needs no new login. Without a connection, the next apply deletes what was saved. */
+    private static void keep(ApplyChannel channel) throws NodeFailure {
+        try {
+            if (!channel.isLost()) {
+                channel.confirm();
+            }
+        } catch (TransportException | ApplyRefusedException e) {
+            throw NodeFailure.of(e);
+        }
     }
 
     private NodeFailure alone(String why) {

@@ -18,8 +18,10 @@ import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -48,6 +50,9 @@ final class NodeApply {
     private final Assertions assertions;
     /** Resources that were changed or planned before. They must not differ again. */
     private final Set<ResourceId> seen = new HashSet<>();
+
+    /** The module of each resource that was planned, in order. */
+    private final Map<ResourceId, String> planned = new LinkedHashMap<>();
 
     private int kept;
 
@@ -130,7 +135,17 @@ final class NodeApply {
             state.facts = factReader.again(reads(asked), applier.channel());
             failing = assertions.failing();
         }
-        assertions.afterApply();
+        try {
+            assertions.afterApply();
+        } catch (NodeFailure e) {
+            throw wentBack(applier.checksFailed(failing, e));
+        }
+    }
+
+    /** Brings the record up to date with what going back has done. */
+    private NodeFailure wentBack(NodeFailure failure) {
+        keep(new NodePlan(List.of(), Set.of(), List.of(), List.of()));
+        return failure;
     }
 
     /** Evaluates the modules again and returns those whose declarations changed. */
@@ -173,9 +188,14 @@ final class NodeApply {
         kept = all.size();
         state.changed = applier.done().size();
         plan.modules()
-                .forEach(module -> module.resources().stream()
-                        .filter(resource -> applier.done().contains(resource.id()))
-                        .forEach(resource -> state.changedResources.add(module.module() + ": " + resource.id())));
+                .forEach(module -> module.resources()
+                        .forEach(resource -> planned.putIfAbsent(resource.id(), module.module())));
+        state.changedResources.clear();
+        planned.forEach((resource, module) -> {
+            if (applier.done().contains(resource)) {
+                state.changedResources.add(module + ": " + resource);
+            }
+        });
         state.handlers.clear();
         state.handlers.addAll(applier.handlers());
     }
@@ -245,9 +265,17 @@ final class NodeApply {
                 .toList();
         if (changedBack) {
             state.remaining = List.copyOf(remaining);
-            throw new NodeFailure(
+            NodeFailure failure = new NodeFailure(
                     Messages.text("NodeApply.stillDiffersAfterApply", String.join("; ", texts)),
                     Messages.text("NodeApply.stillDiffersHint"));
+            for (ModulePlan module : plan.modules()) {
+                for (PlannedResource resource : module.resources()) {
+                    if (seen.contains(resource.id()) && !passed.contains(resource.id())) {
+                        failure = applier.resourceFailed(module.module(), resource, failure);
+                    }
+                }
+            }
+            throw wentBack(failure);
         }
         passed.stream()
                 .filter(resource -> !applier.givenUp().contains(resource))

@@ -243,7 +243,8 @@ public final class NodeRun {
             throws NodeFailure, TransportException {
         Rebooter rebooter = new Rebooter(name, context, link, factReader, deployment);
         Confirmation confirmation = new Confirmation(context, link, safe, modules.confirm(deployment));
-        try (Applier applier = new Applier(state, context, safe, open(link), rebooter, confirmation)) {
+        try (Applier applier =
+                new Applier(state, context, safe, open(link), rebooter, confirmation, deployment.goesBack())) {
             if (plan.isEmpty()) {
                 after(around, recorder, applier);
                 return NodeResult.CHANGED;

@@ -12,6 +12,7 @@ import dev.suil.resource.Sh;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -45,6 +46,14 @@ public final class ApplyChannel implements AutoCloseable {
             done
             """);
 
+    private static final String BACK = """
+            for undo in "${SUIL_NODE_STATE:-/var/lib/suil}"/undo.*/undo.sh; do
+              [ ! -e "$undo" ] || exec /bin/sh "$undo" back
+            done
+            echo 'there was no room for a copy'
+            exit 1
+            """;
+
     private final RootShell shell;
     private final Mark mark;
     private final int kept;
@@ -52,6 +61,7 @@ public final class ApplyChannel implements AutoCloseable {
     /** Sends heartbeats to the host; null if the apply needs no confirmation. */
     private @Nullable Thread signs;
 
+    private boolean saving;
     private boolean unconfirmed;
     private boolean lost;
 
@@ -91,8 +101,8 @@ public final class ApplyChannel implements AutoCloseable {
         boolean ok = false;
         try (Deadline deadline = new Deadline(LOCK, shell::close)) {
             // Ask for two extra bytes: one to detect truncation, and one for the newline that relay adds.
-            shell.send("m=" + mark.text() + " n=" + (kept + 2) + "\n" + Bundled.text(ApplyChannel.class, "apply.sh")
-                    + begin);
+            shell.send("m=" + mark.text() + " n=" + (kept + 2) + "\n" + Undo.disk()
+                    + Bundled.text(ApplyChannel.class, "apply.sh") + begin);
             String answer = channel.frame(new Tail(OUTPUT));
             if (answer.startsWith("held")) {
                 String other = answer.substring(4).strip();
@@ -122,14 +132,19 @@ public final class ApplyChannel implements AutoCloseable {
      * Makes the host save everything that operations change, so that it can undo the changes until {@link #confirm} is
      * called.
      *
-     * @param limit how long the host waits for a heartbeat before it undoes the changes automatically
+     * @param limit how long the host waits for a heartbeat before it undoes the changes automatically; zero if
+     *     it never does
      */
     public void protect(Duration limit) throws TransportException {
-        if (signs != null) {
+        if (saving) {
             return;
         }
-        long seconds = Math.max(1, limit.toSeconds());
+        saving = true;
+        long seconds = limit.isZero() ? 0 : Math.max(1, limit.toSeconds());
         shell.send("c=" + seconds + " undo_script=" + Sh.quote(Undo.script()) + "\n");
+        if (limit.isZero()) {
+            return;
+        }
         Duration pause = limit.dividedBy(4).compareTo(SIGN) < 0 ? limit.dividedBy(4) : SIGN;
         signs = new Thread(() -> sendSigns(pause), "suil-signs-of-life");
         signs.setDaemon(true);
@@ -163,7 +178,7 @@ public final class ApplyChannel implements AutoCloseable {
      * @throws ApplyRefusedException if the host does not answer as expected
      */
     public void confirm() throws TransportException, ApplyRefusedException {
-        keep("confirm; say kept");
+        keep("confirmed", UNDO_LIMIT);
         unconfirmed = false;
     }
 
@@ -179,10 +194,17 @@ public final class ApplyChannel implements AutoCloseable {
         return outcome;
     }
 
+    /** The operation that restores some of the unconfirmed changes. {@link Undo#goingBack} gives the calls. */
+    public static Operation goingBack(String summary, String calls) {
+        return Operation.of(summary, BACK)
+                .withInput(calls.getBytes(StandardCharsets.UTF_8))
+                .withTimeout(UNDO_LIMIT);
+    }
+
     /** Sends an operation. Operations run in the order they are sent. */
     public void send(Request request) throws TransportException {
         sent.add(request);
-        unconfirmed |= signs != null && !request.saves().isEmpty();
+        unconfirmed |= saving && !request.saves().isEmpty();
         send(request.script());
     }
 
@@ -229,12 +251,16 @@ public final class ApplyChannel implements AutoCloseable {
      * @throws ApplyRefusedException if the host cannot write the log
      */
     public void log(String entry, String journal) throws TransportException, ApplyRefusedException {
-        keep("log " + Sh.quote(entry) + " " + Sh.quote(journal));
+        keep("log " + Sh.quote(entry) + " " + Sh.quote(journal), journal.isEmpty() ? LOCK : UNDO_LIMIT);
     }
 
     private void keep(String command) throws TransportException, ApplyRefusedException {
+        keep(command, LOCK);
+    }
+
+    private void keep(String command, Duration limit) throws TransportException, ApplyRefusedException {
         send(command + "\n");
-        try (Deadline deadline = new Deadline(LOCK, shell::close)) {
+        try (Deadline deadline = new Deadline(limit, shell::close)) {
             String answer = frame(new Tail(OUTPUT));
             if (!answer.equals("kept")) {
                 throw new ApplyRefusedException(

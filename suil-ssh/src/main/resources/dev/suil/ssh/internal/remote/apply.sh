@@ -63,12 +63,13 @@ lock() {
   flock -n 9 || { say held "$(head -c 1000 "$locks/lock")"; exit 1; }
   printf '%s\n' "$holder" >"$locks/lock" || { say broken "cannot write $locks/lock"; exit 1; }
   [ -e "$locks/reboot" ] || strike -e '/reboot$'
-  confirm
+  confirm >/dev/null
+  [ ! -e "$state/rejected" ] || rm -rf "$state/rejected"
   say ready
 }
 
 # Prepares this host to undo the apply until it is confirmed. After $c seconds without a sign of life from suil, the
-# host undoes it by itself. The script $undo_script saves and undoes changes; its folder is created before the first
+# host undoes it by itself, unless $c is 0. The script $undo_script saves and undoes changes; its folder is created before the first
 # change.
 protect() {
   undo=$(umask 077; mkdir -p "$state" && mktemp -d "$state/undo.XXXXXX") &&
@@ -82,10 +83,10 @@ protect() {
 save() {
   [ -n "$undo" ] || protect
   [ -n "$undo" ] || { unsaved=$unsaved$b$nl; return 0; }
-  [ -z "$unsaved" ] || printf '%s' "$unsaved" | sed '/^not_again$/d; s/^scripted \(.*\) [0-9a-f]\{64\} .*/\1/; s/$/: there was no room for a copy/' >>"$undo/others"
+  [ -z "$unsaved" ] || printf '%s' "$unsaved" | sed '/^not_again$/d; s/^original //; s/^scripted \(.*\) [0-9a-f]\{64\} .*/\1/; s/$/: there was no room for a copy/' >>"$undo/others"
   unsaved=
   saves=$((saves + 1))
-  if [ "$k" = handler ]; then
+  if [ "$k" = handler ] && [ "$c" != 0 ]; then
     printf '%s' "$s" >"$undo/$saves.handler"
     printf '%s' "$d" >"$undo/$saves.input"
     printf '%s' "$u" >"$undo/$saves.user"
@@ -94,13 +95,24 @@ save() {
   printf '%s\n' "$b" | /bin/sh "$undo/undo.sh" save "$saves" >/dev/null 9>&-
 } 2>/dev/null
 
-# Deletes what was saved to undo an apply. A new login has worked, so the next apply can log in too.
+# Deletes what was saved to undo an apply. A new login has worked, so the next apply can log in too. The changes
+# reach the disk first.
 confirm() {
-  for script in "$state"/undo.*/undo.sh; do
-    [ ! -e "$script" ] || /bin/sh "$script" forget </dev/null >/dev/null 2>&1 9>&-
+  set -- "$state"/undo.??????
+  busy
+  [ -z "$unsaved" ] && [ ! -e "$1" ] || suil_flush_all </dev/null 9>&- || { idle; return 1; }
+  for folder; do
+    [ ! -e "$folder/undo.sh" ] || /bin/sh "$folder/undo.sh" forget </dev/null >/dev/null 2>&1 9>&-
+    # A power failure can leave an empty script and an empty unit.
+    units=${SUIL_NODE_STATE:-/etc/systemd/system}
+    [ ! -e "$folder" ] || rm -rf "$folder" "$units/suil-undo.service" "$units/sysinit.target.wants/suil-undo.service"
   done
   [ ! -e "$state/undone" ] || rm -f "$state/undone"
+}
+confirmed() {
+  e=$(confirm) || { say broken "$e"; return 0; }
   undo= unsaved=
+  say kept
 }
 
 # Signals for the process that waits for the confirmation. An empty file "idle" means that an operation is running, an
@@ -142,12 +154,14 @@ drop() { e=$(pay "$1" 2>&1) && say kept || say broken "$e"; }
 # Replaces the memory of this host with $1. The file state.json is always complete: the old one or the new one.
 remember() {
   e=$( { umask 077
-    mkdir -p "$state" && printf '%s\n' "$1" | cat >"$state/state.json.new" && mv -f "$state/state.json.new" "$state/state.json"
+    mkdir -p "$state" && printf '%s\n' "$1" | cat >"$state/state.json.new" &&
+      suil_flush_files "$state/state.json.new" && mv -f "$state/state.json.new" "$state/state.json"
   } 2>&1 </dev/null 9>&- ) && say kept || say broken "$e"
 }
 
 # Adds the entry $1 to the log of applies, and the line $2, if not empty, to the journal. An entry with the same time as
-# the last one is from the same apply and replaces it. Above 1 MiB, the oldest entries are deleted.
+# the last one is from the same apply and replaces it. Above 1 MiB, the oldest entries are deleted. $2 is given
+# when the apply ends, so its state and the end of its undo are then put on the disk.
 log() {
   [ -z "$2" ] || ! has logger || logger -t suil "$2" </dev/null >/dev/null 2>&1 9>&-
   e=$( { umask 077
@@ -161,7 +175,8 @@ log() {
     # If the last entry was cut off, the new one still gets its own line.
     [ -z "$(tail -c 1 "$state/log")" ] || echo >>"$state/log"
     # The printf of the shell does not report a full disk, but cat does.
-    printf '%s\n' "$1" | cat >>"$state/log"
+    printf '%s\n' "$1" | cat >>"$state/log" || exit 1
+    [ -z "$2" ] || suil_flush "$state" "${SUIL_NODE_STATE:-/etc}"
   } 2>&1 </dev/null 9>&- ) && say kept || say broken "$e"
 }
 
@@ -172,7 +187,7 @@ record_trigger() {
     mkdir -p "$state" || exit 1
     { grep -v "^${g%% *} " "$state/triggers" 2>/dev/null
       printf '%s\n' "$g"
-    } >"$state/triggers.new" && mv -f "$state/triggers.new" "$state/triggers"
+    } >"$state/triggers.new" && suil_flush_files "$state/triggers.new" && mv -f "$state/triggers.new" "$state/triggers"
   ) || { printf 'it succeeded, but runs again next time: cannot write %s/triggers\n' "$state"; return 1; }
 }
 

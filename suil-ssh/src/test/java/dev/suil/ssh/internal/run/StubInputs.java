@@ -190,7 +190,8 @@ final class StubInputs implements RunInputs {
                 Deployment.Sudo.NEVER,
                 null,
                 null,
-                confirm);
+                confirm,
+                true);
     }
 
     @Override

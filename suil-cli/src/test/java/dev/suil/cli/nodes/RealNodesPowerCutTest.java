@@ -1,0 +1,140 @@
+package dev.suil.cli.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.cli.SuilCommand;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Cuts the power of a host whose disk loses what was not synced. Each cut is tried in two ways: as it is, and after the
+ * file system has written its journal, so that names are on the disk but their content is not. {@code -Dsuil.cuts=all}
+ * tries every step.
+ */
+final class RealNodesPowerCutTest {
+
+    private static final String HOST = "power-01.example.com";
+    private static final int OPERATIONS = 6;
+
+    private static final String STATE = """
+            cat /etc/shop.new /etc/shop.old /srv/shop/once /srv/gone/a 2>/dev/null
+            getent passwd ann | cut -d : -f 6; ls -d /home/ann 2>/dev/null; true""";
+    private static final String BEFORE = "old\na";
+    private static final String AFTER = "x\nnew\nonce\n/home/ann\n/home/ann";
+
+    /** Each item is one operation. */
+    private static final String MODULE = """
+            resources:
+              - {file: /etc/shop.new, content: "x\\n"}
+              - {directory: /srv/gone, absent: yes, recurse: yes}
+              - {line: /etc/shop.old, match: "old|new", text: new}
+              - {user: ann}
+              - {directory: /srv/shop}
+              - {file: /srv/shop/once, content: "once\\n", force: no}
+            """;
+
+    private final RealNodes nodes = RealNodes.orSkip(HOST);
+
+    @TempDir
+    private Path scratch;
+
+    private ExampleSite site;
+
+    @BeforeEach
+    void usedHost() {
+        nodes.reset(HOST);
+        nodes.shell(HOST, "echo old >/etc/shop.old; mkdir /srv/gone; echo a >/srv/gone/a; sync -f /");
+        site = ExampleSite.in(scratch, nodes.host(HOST))
+                .file("data/roles/own.yaml", "modules: [own]\n")
+                .file("modules/own/module.yaml", MODULE)
+                .node(nodes.host(HOST), "own", "deploy");
+    }
+
+    static Stream<Arguments> steps() {
+        Stream<Arguments> all = Stream.concat(
+                IntStream.range(0, OPERATIONS)
+                        .boxed()
+                        .flatMap(n -> Stream.of(both("operation_started", n), both("operation_ended", n)))
+                        .flatMap(cuts -> cuts),
+                Stream.of("facts_again", "check").flatMap(step -> both(step, 0)));
+        return "all".equals(System.getProperty("suil.cuts")) ? all : both("check", 0);
+    }
+
+    private static Stream<Arguments> both(String event, int passing) {
+        return Stream.of(Arguments.of(event, passing, false), Arguments.of(event, passing, true));
+    }
+
+    @ParameterizedTest
+    @MethodSource("steps")
+    void unconfirmedApplyIsUndoneWhole(String event, int passing, boolean journal) throws Exception {
+        cutAt(event, passing, journal);
+
+        assertThat(nodes.script("ssh", HOST, STATE).strip()).isEqualTo(BEFORE);
+        site.apply("--all");
+        assertThat(nodes.shell(HOST, STATE)).isEqualTo(AFTER);
+        assertThat(nodes.shell(HOST, "find /var/lib/suil /etc/systemd/system -name '*undo*'"))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void changeThatLocksOutIsUndone(boolean journal) throws Exception {
+        site.file("modules/own/module.yaml", "resources: [{line: /etc/ssh/sshd_config, text: AllowUsers nobody}]\n");
+
+        cutAt("check", 0, journal);
+
+        assertThat(nodes.script("ssh", HOST, "echo in").strip()).isEqualTo("in");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{confirm: no}"})
+    void successIsOnTheDisk(String deployment) {
+        site.file("data/roles/own.yaml", "modules: [own]\ndeployment: " + deployment + "\n");
+        site.apply("--all");
+
+        cut(false);
+
+        assertThat(nodes.shell(HOST, STATE)).isEqualTo(AFTER);
+        assertThat(nodes.shell(HOST, "cat /var/lib/suil/originals/etc/shop.old; tail -n 1 /var/lib/suil/log"))
+                .startsWith("old\n")
+                .contains("\"result\":\"changed\"");
+        SuilCommand.Result again = site.suil().run("apply", "--all", "--dry-run", "--detailed-exit-code");
+        assertThat(again.exit()).as(again.all()).isZero();
+        assertThat(again.all()).doesNotContain("not confirmed");
+    }
+
+    private void cutAt(String event, int passing, boolean journal) throws IOException, InterruptedException {
+        Process suil = HeldSuil.start(
+                site.suil(),
+                scratch.resolve("err"),
+                '"' + event + '"',
+                passing,
+                ExampleSite.applyArguments("--all", "--json"));
+        try (BufferedReader reader = suil.inputReader(StandardCharsets.UTF_8)) {
+            assertThat(reader.lines().anyMatch(HeldSuil.HELD::equals))
+                    .as(() -> "suil reaches " + event)
+                    .isTrue();
+            cut(journal);
+        } finally {
+            suil.destroyForcibly().waitFor();
+        }
+    }
+
+    private void cut(boolean journal) {
+        if (journal) {
+            nodes.shell(HOST, "touch /other && sync /other");
+        }
+        nodes.script("kill", HOST);
+        nodes.script("start", HOST);
+    }
+}

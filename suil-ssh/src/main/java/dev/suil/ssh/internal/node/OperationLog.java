@@ -1,0 +1,100 @@
+package dev.suil.ssh.internal.node;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.remote.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the operations of one node's apply, and keeps them for its record. */
+final class OperationLog {
+
+    private final String node;
+    private final RunContext context;
+    private final SafeText safe;
+    private final List<NodeRecord.Operation> operations = new ArrayList<>();
+
+    OperationLog(String node, RunContext context, SafeText safe) {
+        this.node = node;
+        this.context = context;
+        this.safe = safe;
+    }
+
+    List<NodeRecord.Operation> operations() {
+        return operations;
+    }
+
+    void started(Task task) {
+        context.listener().on(new RunEvent.OperationStarted(node, task.module(), task.resource(), task.summary()));
+    }
+
+    /** Records an outcome, and returns its output without secrets. */
+    String ended(Task task, Outcome outcome) {
+        int status = outcome.status();
+        String output = safe.ofOutput(outcome.output().strip());
+        report(task, status, output, outcome.took());
+        keep(
+                task,
+                status == 0 ? "done" : status == Outcome.TIMED_OUT ? "timed out" : "failed",
+                status,
+                output,
+                outcome.took());
+        return output;
+    }
+
+    static NodeFailure failed(Task task, int status, String output) {
+        String where = task.resource() + (task.place() == null ? "" : " (" + task.place() + ")");
+        String reason = Reason.in(output).map(line -> ": " + line).orElse("");
+        if (status == Outcome.TIMED_OUT) {
+            return new NodeFailure(
+                    Messages.text(
+                            "Applier.timedOut",
+                            where,
+                            task.summary(),
+                            task.request().timeout().toSeconds(),
+                            reason),
+                    Messages.text("Applier.timeoutHint"));
+        }
+        return new NodeFailure(
+                Messages.text("Applier.failed", where, task.summary(), status, reason), Reason.advice(output));
+    }
+
+    /** Creates the failure for a lost connection. The outcome of the sent operations is unknown. */
+    NodeFailure lost(Deque<Task> sent, Set<Integer> started, TransportException cause) {
+        @Nullable Task first = sent.peek();
+        if (first == null) {
+            return NodeFailure.of(cause);
+        }
+        if (!started.contains(first.number())) {
+            started(first);
+        }
+        report(first, -1, "", Duration.ZERO);
+        sent.forEach(task -> keep(task, "unknown", null, "", Duration.ZERO));
+        return new NodeFailure(
+                Messages.text("Applier.unknownOutcome", cause.getMessage(), first.summary(), first.resource()),
+                cause.hint());
+    }
+
+    private void report(Task task, int status, String output, Duration took) {
+        context.listener()
+                .on(new RunEvent.OperationEnded(
+                        node, task.module(), task.resource(), task.summary(), status, output, took));
+    }
+
+    private void keep(Task task, String outcome, @Nullable Integer status, String output, Duration took) {
+        operations.add(new NodeRecord.Operation(
+                task.module(),
+                task.resource(),
+                task.summary(),
+                outcome,
+                status != null && status < 0 ? null : status,
+                output,
+                took.toMillis()));
+    }
+}

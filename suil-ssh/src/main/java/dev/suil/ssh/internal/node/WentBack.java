@@ -1,0 +1,100 @@
+package dev.suil.ssh.internal.node;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.plan.HandlerRef;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Collects what {@link GoingBack} did, for the message of the failure. */
+final class WentBack {
+
+    private static final int MOST_NAMES = 10;
+
+    /** Files that decide who has access. */
+    private static final Pattern ACCESS =
+            Pattern.compile("/\\.?ssh|sudoers|doas|/pam|/security/|pg_hba|pg_ident|passwd|firewall|nftables|acl|auth");
+
+    private final boolean withLog;
+    private final List<String> lines = new ArrayList<>();
+    private final List<String> log = new ArrayList<>();
+    private final List<String> stopped = new ArrayList<>();
+    private final List<String> left = new ArrayList<>();
+    private String kept = "";
+    private boolean failed;
+
+    WentBack(boolean withLog) {
+        this.withLog = withLog;
+    }
+
+    /** Reads the output of {@code going-back.sh}. */
+    void restored(String output) {
+        for (String line : output.lines().toList()) {
+            String text = line.substring(line.indexOf(' ') + 1);
+            switch (line.split(" ", 2)[0]) {
+                case "log" -> log.add(text);
+                case "stopped" -> stopped.add(text);
+                case "left" -> left.add(text);
+                case "kept" -> kept = text;
+                default -> {} // the record has the whole output
+            }
+        }
+    }
+
+    boolean isStopped(String service) {
+        return stopped.contains(service);
+    }
+
+    /** @param secret the paths that hold a secret, such as a password */
+    void files(Set<String> paths, Set<String> secret) {
+        List<String> restored = paths.stream()
+                .filter(path -> left.stream().noneMatch(line -> line.startsWith(path + ": ")))
+                .toList();
+        List<String> access = restored.stream()
+                .filter(path -> secret.contains(path) || ACCESS.matcher(path).find())
+                .toList();
+        if (!access.isEmpty()) {
+            lines.add(Messages.text("WentBack.access", String.join(", ", access)));
+        }
+        if (!restored.isEmpty()) {
+            lines.add(Messages.text("WentBack.restored", names(restored)));
+        }
+        left.forEach(this::failed);
+        stopped.forEach(service -> lines.add(Messages.text("WentBack.stopped", service)));
+    }
+
+    void ran(HandlerRef handler) {
+        lines.add(Messages.text("WentBack.ran", handler.name()));
+    }
+
+    void failed(String reason) {
+        failed = true;
+        lines.add(Messages.text("WentBack.failed", reason));
+    }
+
+    /** @param staying the resources that stay changed */
+    NodeFailure failure(List<ResourceId> staying) {
+        List<String> all = new ArrayList<>(lines);
+        if (!staying.isEmpty()) {
+            all.add(Messages.text("WentBack.staying", names(staying)));
+        }
+        if (!kept.isEmpty()) {
+            all.add(Messages.text("WentBack.kept", kept));
+        }
+        if (withLog && !log.isEmpty()) {
+            all.add(Messages.text("WentBack.log", String.join("\n  | ", log)));
+        }
+        return new NodeFailure(
+                String.join("\n  ", all),
+                failed ? Messages.text("WentBack.failedHint") : Messages.text("WentBack.hint"));
+    }
+
+    private static String names(Collection<?> all) {
+        String first = all.stream().limit(MOST_NAMES).map(Object::toString).collect(Collectors.joining(", "));
+        return all.size() <= MOST_NAMES ? first : Messages.text("WentBack.more", first, all.size() - MOST_NAMES);
+    }
+}
