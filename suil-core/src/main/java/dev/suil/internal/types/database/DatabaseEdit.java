@@ -33,6 +33,7 @@ final class DatabaseEdit {
     private final Entry before;
     private final boolean force;
     private final List<Change> changes = new ArrayList<>();
+    private final List<String> risks = new ArrayList<>();
     private final StringBuilder sql = new StringBuilder();
     private Entry then;
 
@@ -70,12 +71,24 @@ final class DatabaseEdit {
                 changed -> false);
     }
 
+    /** Requires a PostgreSQL server to accept changes. */
+    static Need writable(DatabaseServer server) {
+        return Need.of(
+                fact(
+                        Messages.text("DatabaseEdit.recovery"),
+                        server,
+                        null,
+                        "SELECT 'name', 'standby' WHERE pg_is_in_recovery()"),
+                standby -> !standby.exists(),
+                Messages.text("DatabaseEdit.standby", server));
+    }
+
     /** Requires {@code thing}, the subject of {@code fact}, to exist. */
     static Need exists(Fact<Question, Entry> fact, String thing) {
         return Need.of(
                         fact,
                         entry -> entry.server() != Server.ANSWERS || entry.exists(),
-                        Messages.text("DatabaseEdit.missing", thing))
+                        Messages.text("DatabaseEdit.notThere", thing))
                 // A port, a cluster and the default can all mean the same server.
                 .orBroughtBy(changed -> changed.key() instanceof Question other
                         && other.about().equals(fact.key().about())
@@ -114,6 +127,11 @@ final class DatabaseEdit {
                 DatabasePassword.stored(then, hash));
     }
 
+    /** Notes what the statements do that cannot be taken back. */
+    void risk(String risk) {
+        risks.add(risk);
+    }
+
     private void step(boolean differs, Change change, String statement, Entry changed) {
         if (differs) {
             changes.add(change);
@@ -126,10 +144,8 @@ final class DatabaseEdit {
 
     /** The plan that removes the user or database if it exists. */
     Plan remove(String statement) {
-        boolean exists = before.exists() || before.server() == Server.UNKNOWN;
-        String server = fact.key().server().shown(before.get("server"));
-        String is = Messages.text("DatabaseEdit.inServer", presence(), server);
-        step(exists, new Change.Attribute(what, is, Check.presence(false)), statement, Entry.ABSENT);
+        String is = Messages.text("DatabaseEdit.inServer", presence(), server());
+        step(mayExist(), new Change.Attribute(what, is, Check.presence(false)), statement, Entry.ABSENT);
         return plan("remove ", "", "");
     }
 
@@ -137,6 +153,11 @@ final class DatabaseEdit {
     Plan remove(DatabaseRemoval removal) {
         if (!removal.removeData() && !before.all("table").isEmpty()) {
             throw new PlanException(Messages.text("DatabaseEdit.notEmpty", before.get("table")));
+        } else if (mayExist()) {
+            risk(
+                    removal.removeData()
+                            ? Messages.text("DatabaseEdit.droppedWithData", name, server())
+                            : Messages.text("DatabaseEdit.dropped", name, server()));
         }
         return remove("DROP DATABASE IF EXISTS " + fact.key().server().identifier(name) + ";");
     }
@@ -161,7 +182,17 @@ final class DatabaseEdit {
                 : new Plan(
                         changes,
                         List.of(fact.key().server().operation(verb + what + " " + name, first + sql + last)),
-                        Map.of(fact, then));
+                        Map.of(fact, then),
+                        false,
+                        risks);
+    }
+
+    private boolean mayExist() {
+        return before.exists() || before.server() == Server.UNKNOWN;
+    }
+
+    private String server() {
+        return fact.key().server().shown(before.get("server"));
     }
 
     private String presence() {

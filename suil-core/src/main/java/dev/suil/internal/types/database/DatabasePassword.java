@@ -71,16 +71,21 @@ final class DatabasePassword {
         return Optional.of(scram(text, HexFormat.of().parseHex(unique.substring(0, 32)), ROUNDS));
     }
 
-    /** The hash to store in MariaDB; empty if {@code user} already has this password. */
+    /** The hash to store in MariaDB, for the user's login method; empty if {@code user} already has this password. */
     static Optional<String> mariadb(Bytes password, Entry user) {
         String text = text(password);
         try {
+            if (MARIADB_HASH.matcher(text).matches()) {
+                return unlessStored(text, user);
+            } else if (user.get("plugin").equals("ed25519")) {
+                return unlessStored(
+                        Ed25519Hash.of(MessageDigest.getInstance("SHA-512").digest(password.toArray())), user);
+            }
             MessageDigest sha1 = MessageDigest.getInstance("SHA-1");
             String hash = HexFormat.of().formatHex(sha1.digest(sha1.digest(password.toArray())));
-            return unlessStored(
-                    MARIADB_HASH.matcher(text).matches() ? text : "*" + hash.toUpperCase(Locale.ROOT), user);
+            return unlessStored("*" + hash.toUpperCase(Locale.ROOT), user);
         } catch (GeneralSecurityException e) {
-            throw new AssertionError("every Java platform has SHA-1", e);
+            throw new AssertionError("every Java platform has SHA-1 and SHA-512", e);
         }
     }
 

@@ -23,6 +23,10 @@ public final class MariadbGrants {
             "GRANT", "GRANT OPTION",
             "BINLOG MONITOR", "REPLICATION CLIENT",
             "REPLICATION REPLICA", "REPLICATION SLAVE",
+            "REPLICATION REPLICA ADMIN", "REPLICATION SLAVE ADMIN",
+            "REPLICA MONITOR", "SLAVE MONITOR",
+            "READ ONLY ADMIN", "READ_ONLY ADMIN",
+            "SHOW SCHEMAS", "SHOW DATABASES",
             "DELETE VERSIONING ROWS", "DELETE HISTORY");
 
     /** The name prefix for privilege entries. The rest of the name is the object they apply to, in SQL syntax. */

@@ -2,7 +2,11 @@ package dev.suil.internal.types.database;
 
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
+import dev.suil.internal.types.database.DatabaseEntries.Question;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Need;
 import dev.suil.resource.ResourceType.BadResource;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,7 +33,7 @@ final class MariadbPrivileges {
             if (!parts.matches()
                     || parts.group(1).equals("*") && !parts.group(2).equals("*")) {
                 throw new BadResource(Messages.text("MariadbPrivileges.invalidTarget", level));
-            } else if (!list.matches("[A-Za-z ]+(,[A-Za-z ]+)*")) {
+            } else if (!list.matches("[A-Za-z_ ]+(,[A-Za-z_ ]+)*")) {
                 throw new BadResource(Messages.text("MariadbPrivileges.invalidPrivileges", level, list));
             }
             levels.put(
@@ -37,6 +41,30 @@ final class MariadbPrivileges {
                     String.join(", ", MariadbGrants.words(list)));
         });
         return levels;
+    }
+
+    /**
+     * Requires the server to list each privilege. Under a name that suil does not know, a privilege would be granted and
+     * then revoked.
+     *
+     * @param wanted the result of {@link #levels}
+     */
+    static List<Need> needs(Map<String, String> wanted) {
+        Fact<Question, Entry> listed = DatabaseEdit.fact(
+                Messages.text("MariadbPrivileges.fact"),
+                DatabaseServer.MARIADB,
+                null,
+                "SELECT 'name', 'privileges'; SHOW PRIVILEGES");
+        return MariadbGrants.words(String.join(",", wanted.values())).stream()
+                .filter(word -> !word.equals(ALL))
+                .map(word -> Need.of(
+                        listed,
+                        server -> !server.exists()
+                                || MariadbGrants.words(
+                                                String.join(",", server.values().keySet()))
+                                        .contains(word),
+                        Messages.text("MariadbPrivileges.unknown", word)))
+                .toList();
     }
 
     /** In a database-level grant, an unescaped underscore would match any character. */

@@ -14,6 +14,7 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,12 +46,18 @@ public record MariadbUserType(
     /** Keeps password hashes out of the server log. */
     private static final String NO_LOG = "SET sql_log_off = 1;\n";
 
+    private static final String NATIVE = "mysql_native_password";
+    private static final String SOCKET = "unix_socket";
+
+    /** A user can have several login methods since version 10.4. */
     private static final String QUERY = """
             SELECT 'name', User FROM mysql.user WHERE User = @user@ AND Host = @host@
             UNION ALL SELECT 'plugin', plugin FROM mysql.user WHERE User = @user@ AND Host = @host@
             UNION ALL SELECT 'digest', SHA2(authentication_string, 256) FROM mysql.user
               WHERE User = @user@ AND Host = @host@ AND authentication_string <> '';
-            SELECT 'server', @@socket FROM mysql.user WHERE User = @user@ AND Host = @host@;
+            SELECT 'server', @@socket FROM mysql.user WHERE User = @user@ AND Host = @host@
+            /*M!100400 UNION ALL SELECT 'also', 'unix_socket' FROM mysql.global_priv
+              WHERE User = @user@ AND Host = @host@ AND JSON_SEARCH(Priv, 'one', 'unix_socket') IS NOT NULL */;
             SET @suil = IF(EXISTS (SELECT * FROM mysql.user WHERE User = @user@ AND Host = @host@), @grants@, 'DO 0');
             PREPARE suil FROM @suil;
             EXECUTE suil""";
@@ -99,7 +106,9 @@ public record MariadbUserType(
 
     @Override
     public List<Need> needs() {
-        return List.of(DatabaseEdit.answers(fact()));
+        List<Need> needs = new ArrayList<>(List.of(DatabaseEdit.answers(fact())));
+        privileges.map(MariadbPrivileges::needs).ifPresent(needs::addAll);
+        return needs;
     }
 
     @Override
@@ -112,20 +121,27 @@ public record MariadbUserType(
         Optional<String> hash = password.flatMap(secret -> DatabasePassword.mariadb(secret, is));
         String login = hash.map(other -> "BY PASSWORD '" + other + "'").orElse("VIA unix_socket");
         edit.create(NO_LOG + "CREATE USER IF NOT EXISTS " + quoted() + " IDENTIFIED " + login + ";");
-        hash.ifPresent(other -> edit.password(other, is.exists() ? change(is, other) : ""));
+        hash.ifPresent(other -> setPassword(edit, is, other));
         privileges.ifPresent(all -> MariadbPrivileges.set(edit, is, quoted(), all));
         return edit.plan();
     }
 
-    /** Preserves socket authentication for users who have it, since suil itself logs in that way. */
-    private String change(Entry is, String hash) {
-        return NO_LOG
-                + switch (is.get("plugin")) {
-                    case "mysql_native_password" -> "SET PASSWORD FOR " + quoted() + " = '" + hash + "';";
-                    case "unix_socket" ->
-                        "ALTER USER " + quoted() + " IDENTIFIED VIA unix_socket OR mysql_native_password USING '" + hash
-                                + "';";
-                    default -> "ALTER USER " + quoted() + " IDENTIFIED BY PASSWORD '" + hash + "';";
-                };
+    /** Keeps the login method if the hash is for it. Always keeps socket authentication, which suil itself uses. */
+    private void setPassword(DatabaseEdit edit, Entry is, String hash) {
+        String method = is.get("plugin");
+        String needed = hash.startsWith("*") ? NATIVE : "ed25519";
+        if (!is.exists()) {
+            edit.password(hash, "");
+        } else if (method.equals(needed)) {
+            edit.password(hash, NO_LOG + "SET PASSWORD FOR " + quoted() + " = '" + hash + "';");
+        } else {
+            boolean socket = method.equals(SOCKET) || is.all("also").contains(SOCKET);
+            String login = socket ? "VIA " + SOCKET + " OR " + NATIVE + " USING" : "BY PASSWORD";
+            edit.password(hash, NO_LOG + "ALTER USER " + quoted() + " IDENTIFIED " + login + " '" + hash + "';");
+            if (!method.isEmpty() && !method.equals(SOCKET)) {
+                edit.set("plugin", List.of(NATIVE), "");
+                edit.risk(Messages.text("MariadbUserType.otherLogin", name, method, NATIVE));
+            }
+        }
     }
 }

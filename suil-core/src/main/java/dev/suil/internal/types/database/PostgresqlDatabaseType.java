@@ -102,8 +102,9 @@ public record PostgresqlDatabaseType(
     @Override
     public List<Need> needs() {
         List<Need> needs = new ArrayList<>(List.of(DatabaseEdit.answers(fact(server(), name))));
+        needs.add(DatabaseEdit.writable(server()));
         owner.ifPresent(role -> needs.add(DatabaseEdit.exists(
-                PostgresqlUserType.fact(server(), role), Messages.text("PostgresqlDatabaseType.role", role))));
+                PostgresqlUserType.fact(server(), role), Messages.text("PostgresqlDatabaseType.owner", role))));
         locale.ifPresent(one -> needs.add(Need.of(
                 Locales.of(one), usable -> usable, Messages.text("PostgresqlDatabaseType.missingLocale", one))));
         extensions

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.database;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
@@ -11,6 +12,8 @@ import dev.suil.resource.ResourceType.BadResource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -24,40 +27,7 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
     private static final List<String> LEVELS = List.of("read", "write", "none");
     private static final List<String> OF_DATABASE = List.of("CONNECT", "CREATE", "TEMPORARY");
 
-    /**
-     * The statements needed to correct the role's privileges: for each object, one that revokes them and one that
-     * grants the right ones. The objects are the database, its schemas, tables and sequences, and any that their owners
-     * add later. Privileges are listed in alphabetical order. Extensions grant their own privileges.
-     */
-    private static final String MISSING = """
-            WITH present(prefix, thing, owner, acl, wanted) AS (
-              SELECT '', 'DATABASE ' || quote_ident(datname), datdba, datacl, '@database@'
-                FROM pg_database WHERE datname = current_database()
-              UNION ALL
-              SELECT '', 'SCHEMA ' || quote_ident(nspname), nspowner, nspacl, '@schemas@'
-                FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema$)'
-                AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_namespace'::regclass AND objid = pg_namespace.oid AND deptype = 'e')
-              UNION ALL
-              SELECT '', CASE relkind WHEN 'S' THEN 'SEQUENCE ' ELSE 'TABLE ' END || pg_class.oid::regclass, relowner, relacl,
-                CASE relkind WHEN 'S' THEN '@sequences@' ELSE '@tables@' END
-                FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
-                WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S') AND nspname !~ '^(pg_|information_schema$)'
-                AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = pg_class.oid AND deptype = 'e')
-            ), later AS (
-              SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %I ', rolname), kind.thing, owner, defaclacl, kind.wanted
-                FROM (SELECT DISTINCT owner FROM present WHERE thing NOT LIKE 'SCHEMA %') AS owners
-                JOIN pg_authid ON pg_authid.oid = owner
-                CROSS JOIN (VALUES ('n', 'SCHEMAS', '@schemas@'), ('S', 'SEQUENCES', '@sequences@'), ('r', 'TABLES', '@tables@'))
-                  AS kind(letter, thing, wanted)
-                LEFT JOIN pg_default_acl ON defaclrole = owner AND defaclnamespace = 0 AND defaclobjtype::text = letter
-            )
-            SELECT format('%sREVOKE ALL ON %s FROM %I', prefix, thing, rolname),
-              CASE WHEN wanted <> '' THEN format('%sGRANT %s ON %s TO %I', prefix, wanted, thing, rolname) END
-              FROM (SELECT * FROM present UNION ALL SELECT * FROM later) AS every JOIN pg_authid ON rolname = @role@
-              WHERE owner <> pg_authid.oid AND wanted <> (
-                SELECT coalesce(string_agg(DISTINCT privilege_type, ', ' ORDER BY privilege_type), '')
-                FROM aclexplode(acl) WHERE grantee = pg_authid.oid)
-            """;
+    private static final String MISSING = Bundled.text(PostgresqlPrivileges.class, "missing-privileges.sql");
 
     /** Validates the privilege level for each database and returns it in canonical form. */
     static Map<String, String> levels(Map<String, String> given) {
@@ -89,24 +59,39 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
         return String.join(", ", words);
     }
 
-    /** The fact's entry exists if the database does. It holds the number of statements still needed, if any. */
+    /**
+     * The fact's entry exists if the database does. It holds the number of statements still needed, if any, and the
+     * roles that lose privileges through them.
+     */
     Fact<Question, Entry> fact() {
         return DatabaseEdit.fact(
                 Messages.text("PostgresqlPrivileges.fact", role, database, level),
                 server,
                 database,
-                "SELECT 'name', current_database()::text UNION ALL SELECT 'missing', count(*)::text FROM (" + missing()
-                        + ") AS missing HAVING count(*) > 0");
+                missing() + """
+                        SELECT 'name', current_database()::text
+                        UNION ALL SELECT 'missing', count(*)::text FROM missing HAVING count(*) > 0
+                        UNION SELECT 'passed on', unnest(losers) FROM missing""");
+    }
+
+    /** The risk if other roles have their privileges from this one. */
+    Optional<String> risk(Facts facts) {
+        Set<String> losers = facts.get(fact()).all("passed on");
+        return losers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Messages.text("PostgresqlPrivileges.passedOn", String.join(", ", losers), database, role));
     }
 
     private String missing() {
         boolean writes = level.equals("write");
         boolean reads = writes || level.equals("read");
-        return MISSING.replace("@role@", server.literal(role))
+        return MISSING.replace("@none@", String.valueOf(level.equals("none")))
                 .replace("@database@", reads ? "CONNECT" : level.equals("none") ? "" : level)
                 .replace("@schemas@", reads ? "USAGE" : "")
                 .replace("@sequences@", writes ? "SELECT, UPDATE, USAGE" : reads ? "SELECT" : "")
-                .replace("@tables@", writes ? "DELETE, INSERT, SELECT, UPDATE" : reads ? "SELECT" : "");
+                .replace("@tables@", writes ? "DELETE, INSERT, SELECT, UPDATE" : reads ? "SELECT" : "")
+                .replace("@role@", server.literal(role));
     }
 
     /** @param exists whether the role exists at this point */
@@ -119,7 +104,8 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
                 new Change.Attribute("privileges in " + database, exists ? "others" : null, level),
                 server.operation(
                         Messages.text("PostgresqlPrivileges.grant", role, database, level),
-                        DatabaseServer.connect(database) + "BEGIN;\n" + missing() + "\\gexec\nCOMMIT;\n"),
+                        DatabaseServer.connect(database) + "BEGIN;\n" + missing()
+                                + "SELECT revoking, granting FROM missing ORDER BY step \\gexec\nCOMMIT;\n"),
                 Map.of(fact(), Entry.ABSENT.with("name", List.of(database))));
     }
 }

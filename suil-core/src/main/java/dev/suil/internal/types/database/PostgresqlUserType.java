@@ -143,6 +143,7 @@ public record PostgresqlUserType(
     @Override
     public List<Need> needs() {
         List<Need> needs = new ArrayList<>(List.of(DatabaseEdit.answers(fact(server(), name))));
+        needs.add(DatabaseEdit.writable(server()));
         memberOf.orElse(List.of())
                 .forEach(role -> needs.add(
                         DatabaseEdit.exists(fact(server(), role), Messages.text("PostgresqlDatabaseType.role", role))));
@@ -179,7 +180,11 @@ public record PostgresqlUserType(
                 .ifPresent(hash -> edit.password(hash, "ALTER ROLE " + role + " PASSWORD '" + hash + "';"));
         Parts parts = new Parts(facts, force).add("", edit.plan(BEGIN, "COMMIT;\n"));
         inDatabases().forEach(one -> one.plan(is.exists(), facts, parts));
-        return parts.plan();
+        Plan plan = parts.plan();
+        for (PostgresqlPrivileges one : inDatabases()) {
+            plan = one.risk(facts).map(plan::withRisk).orElse(plan);
+        }
+        return plan;
     }
 
     private static String flags(List<String> words) {

@@ -9,7 +9,8 @@ suil_ask() {
   answer=$(printf '%s\n' "$3" | "suil_$1" "$2" 2>/dev/null) && status=0 || status=$?
   case $status$answer in
     0*) printf '%s\n' "$answer" |
-      sed -e '/^GRANT /!b' -e 's/ TO .* WITH GRANT OPTION$/ WITH GRANT OPTION/' -e t -e 's/ TO .*//' ;;
+      sed -e '/^GRANT /!b' -e 's/ TO .* WITH GRANT OPTION[A-Z_0-9. ]*$/ WITH GRANT OPTION/' -e t \
+        -e 's/ TO .*//' ;;
     *answers*) echo "failed $(printf '%s\n' "$3" | "suil_$1" "$2" 2>&1 >/dev/null | grep ERROR | head -n 1)" ;;
     *) echo silent ;;
   esac

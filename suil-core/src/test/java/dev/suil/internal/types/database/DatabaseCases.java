@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 final class DatabaseCases implements TypeCases {
 
+    private static final String NOT_THERE = " does not exist: correct the name, or declare it first";
+
     @Override
     public List<Good> good() {
         return List.of(
@@ -108,8 +110,8 @@ final class DatabaseCases implements TypeCases {
     @Override
     public List<Mistake> mistakes() {
         return List.of(
-                new Mistake(role("report", "readers"), "the role 'readers' does not exist", role("readers", null)),
-                new Mistake(database("shop", "ann"), "the role 'ann' does not exist", role("ann", null)),
+                new Mistake(role("report", "readers"), "the role 'readers'" + NOT_THERE, role("readers", null)),
+                new Mistake(database("shop", "ann"), "the owner 'ann'" + NOT_THERE, role("ann", null)),
                 new Mistake(
                         new MariadbDatabaseType(
                                 "shop", Optional.empty(), Optional.empty(), new DatabaseRemoval(false, false)),

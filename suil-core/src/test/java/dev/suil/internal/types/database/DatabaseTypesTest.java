@@ -11,6 +11,7 @@ import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
@@ -33,6 +34,9 @@ class DatabaseTypesTest {
             + "P9NVO3UCYj2rfv/uMUxpYFvoMRgSqIW0YwwU3gc3iBQ=:WwoyvARt2pOHqAnBZe6Xbl+nRxEKMhAPfgVSnkeigsM=";
 
     private static final String NATIVE = "*D027AD51A51AEC3438576BE6B74D8DAEF904D8F1";
+
+    /** The password {@code secret} as stored by MariaDB 10.11. */
+    private static final String ED25519 = "ZIgUREUg5PVgQ6LskhXmO+eZLS0nC8be6HPjYWR4YJY";
 
     @Test
     void existingPasswordIsRecognised() {
@@ -74,6 +78,45 @@ class DatabaseTypesTest {
                 .contains("SET PASSWORD FOR 'root'@'localhost' = '*");
         assertThat(sql(plan(user, entry(Map.of("plugin", "unix_socket")))))
                 .contains("IDENTIFIED VIA unix_socket OR mysql_native_password USING '*");
+    }
+
+    @Test
+    void ed25519AccountKeepsItsLoginMethod() {
+        Resource user = declare("mariadb_user", "shop", Map.of("password", "secret"));
+        assertThat(plan(user, entry(Map.of("plugin", "ed25519", "digest", digest(ED25519)))))
+                .isEqualTo(Plan.nothing());
+        assertThat(sql(plan(user, entry(Map.of("plugin", "ed25519", "digest", "other")))))
+                .contains("SET PASSWORD FOR 'shop'@'localhost' = '" + ED25519 + "';");
+    }
+
+    @Test
+    void otherLoginMethodIsShownAndTheSocketLoginStays() {
+        Resource user = declare("mariadb_user", "root", Map.of("password", "s3cret"));
+        Plan plan = plan(user, entry(Map.of("plugin", "pam", "also", "unix_socket")));
+        assertThat(plan.risks())
+                .containsExactly("the login method of root@localhost changes from pam to mysql_native_password");
+        assertThat(sql(plan)).contains("IDENTIFIED VIA unix_socket OR mysql_native_password USING '*");
+    }
+
+    @Test
+    void privilegeThatTheServerDoesNotListIsRefused() {
+        Resource user = declare(
+                "mariadb_user", "a", Map.of("privileges", Map.of("*.*", "REPLICA MONITOR, READ ONLY ADMIN, SELCT")));
+        Map<Fact<?, ?>, Object> listed = new HashMap<>();
+        Entry server = entry(Map.of("Select", "Tables", "Slave monitor", "Server", "Read_only admin", "Server"));
+        user.needs().forEach(need -> need.reads().forEach(fact -> listed.put(fact, server)));
+        assertThat(user.needs())
+                .filteredOn(need -> !need.isMet(Facts.of(listed), Set.of()))
+                .extracting(Need::missing)
+                .containsExactly("the server has no privilege SELCT: use a name that SHOW PRIVILEGES lists");
+    }
+
+    @Test
+    void droppedDatabaseIsARiskThatNamesItsServer() {
+        Resource old = declare("postgresql_database", "old", Map.of("absent", "true", "remove_data", "true"));
+        assertThat(plan(old, entry(Map.of("server", "5433"))).risks())
+                .containsExactly("the database old in PostgreSQL on port 5433 is dropped, with all its data");
+        assertThat(old.plan(facts(old, Entry.ABSENT), true).risks()).isEmpty();
     }
 
     @Test
