@@ -11,7 +11,14 @@ vars:
   # MariaDB knows networks only with their mask.
   hosts: "{{ ['localhost'] | merge(clients) | unique | join(' ') | replace({'/8': '/255.0.0.0', '/16': '/255.255.0.0', '/24': '/255.255.255.0'}) | split }}"
   accounts: "{% for user in users %}{% for host in hosts %}{{ user.key }}@{{ host }} {% endfor %}{% endfor %}"
+  login: '{% include "local-login.sh" %}'
+  file: /etc/mysql/mariadb.conf.d/90-settings.cnf
 resources:
+  - risk: the MariaDB server has settings of its own
+    command: |
+      file={{ file }} port={{ settings.port | default(3306) | sh }}
+      address={{ others or settings["bind-address"] or settings.bind_address ? "other" : "127.0.0.1" }}
+      {% include "moving-in.sh" %}
   - package: mariadb-server
   - file: /usr/local/sbin/mariadb-dump-local
     content: |
@@ -19,18 +26,24 @@ resources:
       {% include "local-login.sh" %}
       suil_local_mariadb 'mysqldump mariadb-dump' mariadb-dump "$@"
     mode: "0755"
-  - file: /etc/mysql/mariadb.conf.d/90-settings.cnf
-    content: |
-      # Changes made here by hand are undone by the next apply.
-      [mysqld]
-      {{ {"bind-address": others ? "*" : "127.0.0.1"} | merge(settings) | lines("{key} = {value}") }}
+  - file: "{{ file }}"
+    template: settings.cnf
     mode: "0644"
-    validate: "! mariadbd --defaults-file=%s --user=mysql --verbose --help 2>&1 >/dev/null | grep 'ERROR' >&2"
+    # suil would put the path into the format of a printf too.
+    validate: |
+      {{ login | replace("'%s", "'%''s") }}
+      {% include "check.sh" %}
+      ! errors --defaults-file=%s | grep . >&2
     notify: restart mariadb
+  - run_handlers: yes
   - service: mariadb
     running: yes
     enabled: yes
-  - run_handlers: yes
+  - assert: MariaDB runs with its settings
+    command: |
+      file={{ file }}
+      {% include "local-login.sh" %}
+      {% include "in-force.sh" %}
 
   - each: databases
     mariadb_database: "{{ key }}"
@@ -46,3 +59,10 @@ resources:
   # Hosts that no longer ask for access lose it.
   - mariadb_user: "{{ facts.accounts | default([]) | without(accounts | split) }}"
     absent: yes
+
+handlers:
+  restart mariadb:
+    command: |
+      {% include "local-login.sh" %}
+      {% include "check.sh" %}
+      {% include "restart.sh" %}

@@ -1,7 +1,6 @@
 description: A PostgreSQL server with its databases and users
 vars:
   cluster: "/etc/postgresql/{{ version }}/main"
-  data: "/var/lib/postgresql/{{ version }}/main"
   server: "postgresql@{{ version }}-main"
   others: "{{ clients | without(['127.0.0.1', '::1']) }}"
   locales: "{% for database in databases %}{{ database.value.locale }} {% endfor %}"
@@ -9,7 +8,23 @@ vars:
     cluster={{ version }}/main
     {% include "use-cluster.sh" %}
     exec "$@"
+  psql: "cd /; runuser -u postgres -- sh -c {{ client | sh }} sh psql -XqAtw"
 resources:
+  - risk: the PostgreSQL server has settings of its own
+    command: |
+      version={{ version }} client={{ client | sh }} port={{ settings.port | default(5432) | sh }}
+      addresses={{ others or settings.listen_addresses ? "other" : "localhost" }}
+      {% include "moving-in.sh" %}
+  # The owner may be a role that is already on the server, or one that another module adds.
+  - each: databases
+    when: item.owner and not item.absent and item.owner != "postgres" and item.owner not in users
+    risk: "the owner of the database {{ key }} is not in postgresql.users"
+    command: |
+      {{ psql }} -v role={{ item.owner | sh }} 2>/dev/null <<'END' | grep -q . ||
+      SELECT 1 FROM pg_roles WHERE rolname = :'role'
+      END
+        printf 'the role %s does not exist yet: check the name\n' {{ item.owner | sh }}
+
   # A database can use a locale only if the server has started after it.
   - when: locales | trim
     resources:
@@ -33,17 +48,27 @@ resources:
       - file: "{{ cluster }}/conf.d/settings.conf"
         template: settings.conf
         mode: "0644"
-        validate: /usr/lib/postgresql/{{ version }}/bin/postgres -C port -D {{ data }} --config-file=%s
+        validate: /usr/lib/postgresql/{{ version }}/bin/postgres -C port -D {{ cluster }} --config-file=%s
       - file: "{{ cluster }}/pg_hba.conf"
         template: pg_hba.conf
         mode: "0640"
+  - command: sed -i s/^manual/auto/ {{ cluster }}/start.conf
+    name: start the cluster main at boot
+    only_if: grep -qs ^manual {{ cluster }}/start.conf
+  - run_handlers: yes
 
   - service: "{{ server }}"
     running: yes
   - service: postgresql
     running: yes
     enabled: yes
-  - run_handlers: yes
+  - assert: PostgreSQL runs with its settings
+    command: |
+      wrong=$({{ psql }} -v ON_ERROR_STOP=1 -v settings={{ cluster }}/conf.d/settings.conf -v hba={{ cluster }}/pg_hba.conf 2>/dev/null <<'END'
+      {% include "in-force.sql" %}
+      END
+      ) || wrong='the cluster {{ version }}/main does not answer'
+      [ -z "$wrong" ] || { printf '%s\n' "$wrong"; exit 1; }
 
   # The owner of a database must exist before it, and a user with privileges in it after it.
   - &user
@@ -73,14 +98,24 @@ resources:
   - <<: *user
     when: item.absent
 
+  - each: users
+    when: not item.absent and item.privileges
+    resources:
+      - when: '"=none" in (item.privileges | lines("={value}") | split)'
+        assert: "{{ key }} has no access where its privileges are none"
+        optional: yes
+        command: |
+          {% for one in item.privileges %}
+          {% if one.value == "none" %}
+          ({{ psql }} -v role={{ key | sh }} -d {{ one.key | sh }}) 2>/dev/null <<'END' | grep . && found=yes
+          {% include "still-allowed.sql" %}
+          END
+          {% endif %}
+          {% endfor %}
+          [ -z "${found:-}" ]
+
 handlers:
-  # The server itself knows which settings need a restart.
   reload or restart postgresql:
     command: |
-      ask() { runuser -u postgres -- sh -c {{ client | sh }} sh psql -XAtc "$1"; }
-      wrong=$(ask "SELECT 'pg_hba.conf, line ' || line_number || ': ' || error FROM pg_hba_file_rules WHERE error <> ''")
-      if [ "$wrong" ]; then echo "$wrong" >&2; exit 1; fi
-      if restart=$(ask "SELECT error FROM pg_file_settings WHERE error <> ''") && [ ! "$restart" ]
-      then systemctl reload {{ server }}
-      else systemctl restart {{ server }}
-      fi
+      version={{ version }} client={{ client | sh }}
+      {% include "reload.sh" %}

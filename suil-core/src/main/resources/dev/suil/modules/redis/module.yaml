@@ -2,6 +2,12 @@ description: A Redis server for data or as a cache
 vars:
   others: "{{ clients | without(['127.0.0.1', '::1']) }}"
 resources:
+  - risk: redis.conf is replaced, and the server will lose these settings
+    command: |
+      port={{ settings.port | default(6379) | sh }} declared={{ settings | keys | join(" ") | sh }}
+      declared="$declared{{ password ? " requirepass" : "" }}{{ memory ? " maxmemory" : "" }}{{ others ? " bind" : "" }}{{ persistence == "log" ? " appendonly" : "" }}"
+      {% include "config.sh" %}
+      {% include "moving-in.sh" %}
   - package: redis-server
   # Without this, the server cannot write a snapshot if it uses more than half of the memory.
   - sysctl: vm.overcommit_memory
@@ -13,20 +19,28 @@ resources:
     resources:
       - file: /etc/redis/limits.conf
         template: limits.conf
-        # Redis cannot check a file, but it stops if it does not know a setting. This must only be the one that is added here.
-        validate: &check |
-          said=$(runuser -u redis -- redis-server - --logfile '' --pidfile '' --end-of-file yes 2>&1 <%s)
-          [ "$(echo "$said" | sed -n "s/.*>>> '\([^ ]*\).*/\1/p")" = end-of-file ] || { echo "$said" >&2; exit 1; }
+        validate: |
+          new=%s
+          {% include "check.sh" %}
       - file: /etc/redis/redis.conf
         template: redis.conf
-        validate: *check
+        validate: |
+          new=%s
+          {% include "config.sh" %}
+          {% include "same-data.sh" %}
+          {% include "check.sh" %}
   - run_handlers: yes
   - service: redis-server
     running: yes
     enabled: yes
+  - assert: Redis runs with its settings
+    command: |
+      {% include "config.sh" %}
+      {% include "in-force.sh" %}
 
 handlers:
   # Most changes need no restart, which would empty a cache.
   reload or restart redis:
-    command: '{% include "reload.sh" %}'
-    environment: {REDISCLI_AUTH: "{{ password }}"}
+    command: |
+      {% include "config.sh" %}
+      {% include "reload.sh" %}

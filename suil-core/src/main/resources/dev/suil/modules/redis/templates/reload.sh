@@ -1,27 +1,64 @@
-set -e
-cd /var/lib/redis
-running_changes() {
-  [ /etc/redis/redis.conf -ot /run/redis/redis-server.pid ] || return 1
-  answers=$(sed -n 's/^[a-z]/CONFIG SET &/p' /etc/redis/limits.conf | redis-cli -s /run/redis/redis-server.sock 2>/dev/null | sort -u)
+# After config.sh: gives the server its new settings. Only the files count, because suil may have restored older ones.
+# shellcheck shell=sh
+cd / || exit
+data=$(setting dir) dump=$(setting dbfilename) log=$(setting appenddirname) appendonly=$(setting appendonly)
+dump=${data:?}/${dump:-dump.rdb} log=$data/${log:-appendonlydir}
+
+change_running() {
+  is_managed && [ -e /run/redis/redis-server.pid ] || return 1
+  # A restored file can have its old modification time.
+  [ -z "$(find /etc/redis/redis.conf -cnewer /run/redis/redis-server.pid)" ] || return 1
+  answers=$(sed -n 's/^[a-z]/CONFIG SET &/p' /etc/redis/limits.conf |
+    REDISCLI_AUTH=$(setting requirepass) redis-cli -s "$(setting unixsocket)" 2>/dev/null | sort -u)
   [ "$answers" = OK ]
 }
-if ! running_changes; then
+
+# A server with a log reads only this at its start, so the first log must be the last snapshot.
+log_from_snapshot() {
+  name=$(setting appendfilename)
+  name=${name:-appendonly.aof}
+  # shellcheck disable=SC2016 # for the inner shell
+  runuser -u redis -- sh -ec 'rm -rf "$1"; mkdir "$1"; cp "$2" "$1/$3.1.base.rdb"
+    echo "file $3.1.base.rdb seq 1 type b" >"$1/$3.manifest"' sh "$log" "$dump" "$name"
+}
+
+# A server without a log reads only the snapshot, which is old or missing if the last server made none.
+snapshot_from_log() {
+  runuser -u redis -- redis-server /etc/redis/redis.conf --appendonly yes --port 0 --pidfile '' --logfile '' \
+    --loglevel notice --daemonize no --unixsocket "$data/convert.sock" --shutdown-on-sigterm save force |
+    awk -F : 'tolower($0) ~ /ready to accept/ && !sent++ { system("kill " $1) }
+      /DB saved on disk/ { saved = 1 } { last = $0 } END { if (!saved) print last; exit !saved }' >&2
+}
+
+restart() {
+  pid=$(systemctl show -P MainPID redis-server)
+  logged=$(find "/proc/$pid/fd" -lname "$(realpath "$log")/*" 2>/dev/null)
+  # A server that has just failed leaves the files as they are.
+  systemctl -q is-active redis-server && active=yes || active=
   systemctl stop redis-server
-{% if persistence == "log" %}
-  # A server with a log reads only this at its start, so the first log must be the last snapshot.
-  if [ -e dump.rdb ] && [ ! -e appendonlydir ]; then
-    mkdir appendonlydir
-    cp dump.rdb appendonlydir/appendonly.aof.1.base.rdb
-    echo 'file appendonly.aof.1.base.rdb seq 1 type b' >appendonlydir/appendonly.aof.manifest
-    chown -R redis:redis appendonlydir
+  if [ "$appendonly" = yes ]; then
+    if [ -e "$dump" ] && [ ! "$logged" ] && { [ "$active" ] || [ ! -e "$log" ]; }; then log_from_snapshot || exit 1; fi
+  elif [ "$logged" ] && [ "$(setting save)" ] && { [ ! -e "$dump" ] || [ "$(find "$log" -type f -newer "$dump")" ]; }; then
+    snapshot_from_log || exit 1
   fi
-{% endif %}
-  systemctl start redis-server
+  file=$(setting logfile)
+  size=$(stat -Lc %s "$file" 2>/dev/null) || size=0
+  since=$(date '+%F %T')
+  systemctl reset-failed redis-server 2>/dev/null
+  systemctl start redis-server && return
+  systemctl stop redis-server
+  { tail -c "+$((size + 1))" "$file" 2>/dev/null | tail -n 5; journalctl -q -o cat -n 8 -t redis-server --since "$since"; } |
+    sed "s/\(>>> '[^ ]*\) .*/\1 ...'/" >&2
+  exit 1
+}
+
+# If the new redis.conf was refused, a server that was set up by hand still runs with its own.
+if ! is_managed && [ -e /etc/redis/limits.conf ] && [ ! -e /run/redis/redis-server.sock ]; then
+  ! systemctl -q is-active redis-server || exit 0
 fi
+change_running || restart
 # A later start must not find old data.
-{% if persistence != "log" %}
-rm -rf appendonlydir
-{% endif %}
-{% if persistence == "none" %}
-rm -f dump.rdb
-{% endif %}
+if is_managed && [ "$appendonly" = no ]; then
+  runuser -u redis -- rm -rf "$log"
+  [ "$(setting save)" ] || runuser -u redis -- rm -f "$dump"
+fi
