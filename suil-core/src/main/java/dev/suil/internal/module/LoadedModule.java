@@ -9,6 +9,7 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,11 @@ public interface LoadedModule {
     /** Warnings about the module's templates. Each call reads all of them. */
     default List<Problem> warnings() {
         return List.of();
+    }
+
+    /** The key or value of the user that {@code output} quotes; always empty unless this is a ready module. */
+    default Optional<UserData.Spot> mentioned(Mapping configuration, String output) {
+        return Optional.empty();
     }
 
     /** The host facts that the module uses by name: maps, lists, strings, numbers, booleans and null. */

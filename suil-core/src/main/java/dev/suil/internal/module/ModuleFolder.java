@@ -25,14 +25,15 @@ import java.util.function.Predicate;
  * @param root the folder
  * @param shown the folder as shown in messages: relative to the workspace if it is inside it
  * @param files reads the files, and caches them
+ * @param ready whether the module comes with suil, so that users cannot edit it
  */
-public record ModuleFolder(String name, Path root, String shown, ReadOnce files) {
+public record ModuleFolder(String name, Path root, String shown, ReadOnce files, boolean ready) {
 
     /** The code of a module that is written in YAML. */
     public static final String YAML = "module.yaml";
 
     public static ModuleFolder of(ModuleHomes.Home home) {
-        return new ModuleFolder(home.name(), home.folder(), home.shown(), home.files());
+        return new ModuleFolder(home.name(), home.folder(), home.shown(), home.files(), home.ready());
     }
 
     /** The location that refers to the module file {@code path} as a whole. */

@@ -56,8 +56,9 @@ public record ModuleHomes(
      *
      * @param shown the folder as shown in problems: relative to the workspace if it is inside it
      * @param files reads its files
+     * @param ready whether it comes with suil
      */
-    public record Home(String name, Path folder, String shown, ReadOnce files) {}
+    public record Home(String name, Path folder, String shown, ReadOnce files, boolean ready) {}
 
     /**
      * Finds a module's folder. Returns empty and reports nothing if neither the folder nor {@code modules.yaml} exists.
@@ -76,7 +77,7 @@ public record ModuleHomes(
         }
         Path folder = workspace.resolve("modules").resolve(name);
         if (Files.isDirectory(folder)) {
-            return Optional.of(new Home(name, folder, "modules/" + name, files));
+            return Optional.of(new Home(name, folder, "modules/" + name, files, false));
         }
         if (source instanceof ModuleSource.Builtin builtin) {
             return ready(name, builtin, problems);
@@ -144,7 +145,7 @@ public record ModuleHomes(
         try {
             Path folder = ReadyModules.folder(cache).resolve(name);
             if (Files.isDirectory(folder)) {
-                return Optional.of(new Home(name, folder, folder.toString(), files));
+                return Optional.of(new Home(name, folder, folder.toString(), files, true));
             }
             problems.add(missing(name, source.place(), Messages.text("ModuleHomes.unknownBuiltin", name))
                     .withHint(Suggest.hint(name, ReadyModules.names(cache))));
@@ -167,7 +168,7 @@ public record ModuleHomes(
             if (Files.isDirectory(folder) && folder.toRealPath().startsWith(checkout.toRealPath())) {
                 List<String> others = git.path() == null ? modulesIn(checkout) : List.of();
                 if (others.isEmpty()) {
-                    return Optional.of(new Home(name, folder, folder.toString(), files));
+                    return Optional.of(new Home(name, folder, folder.toString(), files, false));
                 }
                 problems.add(missing(name, git.place(), Messages.text("ModuleHomes.modulesInFolders"))
                         .withHint(Messages.text("ModuleHomes.choosePathHint", String.join(", ", others))));

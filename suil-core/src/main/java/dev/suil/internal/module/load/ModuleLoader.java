@@ -49,6 +49,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ModuleLoader {
 
+    /** Built-in types whose names were free in a release. A type in a jar keeps its name. */
+    private static final Set<String> YIELDING = Set.of("assert", "risk");
+
     private final Path cache;
     private final Map<String, TypeRecord> types;
     private final ModuleHomes homes;
@@ -206,7 +209,9 @@ public final class ModuleLoader {
             }
             for (TypeRecord type : JavaModules.types(folder, jars, problems)) {
                 TypeRecord other = all.putIfAbsent(type.name(), type);
-                if (other != null) {
+                if (other != null && other.equals(types.get(type.name())) && YIELDING.contains(type.name())) {
+                    all.put(type.name(), type);
+                } else if (other != null) {
                     problems.add(Problem.of(
                                     ProblemCode.MODULE_CODE,
                                     folder.place(jars.get(0)),
@@ -319,7 +324,7 @@ public final class ModuleLoader {
             module = java.ofJars(jars, problems);
         } else {
             module = Optional.of(new YamlModules(folder, digest, scope, configuration)
-                    .load(loading.types(), loading.complete(), problems));
+                    .load(folder.ready() ? types : loading.types(), loading.complete(), problems));
         }
         boolean readable = jars.isEmpty() && sources.isEmpty(); // a module.yaml can be checked further
         return problems.list().size() > before && !readable ? Optional.empty() : module;

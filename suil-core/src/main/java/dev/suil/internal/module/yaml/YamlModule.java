@@ -10,6 +10,7 @@ import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.Notifications;
 import dev.suil.internal.module.Texts;
+import dev.suil.internal.module.UserData;
 import dev.suil.internal.module.config.Binder;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.problem.Problems;
@@ -74,6 +75,11 @@ record YamlModule(
     @Override
     public List<Problem> warnings() {
         return ModuleContent.joinedLines(folder);
+    }
+
+    @Override
+    public Optional<UserData.Spot> mentioned(Mapping configuration, String output) {
+        return UserData.of(folder, configuration).flatMap(data -> data.mentioned(output));
     }
 
     @Override
@@ -150,7 +156,9 @@ record YamlModule(
         Variables variables = definitions.variables(configuration, node, facts, reveal);
         List<DeclaredResource> resources = new ArrayList<>();
         YamlResources declaration = declaration(configuration, node, problems);
-        yaml.items().forEach(item -> declaration.declare(item, variables, YamlResources.Inherited.NOTHING, resources));
+        Optional<UserData> data = UserData.of(folder, configuration);
+        YamlResources.Inherited outside = YamlResources.Inherited.NOTHING.about(data);
+        yaml.items().forEach(item -> declaration.declare(item, variables, outside, resources));
         Map<String, Operation> handlers = new LinkedHashMap<>();
         yaml.handlers()
                 .forEach((handler, definition) -> operation(
@@ -165,7 +173,7 @@ record YamlModule(
         problems.list().stream()
                 // rendering reports an unknown name again
                 .filter(problem -> !unknown || problem.code() != ProblemCode.MODULE_TEMPLATE)
-                .forEach(all::add);
+                .forEach(problem -> all.add(data.map(own -> own.moved(problem)).orElse(problem)));
         if (!all.isEmpty()) {
             throw new SuilException(ofNode(all, node));
         }

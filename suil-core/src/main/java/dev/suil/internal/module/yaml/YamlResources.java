@@ -2,6 +2,7 @@ package dev.suil.internal.module.yaml;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.internal.data.Kinds;
 import dev.suil.internal.data.Truth;
@@ -11,6 +12,7 @@ import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.Notifications;
 import dev.suil.internal.module.ResourceList;
 import dev.suil.internal.module.Texts;
+import dev.suil.internal.module.UserData;
 import dev.suil.internal.module.config.Binder;
 import dev.suil.internal.module.config.RecordField;
 import dev.suil.internal.problem.Problems;
@@ -25,12 +27,14 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.NodeContext;
+import dev.suil.resource.Resource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,16 +65,29 @@ record YamlResources(
      * The settings that an item inherits from its enclosing groups.
      *
      * @param fields by name
+     * @param data what the item is about, in a ready module
      */
-    record Inherited(Map<String, Value> fields, List<String> notifies, Optional<String> as, boolean optional) {
-        static final Inherited NOTHING = new Inherited(Map.of(), List.of(), Optional.empty(), false);
+    record Inherited(
+            Map<String, Value> fields,
+            List<String> notifies,
+            Optional<String> as,
+            boolean optional,
+            Optional<UserData> data) {
+        static final Inherited NOTHING = new Inherited(Map.of(), List.of(), Optional.empty(), false, Optional.empty());
+
+        Inherited about(Optional<UserData> other) {
+            return new Inherited(fields, notifies, as, optional, other);
+        }
     }
+
+    /** One repetition of an item. {@code key} is null without {@code each}. */
+    private record Round(Variables variables, @Nullable Object key) {}
 
     /** Renders {@code template} for each item that uses it. */
     List<Rendering> render(String template, List<YamlItem> items, Variables variables) {
         List<Rendering> renderings = new ArrayList<>();
         for (YamlItem item : items) {
-            rounds(item.common(), variables).forEach(inside -> {
+            rounds(item.common(), variables).stream().map(Round::variables).forEach(inside -> {
                 if (item instanceof YamlItem.Group group) {
                     renderings.addAll(render(template, group.items(), inside));
                 } else if (item instanceof YamlItem.Typed typed && uses(typed, template, inside)) {
@@ -96,22 +113,34 @@ record YamlResources(
     }
 
     void declare(YamlItem item, Variables variables, Inherited inherited, List<DeclaredResource> resources) {
-        rounds(item.common(), variables).forEach(inside -> once(item, inside, inherited, resources));
+        YamlItem.@Nullable Each each = item.common().each();
+        Optional<KeyPath> path = each == null ? Optional.empty() : each.items().path();
+        for (Round round : rounds(item.common(), variables)) {
+            if (inherited.data().isEmpty() || path.isEmpty()) {
+                once(item, round.variables(), inherited, resources);
+                continue;
+            }
+            UserData entry = inherited.data().get().entry(path.get(), round.key());
+            Problems own = new Problems();
+            new YamlResources(folder, templates, notifications, configuration, definitions, node, own)
+                    .once(item, round.variables(), inherited.about(Optional.of(entry)), resources);
+            own.list().forEach(problem -> problems.add(entry.moved(problem)));
+        }
     }
 
     /** The variables for each time that an item is declared; none if its condition is false. */
-    private List<Variables> rounds(YamlItem.Common common, Variables variables) {
+    private List<Round> rounds(YamlItem.Common common, Variables variables) {
         try {
             if (!common.asksOfEach() && !wanted(common, variables)) {
                 return List.of();
             } else if (common.each() == null) {
-                return List.of(variables);
+                return List.of(new Round(variables, null));
             }
-            List<Variables> rounds = new ArrayList<>();
+            List<Round> rounds = new ArrayList<>();
             for (Map<String, Variables.Found> one : each(common.each(), variables)) {
                 Variables inside = variables.with(one);
                 if (!common.asksOfEach() || wanted(common, inside)) {
-                    rounds.add(inside);
+                    rounds.add(new Round(inside, Objects.requireNonNull(one.get("key")).open()));
                 }
             }
             return rounds;
@@ -179,7 +208,7 @@ record YamlResources(
             Map<String, Value> fields = new LinkedHashMap<>(inherited.fields());
             fields.putAll(fields(group.fields(), variables));
             if (problems.list().size() == before) {
-                Inherited all = new Inherited(fields, notifies, as, optional);
+                Inherited all = new Inherited(fields, notifies, as, optional, inherited.data());
                 group.items().forEach(one -> declare(one, variables, all, resources));
             }
             return;
@@ -215,18 +244,26 @@ record YamlResources(
                         as,
                         notifies,
                         optional);
-        resources.subList(first, resources.size()).replaceAll(declared -> settled(declared, typed));
+        Origin place = inherited
+                .data()
+                .flatMap(UserData::first)
+                .map(UserData.Spot::place)
+                .orElse(typed.place());
+        resources
+                .subList(first, resources.size())
+                .replaceAll(declared -> new DeclaredResource(
+                        settled(declared.resource(), typed), declared.notifies(), declared.optional(), place));
     }
 
     /** An assertion that uses no facts is settled before the apply. */
-    private DeclaredResource settled(DeclaredResource declared, YamlItem.Typed item) {
-        if (declared.resource() instanceof Assertion assertion
+    private Resource settled(Resource resource, YamlItem.Typed item) {
+        if (resource instanceof Assertion assertion
                 && item.fields().values().stream()
                         .flatMap(texts -> texts.parts().stream())
                         .allMatch(part -> Collections.disjoint(part.names(), definitions.fromFacts()))) {
-            return new DeclaredResource(assertion.fixed(), declared.notifies(), declared.optional(), declared.place());
+            return assertion.fixed();
         }
-        return declared;
+        return resource;
     }
 
     /** The item's fields. A file or folder also inherits the fields of its groups. */

@@ -73,7 +73,7 @@ final class Applier implements AutoCloseable {
         this.node = state.node.name();
         this.state = state;
         this.context = context;
-        this.log = new OperationLog(node, context, safe);
+        this.log = new OperationLog(state, context, safe);
         this.goingBack = new GoingBack(state, log, context.settings().timeout(), goesBack, done);
         this.channel = channel;
         this.rebooter = rebooter;
@@ -393,7 +393,7 @@ final class Applier implements AutoCloseable {
             }
             return true;
         }
-        NodeFailure failed = OperationLog.failed(task, status, output);
+        NodeFailure failed = log.failed(task, status, output);
         if (task.optional()) {
             givenUp.addAll(task.resources());
             context.listener()

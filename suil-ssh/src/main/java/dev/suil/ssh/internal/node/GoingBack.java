@@ -115,7 +115,7 @@ final class GoingBack {
         } catch (TransportException | ApplyRefusedException e) {
             report.failed(String.valueOf(NodeFailure.of(e).getMessage()));
         }
-        return cause.and(report.failure(List.copyOf(done)));
+        return cause.and(report.failure(List.copyOf(done), cause.hint()));
     }
 
     private void restore(
@@ -181,7 +181,7 @@ final class GoingBack {
             succeeded.accept(output);
         } else {
             report.failed(String.valueOf(
-                    OperationLog.failed(task, outcome.status(), output).getMessage()));
+                    log.failed(task, outcome.status(), output).getMessage()));
         }
         return outcome.status() == 0;
     }

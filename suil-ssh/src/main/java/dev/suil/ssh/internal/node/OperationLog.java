@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,12 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class OperationLog {
 
     private final String node;
+    private final NodeState state;
     private final RunContext context;
     private final SafeText safe;
     private final List<NodeRecord.Operation> operations = new ArrayList<>();
 
-    OperationLog(String node, RunContext context, SafeText safe) {
-        this.node = node;
+    OperationLog(NodeState state, RunContext context, SafeText safe) {
+        this.node = state.node.name();
+        this.state = state;
         this.context = context;
         this.safe = safe;
     }
@@ -48,7 +51,7 @@ final class OperationLog {
         return output;
     }
 
-    static NodeFailure failed(Task task, int status, String output) {
+    NodeFailure failed(Task task, int status, String output) {
         String where = task.resource() + (task.place() == null ? "" : " (" + task.place() + ")");
         String reason = Reason.in(output).map(line -> ": " + line).orElse("");
         if (status == Outcome.TIMED_OUT) {
@@ -62,7 +65,17 @@ final class OperationLog {
                     Messages.text("Applier.timeoutHint"));
         }
         return new NodeFailure(
-                Messages.text("Applier.failed", where, task.summary(), status, reason), Reason.advice(output));
+                Messages.text("Applier.failed", where, task.summary(), status, reason),
+                hint(task.module(), reason).orElse(Reason.advice(output)));
+    }
+
+    /** Points to the line of the user's data that the reason quotes. */
+    private Optional<String> hint(String module, String reason) {
+        return context.declarer().touched(state.node).stream()
+                .filter(loaded -> loaded.name().equals(module))
+                .flatMap(loaded -> state.node.config(module).flatMap(data -> loaded.mentioned(data, reason)).stream())
+                .map(spot -> Messages.text("OperationLog.checkData", spot.path(), spot.place()))
+                .findFirst();
     }
 
     /** Creates the failure for a lost connection. The outcome of the sent operations is unknown. */

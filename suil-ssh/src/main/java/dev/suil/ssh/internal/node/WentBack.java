@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Collects what {@link GoingBack} did, for the message of the failure. */
 final class WentBack {
@@ -76,8 +77,11 @@ final class WentBack {
         lines.add(Messages.text("WentBack.failed", reason));
     }
 
-    /** @param staying the resources that stay changed */
-    NodeFailure failure(List<ResourceId> staying) {
+    /**
+     * @param staying the resources that stay changed
+     * @param hint what to do about the cause
+     */
+    NodeFailure failure(List<ResourceId> staying, @Nullable String hint) {
         List<String> all = new ArrayList<>(lines);
         if (!staying.isEmpty()) {
             all.add(Messages.text("WentBack.staying", names(staying)));
@@ -90,7 +94,7 @@ final class WentBack {
         }
         return new NodeFailure(
                 String.join("\n  ", all),
-                failed ? Messages.text("WentBack.failedHint") : Messages.text("WentBack.hint"));
+                failed ? Messages.text("WentBack.failedHint") : hint);
     }
 
     private static String names(Collection<?> all) {
