@@ -1,9 +1,11 @@
 package dev.suil.internal.types.base;
 
 import dev.suil.resource.Claim;
+import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -12,6 +14,11 @@ public interface BuiltInResource extends Resource {
 
     @Override
     Footprint footprint();
+
+    /** What keeps it from being in force, although suil has done its part. Every run shows these. */
+    default List<String> warnings(Facts facts) {
+        return List.of();
+    }
 
     @Override
     default Set<String> fills() {

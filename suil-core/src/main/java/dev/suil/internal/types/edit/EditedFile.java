@@ -8,6 +8,7 @@ import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Validators;
 import dev.suil.internal.types.file.FileResource;
@@ -58,6 +59,7 @@ public record EditedFile(
         if (!removes) {
             needs.add(Needs.folderOf(path));
         }
+        needs.add(Locks.open(path));
         needs.addAll(Needs.programOf(validate));
         return needs;
     }

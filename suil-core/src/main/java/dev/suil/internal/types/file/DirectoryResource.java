@@ -9,6 +9,7 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.MountPoints;
 import dev.suil.internal.types.base.MountedBelow;
 import dev.suil.internal.types.base.Needs;
@@ -118,11 +119,17 @@ public record DirectoryResource(
 
     @Override
     public List<Need> needs() {
+        Need open = Locks.open(path, FilesSource.attributes(path), is -> is.exists() == absent);
         if (absent) {
-            return List.of();
+            return List.of(open);
         }
         List<Need> needs = new ArrayList<>(Needs.owners(attributes));
         needs.add(Needs.foldersAbove(path));
+        needs.add(open);
+        needs.add(Locks.openItself(
+                path,
+                FilesSource.attributes(path),
+                is -> !attributes.on(is, Type.DIRECTORY, NEW_MODE).changes(is).isEmpty()));
         return needs;
     }
 

@@ -12,6 +12,7 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FollowedFiles;
+import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Validators;
 import dev.suil.resource.Backup;
@@ -157,10 +158,12 @@ public record FileResource(
 
     @Override
     public List<Need> needs() {
+        Need open = Locks.open(path, fact(), is -> at(is).equals(path));
         if (absent) {
-            return List.of();
+            return List.of(open);
         }
         List<Need> needs = new ArrayList<>(Needs.owners(attributes));
+        needs.add(open);
         needs.add(Needs.folderOf(path));
         needs.addAll(Needs.programOf(validate));
         if (wanted != null) {

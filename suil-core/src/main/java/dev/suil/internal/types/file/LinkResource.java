@@ -9,6 +9,7 @@ import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
@@ -78,10 +79,11 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
     @Override
     public List<Need> needs() {
         if (target == null) {
-            return List.of();
+            return List.of(Locks.open(path));
         }
         List<Need> needs = new ArrayList<>(Needs.owners(attributes));
         needs.add(Needs.folderOf(path));
+        needs.add(Locks.open(path));
         return needs;
     }
 

@@ -34,6 +34,8 @@ final class HostCheckCases implements TypeCases {
             return false;
         } else if (fact.source() instanceof CommandOutput) {
             return CommandOutput.Output.NONE;
+        } else if (fact.source() instanceof Locks) {
+            return Locks.Lock.NONE;
         }
         return null;
     }
