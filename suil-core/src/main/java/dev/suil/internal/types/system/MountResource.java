@@ -39,7 +39,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,9 @@ public record MountResource(
         String path, @Nullable String entry, @Nullable Boolean mounted) implements BuiltInResource {
 
     private static final String FSTAB = "/etc/fstab";
+
+    /** Matches an entry up to its mount point. */
+    private static final String START = "^[[:space:]]*[^#[:space:]][^[:space:]]*[[:space:]]+";
 
     /** Makes systemd read the new entry. Its unit for the old entry would unmount the file system again. */
     private static final String RELOAD = "[ ! -d /run/systemd/system ] || systemctl daemon-reload || :\n";
@@ -151,9 +156,9 @@ public record MountResource(
     public Plan plan(Facts facts, boolean force) {
         State is = facts.get(fact());
         Parts parts = new Parts(facts, force);
-        Plan entries = entry == null || !force && isListed(entry, match(), facts)
+        Plan entries = entry == null || !force && isListed(entry, match(facts), facts)
                 ? Plan.nothing()
-                : fstab(entry, match()).plan(facts, force);
+                : fstab(entry, match(facts)).plan(facts, force);
         boolean changed = !entries.changes().isEmpty();
         boolean another = is == State.ANOTHER || is != State.NOTHING && changed && isOfAnother(facts);
         if (mounted != null && !mounted) {
@@ -161,7 +166,12 @@ public record MountResource(
         } else if (mounted != null && another) {
             unmount(parts, true, false);
         }
-        parts.add("fstab", mounted == null && is == State.NOTHING ? tried(entries) : entries);
+        if (mounted == null && is == State.NOTHING) {
+            entries = tried(entries, this::tryScript);
+        } else if (changed && !Boolean.TRUE.equals(mounted)) {
+            entries = tried(entries, () -> tryBesideScript(is != State.NOTHING && !another));
+        }
+        parts.add("fstab", entries);
         if (Boolean.TRUE.equals(mounted)) {
             boolean there = is != State.NOTHING && !another;
             parts.step(
@@ -190,16 +200,16 @@ public record MountResource(
                 && !entry.matches(".*[ ,](noauto|x-systemd\\.automount)[ ,].*")
                 && facts.all().containsAll(reads())
                 && facts.get(fact()) == State.NOTHING
-                && !isListed(entry, match(), facts);
+                && !isListed(entry, match(facts), facts);
     }
 
     /** Adds a test mount if the next boot depends on this file system. If the test fails, the entry is not kept. */
-    private Plan tried(Plan entries) {
+    private Plan tried(Plan entries, Supplier<String> script) {
         if (entries.operations().isEmpty() || !mustMount()) {
             return entries;
         }
         List<Operation> operations = new ArrayList<>(entries.operations());
-        operations.add(Operation.of(Messages.text("MountResource.tryMount", path), tryScript()));
+        operations.add(Operation.of(Messages.text("MountResource.tryMount", path), script.get()));
         return new Plan(entries.changes(), operations, entries.predicted());
     }
 
@@ -224,35 +234,22 @@ public record MountResource(
 
     /** True if {@code /etc/fstab} has the entry, perhaps with different whitespace or without trailing zeros. */
     static boolean isListed(String entry, String match, Facts facts) {
-        Bytes fstab = facts.get(FilesSource.content(FSTAB, null)).content();
-        if (entry.isEmpty() || fstab == null) {
+        if (entry.isEmpty()) {
             return false;
         }
-        Pattern ours = Ere.compile("match", match);
-        String written = new String(fstab.toArray(), StandardCharsets.ISO_8859_1)
-                .lines()
-                .filter(line -> ours.matcher(line).find())
-                .reduce("", (first, last) -> last)
-                .strip()
-                .replaceAll("[ \t]+", " ");
+        String written = lines(match, facts).stream().reduce("", (first, last) -> last);
         return Stream.of("", " 0", " 0 0")
                 .anyMatch(zeros -> TextLines.bytesOf(entry).equals(written + zeros));
     }
 
     /** True if the current entry has a different device or type, which a remount does not change. */
     private boolean isOfAnother(Facts facts) {
-        Bytes fstab = entry == null || entry.isEmpty()
-                ? null
-                : facts.get(FilesSource.content(FSTAB, null)).content();
-        if (entry == null || fstab == null) {
+        if (entry == null || entry.isEmpty()) {
             return false;
         }
-        Pattern ours = Ere.compile("match", match());
         String[] wanted = entry.split(" ", -1);
-        return new String(fstab.toArray(), StandardCharsets.ISO_8859_1)
-                .lines()
-                .filter(line -> ours.matcher(line).find())
-                .map(line -> line.strip().split("[ \t]+"))
+        return lines(match(facts), facts).stream()
+                .map(line -> line.split(" "))
                 .anyMatch(is -> is.length > 2
                         && !(is[0].equals(TextLines.bytesOf(wanted[0])) && is[2].equals(TextLines.bytesOf(wanted[2]))));
     }
@@ -294,12 +291,38 @@ public record MountResource(
         return variables() + FolderScripts.MAKE + ABOVE + Bundled.script(MountResource.class, "mount-try.sh");
     }
 
+    /** Like {@link #tryScript}, but in another folder, since the path may be in use. */
+    private String tryBesideScript(boolean sameDevice) {
+        String[] fields = Objects.requireNonNull(entry).split(" ", -1);
+        return "path=" + Sh.quote(path) + " device=" + Sh.quote(Mounts.text(fields[0])) + " type="
+                + Sh.quote(fields[2]) + " options=" + Sh.quote(Mounts.text(fields[3])) + " same="
+                + (sameDevice ? "yes" : "no") + "\n" + Bundled.script(MountResource.class, "mount-try-beside.sh");
+    }
+
     private String undo(boolean wasMounted) {
         return variables() + RELOAD + (wasMounted ? "suil_mounted || mount \"$path\" || " + LOST + "\n" : "");
     }
 
     private String match() {
-        return "^[[:space:]]*[^#[:space:]][^[:space:]]*[[:space:]]+" + literal(path) + "[[:space:]]";
+        return START + literal(path) + "[[:space:]]";
+    }
+
+    /** Also finds the path with a slash at its end, if {@code /etc/fstab} has it in that form. */
+    private String match(Facts facts) {
+        return lines(START + literal(path) + "/+[[:space:]]", facts).isEmpty()
+                ? match()
+                : START + literal(path) + "/*[[:space:]]";
+    }
+
+    /** The lines of {@code /etc/fstab} that match, with single spaces. */
+    static List<String> lines(String match, Facts facts) {
+        Bytes fstab = facts.get(FilesSource.content(FSTAB, null)).content();
+        Pattern ours = Ere.compile("match", match);
+        return new String(fstab == null ? new byte[0] : fstab.toArray(), StandardCharsets.ISO_8859_1)
+                .lines()
+                .filter(line -> ours.matcher(line).find())
+                .map(line -> line.strip().replaceAll("[ \t]+", " "))
+                .toList();
     }
 
     /** A regular expression for {@code path} as a field of {@code /etc/fstab}. */

@@ -8,7 +8,6 @@ import dev.suil.internal.types.base.Mounts;
 import dev.suil.internal.types.base.Mounts.State;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Parts;
-import dev.suil.internal.types.edit.LineResource;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -22,6 +21,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +44,8 @@ public record SwapResource(
     public Set<Fact<?, ?>> reads() {
         Set<Fact<?, ?>> reads = new HashSet<>(Set.of(fact()));
         if (entry != null) {
-            reads.addAll(fstab(entry).reads());
+            reads.addAll(MountResource.fstab(entry, match(List.of())).reads());
+            reads.add(SwapNames.of(path));
         }
         return reads;
     }
@@ -78,8 +80,16 @@ public record SwapResource(
                             script(mounted)),
                     Map.of(fact(), mounted ? State.AS_DECLARED : State.NOTHING));
         }
-        if (entry != null && (force || !MountResource.isListed(entry, match(), facts))) {
-            parts.add("fstab", fstab(entry));
+        if (entry != null) {
+            List<String> names =
+                    facts.has(SwapNames.of(path)) ? facts.get(SwapNames.of(path)).names() : List.of();
+            // A UUID stays, because the name of a device can change at the next boot.
+            String named = entry.isEmpty() || names.isEmpty()
+                    ? entry
+                    : names.get(names.size() - 1) + entry.substring(entry.indexOf(' '));
+            if (force || !MountResource.isListed(named, match(names), facts)) {
+                parts.add("fstab", MountResource.fstab(named, match(names)));
+            }
         }
         return parts.plan();
     }
@@ -95,11 +105,12 @@ public record SwapResource(
                         : "! suil_used || swapoff \"$path\"\n");
     }
 
-    private LineResource fstab(String entry) {
-        return MountResource.fstab(entry, match());
-    }
-
-    private String match() {
-        return "^[[:space:]]*" + MountResource.literal(path) + "[[:space:]]+[^[:space:]]+[[:space:]]+swap[[:space:]]";
+    private String match(List<String> otherNames) {
+        String names = otherNames.isEmpty()
+                ? MountResource.literal(path)
+                : Stream.concat(Stream.of(path), otherNames.stream().map(Mounts::text))
+                        .map(MountResource::literal)
+                        .collect(Collectors.joining("|", "(", ")"));
+        return "^[[:space:]]*" + names + "[[:space:]]+[^[:space:]]+[[:space:]]+swap[[:space:]]";
     }
 }

@@ -2,6 +2,7 @@ package dev.suil.internal.types.system;
 
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileState;
@@ -13,6 +14,7 @@ import dev.suil.internal.types.edit.Anchor;
 import dev.suil.internal.types.edit.EditedFile;
 import dev.suil.internal.types.edit.Ere;
 import dev.suil.internal.types.edit.LineResource;
+import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Batch;
@@ -53,6 +55,25 @@ public record SysctlResource(String path, @Nullable String value, String file) i
     /** The default file. Its name sorts after 99-sysctl.conf, which is /etc/sysctl.conf, so its values win. */
     static final String FILE = "/etc/sysctl.d/99-zz-suil.conf";
 
+    /** The values that the kernel keeps until the next boot, once they are set. */
+    private static final Map<String, String> FINAL = Map.of(
+            "kernel/unprivileged_bpf_disabled", "1",
+            "kernel/modules_disabled", "1",
+            "kernel/kexec_load_disabled", "1",
+            "kernel/yama/ptrace_scope", "3");
+
+    /** The kernel modules that bring settings, by the start of their paths. */
+    private static final Map<String, String> MODULES = Map.of(
+            "net/netfilter/nf_conntrack_", "nf_conntrack",
+            "net/nf_conntrack_", "nf_conntrack",
+            "net/bridge/", "br_netfilter",
+            "net/ipv4/vs/", "ip_vs",
+            "net/mpls/", "mpls_router",
+            "net/sctp/", "sctp",
+            "sunrpc/", "sunrpc");
+
+    private static final String MODULE_FOLDER = "/etc/modules-load.d";
+
     /** A setting in the default file. */
     public SysctlResource(String path, @Nullable String value) {
         this(path, value, FILE);
@@ -69,15 +90,19 @@ public record SysctlResource(String path, @Nullable String value, String file) i
         reads.add(FilesSource.attributes(oldFile()));
         if (value != null) {
             reads.add(Sysctls.of(path));
+            reads.add(SysctlFiles.ALL);
         }
+        module().ifPresent(load -> reads.addAll(Parts.reads(List.of(moduleFolder(), load))));
         return reads;
     }
 
     @Override
     public Footprint footprint() {
         Footprint line = Footprint.of(Claim.partOf(file), Claim.path(oldFile()).shared());
+        Footprint files =
+                module().map(load -> line.and(Claim.path(load.path()).shared())).orElse(line);
         Backup backup = Backup.script(Bundled.script(SysctlResource.class, "sysctl-backup.sh"), path);
-        return value == null ? line : line.and(Claim.of(id()).saved(backup));
+        return value == null ? files : files.and(Claim.of(id()).saved(backup));
     }
 
     @Override
@@ -91,16 +116,60 @@ public record SysctlResource(String path, @Nullable String value, String file) i
     }
 
     @Override
-    public Plan plan(Facts facts, boolean force) {
-        Plan setting = setting(facts, force);
-        Fact<?, FileState> old = FilesSource.attributes(oldFile());
-        if (file.equals(oldFile()) || !facts.has(old) || facts.get(old).type() != FileState.Type.FILE) {
-            return setting;
+    public List<String> warnings(Facts facts) {
+        if (value == null || !facts.has(SysctlFiles.ALL)) {
+            return List.of();
         }
-        return new Parts(facts, force)
-                .add("", setting)
-                .add(oldFile(), FileResource.absent(oldFile()))
-                .plan();
+        List<String> warnings = new ArrayList<>();
+        if (waitsForReboot(facts)) {
+            warnings.add(Messages.text(
+                    "SysctlResource.needsReboot", facts.get(Sysctls.of(path)).value(), value));
+        }
+        facts.get(SysctlFiles.ALL).after(file, path).forEach((other, there) -> {
+            if (!there.equals(value)) {
+                warnings.add(Messages.text("SysctlResource.overridden", other, there));
+            }
+        });
+        return warnings;
+    }
+
+    private boolean waitsForReboot(Facts facts) {
+        if (value == null) {
+            return false;
+        }
+        Sysctls.Setting is = facts.get(Sysctls.of(path));
+        return is.writable() && is.value().equals(FINAL.get(path)) && !is.value().equals(value);
+    }
+
+    /** The file that loads the setting's module at boot. Without it, the setting may not exist yet when it is set. */
+    private Optional<FileResource> module() {
+        return MODULES.entrySet().stream()
+                .filter(module -> value != null && path.startsWith(module.getKey()))
+                .findFirst()
+                .map(module -> FileResource.of(
+                        MODULE_FOLDER + "/suil-" + module.getValue() + ".conf",
+                        Bytes.of(module.getValue() + "\n"),
+                        Attributes.ANY));
+    }
+
+    private static DirectoryResource moduleFolder() {
+        return DirectoryResource.of(MODULE_FOLDER, Attributes.ANY);
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Parts parts = new Parts(facts, force).add("", setting(facts, force));
+        Fact<?, FileState> old = FilesSource.attributes(oldFile());
+        if (!file.equals(oldFile()) && facts.has(old) && facts.get(old).type() == FileState.Type.FILE) {
+            parts.add(oldFile(), FileResource.absent(oldFile()));
+        }
+        module().ifPresent(load -> {
+            if (!facts.get(FilesSource.attributes(MODULE_FOLDER)).exists()) {
+                parts.add(MODULE_FOLDER, moduleFolder());
+            }
+            parts.add(load.path(), load);
+        });
+        return parts.plan();
     }
 
     /** The file that suil 0.1 wrote for this setting. If it stayed, the next boot could set the old value. */
@@ -113,6 +182,9 @@ public record SysctlResource(String path, @Nullable String value, String file) i
             return Plan.nothing();
         }
         Plan line = line().plan(facts, force);
+        if (waitsForReboot(facts)) {
+            return new Parts(facts, force).add("file", line).plan();
+        }
         List<Change> changes =
                 new ArrayList<>(new Parts(facts, force).add("file", line).plan().changes());
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(line.predicted());
@@ -145,7 +217,7 @@ public record SysctlResource(String path, @Nullable String value, String file) i
                 .filter(line -> ours.matcher(line).find())
                 .reduce("", (first, last) -> last);
         return is.exists()
-                && (!is.writable() || is.value().equals(value))
+                && (!is.writable() || is.value().equals(value) || waitsForReboot(facts))
                 && written.replaceFirst("[^=]*=", "")
                         .strip()
                         .replaceAll("\\s+", " ")

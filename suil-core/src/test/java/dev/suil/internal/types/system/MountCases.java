@@ -110,6 +110,15 @@ final class MountCases implements TypeCases {
                         List.of(),
                         List.of()),
                 new Case(
+                        "swap that is listed by its UUID",
+                        new SwapResource("/swap", "/swap none swap pri=5 0 0", null),
+                        with(
+                                swap("UUID=12-34 none swap sw 0 0\n", Mounts.State.AS_DECLARED),
+                                SwapNames.of("/swap"),
+                                new SwapNames.Names(List.of("UUID=12-34"))),
+                        List.of("fstab content: UUID=12-34 none swap sw 0 0\n -> UUID=12-34 none swap pri=5 0 0\n"),
+                        List.of("edit /etc/fstab")),
+                new Case(
                         "swap to be removed",
                         new SwapResource("/swap", "", false),
                         swap("/swap none swap sw 0 0\n", Mounts.State.AS_DECLARED),
@@ -156,7 +165,7 @@ final class MountCases implements TypeCases {
         if (fact.source() instanceof Mounts) {
             return Mounts.State.NOTHING;
         }
-        return null;
+        return fact.source() instanceof SwapNames ? SwapNames.Names.NONE : null;
     }
 
     @Override
@@ -176,6 +185,8 @@ final class MountCases implements TypeCases {
     public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
         if (fact.source() instanceof Mounts) {
             return Arbitraries.of(Mounts.State.values());
+        } else if (fact.source() instanceof SwapNames) {
+            return Arbitraries.of(SwapNames.Names.NONE, new SwapNames.Names(List.of("UUID=12-34")));
         }
         return null;
     }

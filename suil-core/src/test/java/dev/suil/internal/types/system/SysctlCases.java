@@ -5,8 +5,11 @@ import static dev.suil.internal.types.Fixtures.regular;
 import static dev.suil.internal.types.Fixtures.with;
 
 import dev.suil.internal.types.TypeCases;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.FileState;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import net.jqwik.api.Arbitraries;
@@ -14,6 +17,18 @@ import net.jqwik.api.Arbitrary;
 import org.jspecify.annotations.Nullable;
 
 final class SysctlCases implements TypeCases {
+
+    private static final String LOAD = "/etc/modules-load.d/suil-nf_conntrack.conf";
+
+    private static Map<Fact<?, ?>, Object> withoutModuleFile() {
+        Map<Fact<?, ?>, Object> facts =
+                new HashMap<>(file("/etc/x", regular(0644, "net.netfilter.nf_conntrack_max=9\n")));
+        facts.put(Sysctls.of("net/netfilter/nf_conntrack_max"), new Sysctls.Setting(true, true, "9"));
+        facts.putAll(file(LOAD, FileState.ABSENT));
+        facts.putAll(file(
+                "/etc/modules-load.d", Attributes.ANY.predict(FileState.Type.DIRECTORY, FileState.ABSENT, "0755")));
+        return facts;
+    }
 
     @Override
     public List<Good> good() {
@@ -46,6 +61,24 @@ final class SysctlCases implements TypeCases {
     @Override
     public List<Case> plans() {
         return List.of(
+                new Case(
+                        "kernel setting that only a reboot can change",
+                        new SysctlResource("kernel/unprivileged_bpf_disabled", "2", "/etc/x"),
+                        with(
+                                file("/etc/x", regular(0644, "")),
+                                Sysctls.of("kernel/unprivileged_bpf_disabled"),
+                                new Sysctls.Setting(true, true, "1")),
+                        List.of("file content:  -> kernel/unprivileged_bpf_disabled = 2\n"),
+                        List.of("edit /etc/x")),
+                new Case(
+                        "kernel setting of a module",
+                        new SysctlResource("net/netfilter/nf_conntrack_max", "9", "/etc/x"),
+                        withoutModuleFile(),
+                        List.of(
+                                LOAD + " type: absent -> file",
+                                LOAD + " mode: null -> 0644",
+                                LOAD + " content: null -> nf_conntrack\n"),
+                        List.of("write " + LOAD)),
                 new Case(
                         "kernel setting in a file with others",
                         new SysctlResource("vm/swappiness", "10", "/etc/x"),
@@ -96,7 +129,7 @@ final class SysctlCases implements TypeCases {
         if (fact.source() instanceof Sysctls) {
             return Sysctls.Setting.ABSENT;
         }
-        return null;
+        return fact.source() instanceof SysctlFiles ? SysctlFiles.Values.NONE : null;
     }
 
     @Override
@@ -113,6 +146,6 @@ final class SysctlCases implements TypeCases {
                     new Sysctls.Setting(true, true, "60"),
                     new Sysctls.Setting(true, false, "60"));
         }
-        return null;
+        return fact.source() instanceof SysctlFiles ? Arbitraries.just(SysctlFiles.Values.NONE) : null;
     }
 }
