@@ -84,6 +84,7 @@ public final class AptPackages implements FactSource<AptKey, PackageStatus> {
         Map<String, String> versions = new HashMap<>();
         Map<String, String> halves = new HashMap<>();
         Map<String, String> providers = new HashMap<>();
+        Map<String, String> replaced = new HashMap<>();
         Map<String, String> candidates = new HashMap<>();
         Set<String> unknown = new HashSet<>();
         Set<String> configured = new HashSet<>();
@@ -101,6 +102,9 @@ public final class AptPackages implements FactSource<AptKey, PackageStatus> {
                 }
             } else if (part[0].equals("provides") && part.length == 3) {
                 providers.putIfAbsent(part[1], part[2]);
+            } else if (part[0].equals("real") && part.length == 3) {
+                providers.remove(part[1]);
+                replaced.put(part[1], part[2]);
             } else if (part[0].equals("held") && part.length == 3) {
                 held.add(part[1] + ":" + part[2]);
             } else if (part[0].equals("automatic") && part.length == 3) {
@@ -132,7 +136,8 @@ public final class AptPackages implements FactSource<AptKey, PackageStatus> {
                                     : candidate(key, machine, candidates),
                             held.contains(full) || exact == null && held.contains(key.base() + ":all"),
                             version != null && automatic.contains(full),
-                            configured.contains(full) || configured.contains(key.base() + ":all")));
+                            configured.contains(full) || configured.contains(key.base() + ":all"),
+                            replaced.getOrDefault(key.name(), "")));
         }
         return packages;
     }

@@ -207,7 +207,30 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
             predicted.putAll(unsettled(facts));
             predicted.putAll(DatabaseEntries.unsettled(facts));
         }
-        return new Plan(changes, operations, predicted, unforeseen);
+        return new Plan(changes, operations, predicted, unforeseen, risks(then.keySet(), facts));
+    }
+
+    /** @param changed the packages that change, including those that are removed with the declared ones */
+    private List<String> risks(Set<String> changed, Facts facts) {
+        List<String> risks = new ArrayList<>();
+        Set<String> others = new TreeSet<>(changed);
+        names.forEach(others::remove);
+        Set<String> purged = new TreeSet<>(others);
+        for (String name : names) {
+            PackageStatus is = facts.get(fact(name));
+            if (!isAbsent() && !is.replaces().isEmpty()) {
+                risks.add(Messages.text("PackageResource.replaces", name, is.replaces()));
+            } else if (!isAsWanted(is)) {
+                purged.add(name);
+            }
+        }
+        if (!others.isEmpty()) {
+            risks.add(Messages.text("PackageResource.removedToo", String.join(", ", others)));
+        }
+        if (isAbsent() && options.purge() && !purged.isEmpty()) {
+            risks.add(Messages.text("PackageResource.purged", String.join(", ", purged)));
+        }
+        return risks;
     }
 
     /** Predicts the possible side effects of packages: new files, and services that may already be running. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param held true if its version was frozen by hand, as by {@code apt-mark hold}
  * @param automatic true if it was installed as a dependency; it may be removed once no package needs it
  * @param configured true if it was removed, but its configuration files are left
+ * @param replaces the packages that its installation removes, if one of them provides its name; otherwise empty
  */
 public record PackageStatus(
         boolean installed,
@@ -24,10 +25,23 @@ public record PackageStatus(
         @Nullable String candidate,
         boolean held,
         boolean automatic,
-        boolean configured) {
+        boolean configured,
+        String replaces) {
 
     /** A {@code candidate} whose version is unknown until the repositories are queried. */
     public static final String NEWEST = Messages.text("PackageStatus.newest");
+
+    /** A package that replaces no other. */
+    public PackageStatus(
+            boolean installed,
+            @Nullable String version,
+            @Nullable String provider,
+            @Nullable String candidate,
+            boolean held,
+            boolean automatic,
+            boolean configured) {
+        this(installed, version, provider, candidate, held, automatic, configured, "");
+    }
 
     /** A package that left no configuration files. */
     public PackageStatus(
@@ -58,7 +72,7 @@ public record PackageStatus(
 
     /** Returns a copy with {@code candidate} set to {@code newest}. */
     PackageStatus withCandidate(String newest) {
-        return new PackageStatus(installed, version, provider, newest, held, automatic, configured);
+        return new PackageStatus(installed, version, provider, newest, held, automatic, configured, replaces);
     }
 
     /** The values that may be shown and recorded. */
