@@ -46,7 +46,7 @@ public record CommandResource(
      * {@code unless} succeeds. It runs again if the triggers change. If only triggers are set, they alone decide. If
      * only {@code onlyIf} is set, it must fail once the command is done.
      *
-     * @param creates an absolute path that exists once the command is done
+     * @param creates an absolute path, or a pattern for one, that exists once the command is done
      * @param unless a command that succeeds once this command is done
      * @param onlyIf a command that must succeed; otherwise this command does not run, even if the other conditions
      *     allow it
@@ -70,7 +70,11 @@ public record CommandResource(
         private Map<Fact<?, ?>, Object> done() {
             Map<Fact<?, ?>, Object> done = new HashMap<>();
             if (creates != null) {
-                done.put(CommandChecks.exists(creates), true);
+                done.put(
+                        isPattern(creates)
+                                ? CommandChecks.holds(Messages.text("CommandCheck.exists", creates), matches(creates))
+                                : CommandChecks.exists(creates),
+                        true);
             }
             if (unless != null) {
                 done.put(CommandChecks.succeeds(unless), true);
@@ -161,6 +165,19 @@ public record CommandResource(
         return new Plan(due ? List.of(change) : List.of(), List.of(operation), predicted, true);
     }
 
+    private static boolean isPattern(String path) {
+        return path.chars().anyMatch(c -> c == '*' || c == '?' || c == '[');
+    }
+
+    /** A shell condition: a path has exactly this name, or matches it as a pattern. */
+    private static String matches(String pattern) {
+        return "(IFS= p=" + Sh.quote(pattern) + "; for f in \"$p\" $p; do [ ! -e \"$f\" ] || exit 0; done; exit 1)";
+    }
+
+    private static String isMissing(String path) {
+        return isPattern(path) ? "! " + matches(path) : "[ ! -e " + Sh.quote(path) + " ]";
+    }
+
     /**
      * Script lines that exit if the command is done by now: an earlier operation may have done it. A forced command
      * checks all conditions, since it must not run twice. A command with triggers skips {@code creates} and
@@ -168,7 +185,7 @@ public record CommandResource(
      */
     private String unlessDone(boolean mayRun) {
         boolean again = when.triggers() != null;
-        return (when.creates() == null || again ? "" : "[ ! -e " + Sh.quote(when.creates()) + " ] || exit 0\n")
+        return (when.creates() == null || again ? "" : isMissing(when.creates()) + " || exit 0\n")
                 + (when.unless() == null || again ? "" : "! " + when.unless().isolated() + QUIET + " || exit 0\n")
                 + (when.onlyIf() == null || mayRun ? "" : when.onlyIf().isolated() + QUIET + " || exit 0\n");
     }

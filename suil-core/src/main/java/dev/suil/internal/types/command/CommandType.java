@@ -19,7 +19,7 @@ import java.util.Optional;
 record CommandType(
         Command command,
 
-        @Description("A path. If it exists, the command is done.")
+        @Description("A path, or a pattern such as `/srv/build.*`. If it exists, the command is done.")
         Optional<String> creates,
 
         @Description("A command without side effects. If it succeeds, the command is done.")

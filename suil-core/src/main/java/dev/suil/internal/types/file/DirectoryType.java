@@ -12,6 +12,10 @@ import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 @Description("A directory. Missing parent directories are created. Anything else at the path is never replaced.")
 record DirectoryType(
@@ -77,7 +82,25 @@ record DirectoryType(
             }
             copied.put(path + "/" + file, copied(path + "/" + file, source + "/" + file, file, files));
         }
+        for (String folder : folders(files.location("").resolve("files").resolve(source))) {
+            copied.computeIfAbsent(path + "/" + folder, at -> DirectoryResource.of(at, owner.attributes(mode)));
+        }
         return List.copyOf(copied.values());
+    }
+
+    /** The folders below {@code source}, including empty ones, each before its own folders. */
+    private static List<String> folders(Path source) {
+        if (!Files.isDirectory(source)) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.find(source, Integer.MAX_VALUE, (entry, is) -> is.isDirectory())) {
+            return all.filter(folder -> !folder.equals(source))
+                    .map(folder -> source.relativize(folder).toString().replace(File.separatorChar, '/'))
+                    .sorted()
+                    .toList();
+        } catch (IOException | UncheckedIOException e) {
+            throw new BadResource(Messages.text("ModuleContent.unreadableFiles"));
+        }
     }
 
     private Resource copied(String to, String from, String name, ModuleFiles files) {

@@ -17,7 +17,7 @@ public record SystemdUnit(String load, String active, String sub, String file) {
     /** A unit that does not exist, but may come with a package, which usually starts and enables it. */
     public static final SystemdUnit TO_COME = new SystemdUnit("loaded", "active", "to-come", "enabled");
 
-    /** True if the unit is enabled, permanently or only until the next boot. */
+    /** True if the unit is enabled, even if only until the next boot or only in part. */
     public boolean mayBeEnabled() {
         return file.startsWith("enabled");
     }

@@ -3,9 +3,18 @@ package dev.suil.internal.types.file;
 import static dev.suil.internal.types.Fixtures.declare;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.OsFacts;
+import dev.suil.internal.types.base.OwnerFields;
+import dev.suil.resource.ModuleFiles;
+import dev.suil.resource.NodeContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DirectoryTypeTest {
 
@@ -16,5 +25,52 @@ class DirectoryTypeTest {
                 .filteredOn(FileResource.class::isInstance)
                 .extracting(file -> ((FileResource) file).attributes().mode())
                 .containsExactly("go-rwx", "go-rwx", "0700", "go-rwx");
+    }
+
+    @Test
+    void emptyFoldersAreCopiedToo(@TempDir Path module) throws IOException {
+        Files.createDirectories(module.resolve("files/www/cache/empty"));
+        Files.writeString(module.resolve("files/www/index"), "x");
+        OwnerFields owner = new OwnerFields(Optional.empty(), Optional.empty());
+        DirectoryType type = new DirectoryType(
+                "/srv", owner, Optional.empty(), Optional.of("www"), Optional.empty(), false, false, false);
+        NodeContext node = new NodeContext("n", "r", new OsFacts("debian", "1", null, null, null), Map.of());
+
+        assertThat(type.resources(node, new OneFile(module)))
+                .extracting(resource -> resource.id().toString())
+                .containsExactly(
+                        "directory /srv", "file /srv/index", "directory /srv/cache", "directory /srv/cache/empty");
+    }
+
+    private record OneFile(Path module) implements ModuleFiles {
+        @Override
+        public byte[] moduleFile(String name) {
+            return new byte[0];
+        }
+
+        @Override
+        public boolean isExecutable(String name) {
+            return false;
+        }
+
+        @Override
+        public Optional<String> linkTarget(String name) {
+            return Optional.empty();
+        }
+
+        @Override
+        public List<String> moduleFiles(String folder) {
+            return List.of("index");
+        }
+
+        @Override
+        public String template(String name) {
+            return "";
+        }
+
+        @Override
+        public Path location(String name) {
+            return module.resolve(name);
+        }
     }
 }

@@ -1,0 +1,11 @@
+# An immutable file, an append-only file, and a read-only file system.
+# shellcheck shell=sh
+mkdir -p /srv/locked /srv/frozen
+echo 'tmpfs /srv/frozen tmpfs ro 0 0' >>/etc/fstab
+systemctl daemon-reload
+mount /srv/frozen
+# In memory, so that the attributes cannot keep the host's disk from being removed.
+mount -t tmpfs tmpfs /srv/locked
+echo old | tee /srv/locked/fixed >/srv/locked/log
+chattr +i /srv/locked/fixed
+chattr +a /srv/locked/log
