@@ -33,7 +33,7 @@ final class InForceTest {
               reload shop: {command: "cat HOST/override >HOST/running || cat HOST/conf >HOST/running"}
             """;
     private static final String BY_FACT =
-            "{assert: 'size is {{ size }}', that: facts.running == size, message: 'it is {{ facts.running }}'}";
+            "{assert: size is in force, that: facts.running == size, message: 'it is {{ facts.running }}'}";
     private static final String BY_COMMAND = "{assert: size is in force, command: 'cd HOST; cmp -s conf running"
             + " || { echo \"it is $(cat running), not $(cat conf)\"; false; }'}";
 
@@ -124,7 +124,7 @@ final class InForceTest {
 
     @Test
     void risksLeadEveryFormOfThePlanAndMustBeReviewed() throws IOException {
-        module(SERVICE.replace("CHECK", "{risk: these sites stop, command: cat HOST/sites}"));
+        module(SERVICE.replace("CHECK", "{risk: these sites stop, command: cat HOST/sites 2>/dev/null}"));
         assertThat(run(0, "--dry-run --out plan.json")).doesNotContain("RISK");
         Files.writeString(host.resolve("sites"), "wiki\nblog\n");
 

@@ -16,27 +16,24 @@ public final class Remarks {
     /**
      * An assertion with its result.
      *
+     * @param key its name in the host's state
      * @param obstacles what is in the way; empty if it holds
      */
-    public record Verdict(String module, DeclaredResource declared, List<String> obstacles) {
-        /** The assertion's name in messages and in the host's state. */
-        public String id() {
-            return declared.resource().id().toString();
-        }
-    }
+    public record Verdict(String module, DeclaredResource declared, String key, List<String> obstacles) {}
 
     /** Whether {@code item} has nothing on the host, because it is an assertion or a risk. */
     public static boolean isRemark(Desired.Item item) {
         return item.applied() instanceof Remark;
     }
 
-    /** The verdicts on the assertions of all touched modules. */
+    /** The verdicts on the assertions of all modules. Those of modules that are not touched have no obstacles. */
     public static List<Verdict> verdicts(List<Desired> desired, Facts facts) {
         List<Verdict> verdicts = new ArrayList<>();
         for (Desired module : desired) {
             for (Desired.Item item : module.resources()) {
-                if (module.touched() && item.declared().resource() instanceof Assertion assertion) {
-                    verdicts.add(new Verdict(module.module(), item.declared(), assertion.findings(facts)));
+                if (item.declared().resource() instanceof Assertion assertion) {
+                    List<String> obstacles = module.touched() ? assertion.findings(facts) : List.of();
+                    verdicts.add(new Verdict(module.module(), item.declared(), assertion.key(), obstacles));
                 }
             }
         }

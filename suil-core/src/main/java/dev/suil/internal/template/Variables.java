@@ -5,9 +5,11 @@ import dev.suil.problem.Problem;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,6 +123,11 @@ public final class Variables {
 
     Optional<Problem> problem(String name) {
         return Optional.ofNullable(broken.get(name));
+    }
+
+    /** The values of some variables as text, with digests for secrets. */
+    public String shown(List<String> some) {
+        return some.stream().map(name -> name + "=" + open.get(name)).collect(Collectors.joining("\n"));
     }
 
     /** The string to use for {@code secret}. */

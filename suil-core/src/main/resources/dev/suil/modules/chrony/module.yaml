@@ -13,3 +13,13 @@ resources:
     enabled: yes
     # A container uses the clock of its host.
     running: '{{ facts.container ? "" : "yes" }}'
+  - assert: chronyd answers
+    command: |
+      {% if facts.container %}
+      systemctl -q is-active chrony || exit 0
+      {% endif %}
+      {% if "bindcmdaddress" in settings %}
+      ! systemctl is-active chrony | grep -vx active
+      {% else %}
+      chronyc -n tracking
+      {% endif %}

@@ -17,3 +17,6 @@ resources:
   - service: prometheus-node-exporter
     running: yes
     enabled: yes
+  - assert: node-exporter listens on its port
+    unit: prometheus-node-exporter
+    listens: "{{ settings['web.listen-address'] | default(':9100') | split(':') | last }}"

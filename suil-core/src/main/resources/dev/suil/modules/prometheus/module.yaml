@@ -19,6 +19,13 @@ resources:
   - service: prometheus
     running: yes
     enabled: yes
+  - assert: prometheus listens on its port
+    unit: prometheus
+    listens: "{{ listen | split(':') | last }}"
+  - assert: prometheus has loaded its configuration
+    command: |
+      address={{ listen | sh }} metric=prometheus_config_last_reload_successful
+      {% include "reloaded.sh" %}
 
   - when: receiver
     resources:
@@ -39,3 +46,10 @@ resources:
       - service: prometheus-alertmanager
         running: yes
         enabled: yes
+      - assert: alertmanager listens on its port
+        unit: prometheus-alertmanager
+        listens: 9093
+      - assert: alertmanager has loaded its configuration
+        command: |
+          address=127.0.0.1:9093 metric=alertmanager_config_last_reload_successful
+          {% include "reloaded.sh" %}

@@ -22,6 +22,14 @@ resources:
     running: yes
     enabled: yes
   - run_handlers: yes
+  # An interface can name another port.
+  - when: not settings.interface
+    assert: unbound listens on its port
+    unit: unbound
+    listens: "{{ settings.port }}"
+  - assert: unbound runs
+    when: settings.interface
+    command: "! systemctl is-active unbound | grep -vx active"
 
   # Another port means that another program answers the host's queries.
   - when: settings.port == 53

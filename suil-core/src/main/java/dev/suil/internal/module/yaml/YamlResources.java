@@ -9,6 +9,7 @@ import dev.suil.internal.data.Truth;
 import dev.suil.internal.module.LoadedModule.Rendering;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.Notifications;
 import dev.suil.internal.module.ResourceList;
 import dev.suil.internal.module.Texts;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -252,18 +254,24 @@ record YamlResources(
         resources
                 .subList(first, resources.size())
                 .replaceAll(declared -> new DeclaredResource(
-                        settled(declared.resource(), typed), declared.notifies(), declared.optional(), place));
+                        settled(declared.resource(), typed, variables),
+                        declared.notifies(),
+                        declared.optional(),
+                        place));
     }
 
-    /** An assertion that uses no facts is settled before the apply. */
-    private Resource settled(Resource resource, YamlItem.Typed item) {
-        if (resource instanceof Assertion assertion
-                && item.fields().values().stream()
-                        .flatMap(texts -> texts.parts().stream())
-                        .allMatch(part -> Collections.disjoint(part.names(), definitions.fromFacts()))) {
-            return assertion.fixed();
+    /** Lets an assertion know what its condition uses. */
+    private Resource settled(Resource resource, YamlItem.Typed item, Variables variables) {
+        @Nullable Texts condition = item.fields().get("that");
+        if (condition == null || !(resource instanceof Assertion assertion)) {
+            return resource;
         }
-        return resource;
+        Set<String> fromFacts = definitions.fromFacts();
+        List<String> names = condition.parts().get(0).names();
+        List<String> data = names.stream()
+                .filter(name -> ModuleScope.OF_EACH.contains(name) || !fromFacts.contains(name))
+                .toList();
+        return assertion.about(variables.shown(data), !Collections.disjoint(names, fromFacts));
     }
 
     /** The item's fields. A file or folder also inherits the fields of its groups. */

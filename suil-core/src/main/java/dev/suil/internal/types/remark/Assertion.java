@@ -1,6 +1,7 @@
 package dev.suil.internal.types.remark;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
@@ -13,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  * Something that must hold once its module is applied. Its findings are what is in the way.
  *
  * @param message what is in the way if it does not hold; may be empty
+ * @param wanted the data that its condition uses, as text
  */
-public record Assertion(String name, Truth truth, @Nullable Question question, String message) implements Remark {
+public record Assertion(String name, Truth truth, @Nullable Question question, String message, String wanted)
+        implements Remark {
 
     /** The value of its condition. */
     public enum Truth {
@@ -30,14 +33,27 @@ public record Assertion(String name, Truth truth, @Nullable Question question, S
         return new ResourceId("assert", name);
     }
 
-    /** Returns a copy whose condition no apply can change. */
-    public Assertion fixed() {
-        return truth == Truth.FALSE ? new Assertion(name, Truth.NEVER, question, message) : this;
+    /**
+     * Returns a copy that knows what its condition depends on.
+     *
+     * @param data the data that it uses
+     * @param facts whether it uses facts, which an apply can change
+     */
+    public Assertion about(String data, boolean facts) {
+        return new Assertion(name, truth == Truth.FALSE && !facts ? Truth.NEVER : truth, question, message, data);
+    }
+
+    /** Its name in the host's state. If it asks for something else, such as another port, it has another one. */
+    public String key() {
+        String asked = question == null ? wanted : question.command().line();
+        return name + " " + Bytes.of(asked).sha256().substring(0, 16);
     }
 
     @Override
     public Assertion as(String user) {
-        return question == null ? this : new Assertion(name, truth, new Question(question.command(), user), message);
+        return question == null
+                ? this
+                : new Assertion(name, truth, new Question(question.command(), user), message, wanted);
     }
 
     @Override

@@ -47,7 +47,7 @@ final class Assertions {
         this.safe = safe;
         this.known = probe.memory().asserts();
         this.affected = NodeApply.affected(state.node, plan, Set.of());
-        verdicts().forEach(verdict -> before.put(verdict.id(), verdict.obstacles()));
+        verdicts().forEach(verdict -> before.put(verdict.key(), verdict.obstacles()));
         probe.pending().forEach(handler -> unchecked.add(handler.module()));
         if (context.settings().handlersLater()) {
             plan.modules().stream()
@@ -65,7 +65,7 @@ final class Assertions {
     void withoutApply() throws NodeFailure {
         List<Verdict> verdicts = verdicts();
         verdicts.stream()
-                .filter(verdict -> affected.contains(verdict.module()) && known.containsKey(verdict.id()))
+                .filter(verdict -> affected.contains(verdict.module()) && known.containsKey(verdict.key()))
                 .forEach(this::warn);
         judge(verdicts.stream()
                 .filter(verdict -> !affected.contains(verdict.module()))
@@ -90,18 +90,22 @@ final class Assertions {
     }
 
     private List<Verdict> verdicts() {
+        return all().stream()
+                .filter(verdict -> context.declarer().isTouched(verdict.module()))
+                .toList();
+    }
+
+    private List<Verdict> all() {
         return Remarks.verdicts(state.desired, Objects.requireNonNull(state.facts));
     }
 
     private void judge(List<Verdict> verdicts) throws NodeFailure {
         Map<String, Set<String>> remembered = new HashMap<>();
-        if (!known.isEmpty()) {
-            state.desired.forEach(module -> module.resources().stream()
-                    .map(item -> item.id().toString())
-                    .filter(known::containsKey)
-                    .forEach(id -> remembered.put(id, known.getOrDefault(id, Set.of()))));
-        }
-        verdicts.forEach(verdict -> remembered.put(verdict.id(), caused(verdict)));
+        all().stream()
+                .map(Verdict::key)
+                .filter(known::containsKey)
+                .forEach(key -> remembered.put(key, known.getOrDefault(key, Set.of())));
+        verdicts.forEach(verdict -> remembered.put(verdict.key(), caused(verdict)));
         state.asserts = remembered;
         verdicts.stream().filter(verdict -> !fails(verdict)).forEach(this::warn);
         String failed =
@@ -120,14 +124,14 @@ final class Assertions {
         if (verdict.declared().optional()) {
             return Set.of();
         }
-        String id = verdict.id();
+        String key = verdict.key();
         boolean changed = affected.contains(verdict.module());
-        boolean isNew = !known.containsKey(id) || unchecked.contains(verdict.module());
+        boolean isNew = !known.containsKey(key) || unchecked.contains(verdict.module());
         Set<String> caused = new HashSet<>();
         for (String obstacle : verdict.obstacles()) {
             String digest = Bytes.of(safe.of(obstacle)).sha256();
-            if (known.getOrDefault(id, Set.of()).contains(digest)
-                    || changed && (isNew || !before.getOrDefault(id, List.of()).contains(obstacle))) {
+            if (known.getOrDefault(key, Set.of()).contains(digest)
+                    || changed && (isNew || !before.getOrDefault(key, List.of()).contains(obstacle))) {
                 caused.add(digest);
             }
         }
@@ -137,7 +141,7 @@ final class Assertions {
     private void warn(Verdict verdict) {
         if (!verdict.obstacles().isEmpty()) {
             String message = waiting.contains(verdict.module())
-                    ? Messages.text("Assertions.pending", verdict.id())
+                    ? Messages.text("Assertions.pending", verdict.declared().resource().id())
                     : Messages.text("Assertions.warning", text(verdict));
             context.listener().on(new RunEvent.Notice(state.node.name(), message));
         }

@@ -40,7 +40,7 @@ final class NodeApply {
     private static final int DECLARATIONS = 5;
 
     /** How often an assertion is asked after an apply, with a second in between. */
-    private static final int TRIES = 5;
+    private static final int TRIES = 10;
 
     private final RunContext context;
     private final NodeState state;
