@@ -1,6 +1,7 @@
 package dev.suil.resource;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -73,6 +74,32 @@ public interface Resource {
      */
     default Resource among(Set<Fact<?, ?>> asked) {
         return this;
+    }
+
+    /**
+     * Says why this resource and one that is declared before it cannot both hold, such as {@code they differ in shell}.
+     * suil asks this for resources that have the same id or claim the same thing, and then refuses both.
+     *
+     * @param earlier of any type. Both resources have digests in place of secrets
+     */
+    default Optional<String> contradiction(Resource earlier) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns this resource, with the same id, adapted so that it does not undo {@code other}. suil calls this on both
+     * resources if they have no {@link #contradiction}, maybe more than once. Each is still applied at its own place.
+     *
+     * @param other of any type. It has digests in place of secrets, so copy no value that may be a secret
+     * @return empty if the type does not combine with {@code other}. Different resources with one id are then an error
+     */
+    default Optional<Resource> beside(Resource other) {
+        return Optional.empty();
+    }
+
+    /** The facts about things that this resource removes. It is an error if the {@link #needs} of another read one. */
+    default Set<Fact<?, ?>> removes() {
+        return Set.of();
     }
 
     /** Handlers to run after this resource changes, in addition to those that its declaration names. */

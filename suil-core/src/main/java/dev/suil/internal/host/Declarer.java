@@ -143,10 +143,11 @@ public final class Declarer {
                 desired.add(declare(module, node, context, reveal, force));
             }
         });
-        refuse.accept(DeclarationChecks.problems(desired).stream()
+        DeclarationChecks.Checked checked = DeclarationChecks.check(desired);
+        refuse.accept(checked.problems().stream()
                 .map(problem -> problem.withNode(node.name()))
                 .toList());
-        return desired;
+        return checked.modules();
     }
 
     private void each(Node node, Consumer<LoadedModule> action) {

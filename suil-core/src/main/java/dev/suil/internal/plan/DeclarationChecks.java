@@ -20,15 +20,22 @@ public final class DeclarationChecks {
 
     /** The problems found in all modules. These checks do not need to contact the node. */
     public static List<Problem> problems(List<Desired> modules) {
-        List<Problem> problems = new ArrayList<>();
+        return check(modules).problems();
+    }
+
+    /** @param modules what to plan: declarations of one thing are adapted to each other */
+    public record Checked(List<Desired> modules, List<Problem> problems) {}
+
+    /** Combines the declarations of all modules, and finds their {@link #problems}. */
+    public static Checked check(List<Desired> modules) {
+        Combination combination = new Combination(modules);
+        List<Problem> problems = new ArrayList<>(combination.problems());
         Handlers handlers = new Handlers(modules);
-        Map<ResourceId, DeclaredResource> first = new HashMap<>();
         Map<String, DeclaredResource> filled = new HashMap<>();
         Map<String, DeclaredResource> edited = new HashMap<>();
         for (Desired module : modules) {
             for (Desired.Item item : module.resources()) {
                 DeclaredResource declared = item.declared();
-                twice(first, declared, problems);
                 try {
                     undone(filled, edited, declared, problems);
                 } catch (ResourceType.BadResource e) {
@@ -42,25 +49,7 @@ public final class DeclarationChecks {
                 }
             }
         }
-        return problems;
-    }
-
-    /** Reports conflicting declarations of one resource. Two modules may declare the same package. */
-    private static void twice(
-            Map<ResourceId, DeclaredResource> first, DeclaredResource declared, List<Problem> problems) {
-        ResourceId id = declared.resource().id();
-        @Nullable DeclaredResource before = first.putIfAbsent(id, declared);
-        if (before != null && !before.resource().equals(declared.resource())) {
-            problems.add(Problem.of(
-                            ProblemCode.MODULE_RESOURCE,
-                            declared.place(),
-                            Messages.text("DeclarationChecks.twoDifferentDeclarations", id))
-                    .withOther(before.place())
-                    .withHint(
-                            id.type().equals("command")
-                                    ? Messages.text("DeclarationChecks.ownNameHint")
-                                    : Messages.text("DeclarationChecks.duplicateHint")));
-        }
+        return new Checked(combination.modules(), problems);
     }
 
     /** Reports resources that undo each other: one claims a whole thing that the other claims too. */

@@ -1,0 +1,196 @@
+package dev.suil.internal.plan;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.RunAs;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType.BadResource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets several declarations of one thing hold together, and finds those that cannot.
+ *
+ * <p>Each declaration keeps its place in the run, since it may need what comes just before it, such as the group of a
+ * package. It sees only the public rendering of the others, so no secret moves to another module.
+ */
+final class Combination {
+
+    private final List<Desired> modules;
+    private final List<Entry> entries = new ArrayList<>();
+    private final Set<Problem> problems = new LinkedHashSet<>();
+
+    /** A declaration, and its two renderings as they are adapted to the others. */
+    private static final class Entry {
+        private final String module;
+        private final DeclaredResource declared;
+        private final ResourceId id;
+        private final Resource original;
+        private Resource shown;
+        private Resource applied;
+
+        Entry(String module, Desired.Item item) {
+            this.module = module;
+            this.declared = item.declared();
+            this.id = item.id();
+            this.original = plain(declared.resource());
+            this.shown = declared.resource();
+            this.applied = item.applied();
+        }
+
+        /** Returns false if the type does not combine with {@code other}. */
+        boolean adapt(Entry other) {
+            Optional<Resource> adapted = beside(shown, other.original);
+            if (adapted.isPresent()) {
+                shown = adapted.get();
+                applied = beside(applied, other.original).orElse(applied);
+            }
+            return adapted.isPresent();
+        }
+    }
+
+    Combination(List<Desired> modules) {
+        this.modules = modules;
+        modules.forEach(module -> module.resources().forEach(item -> entries.add(new Entry(module.module(), item))));
+        Map<Object, List<Entry>> byThing = new LinkedHashMap<>();
+        for (Entry entry : entries) {
+            Stream.<Object>concat(Stream.of(entry.id), claims(entry))
+                    .distinct()
+                    .forEach(thing -> byThing.computeIfAbsent(thing, first -> new ArrayList<>())
+                            .add(entry));
+        }
+        for (List<Entry> same : byThing.values()) {
+            for (int later = 1; later < same.size(); later++) {
+                for (int earlier = 0; earlier < later; earlier++) {
+                    combine(same.get(earlier), same.get(later));
+                }
+            }
+        }
+        findRemovedNeeds();
+    }
+
+    List<Problem> problems() {
+        return List.copyOf(problems);
+    }
+
+    /** The modules with the adapted resources. Resources that still have the same id are equal. */
+    List<Desired> modules() {
+        Map<ResourceId, Resource> taken = new HashMap<>();
+        Iterator<Entry> next = entries.iterator();
+        List<Desired> combined = new ArrayList<>();
+        for (Desired module : modules) {
+            List<Desired.Item> items = new ArrayList<>();
+            for (int i = 0; i < module.resources().size(); i++) {
+                items.add(item(next.next(), taken));
+            }
+            combined.add(new Desired(module.module(), items, module.handlers(), module.touched(), module.force()));
+        }
+        return combined;
+    }
+
+    private static Desired.Item item(Entry entry, Map<ResourceId, Resource> taken) {
+        ResourceId id = entry.id;
+        for (int n = 1; !taken.computeIfAbsent(id, free -> entry.shown).equals(entry.shown); n++) {
+            id = new ResourceId(id.type(), entry.id.name() + " (" + entry.module + (n == 1 ? "" : " " + n) + ")");
+        }
+        boolean first = id.equals(entry.id);
+        DeclaredResource declared = entry.declared;
+        return new Desired.Item(
+                new DeclaredResource(
+                        first ? entry.shown : new Addition(entry.shown, id),
+                        declared.notifies(),
+                        declared.optional(),
+                        declared.place()),
+                first ? entry.applied : new Addition(entry.applied, id));
+    }
+
+    private static Stream<String> claims(Entry entry) {
+        try {
+            return entry.original.footprint().claims().stream().map(Object::toString);
+        } catch (BadResource e) {
+            return Stream.empty(); // DeclarationChecks reports it
+        }
+    }
+
+    private void combine(Entry earlier, Entry later) {
+        if (earlier.declared.resource().equals(later.declared.resource())) {
+            return;
+        }
+        boolean sameId = earlier.id.equals(later.id);
+        Optional<String> why = later.original.contradiction(earlier.original);
+        if (why.isPresent()) {
+            String message = sameId
+                    ? Messages.text("Combination.twoDeclarations", later.id, why.get())
+                    : Messages.text("Combination.contradict", later.id, earlier.id, why.get());
+            report(later, earlier, message, Messages.text("Combination.contradictHint"));
+            return;
+        }
+        boolean first = earlier.adapt(later);
+        boolean second = later.adapt(earlier);
+        if (sameId && !(first && second)) {
+            report(
+                    later,
+                    earlier,
+                    Messages.text("DeclarationChecks.twoDifferentDeclarations", later.id),
+                    later.id.type().equals("command")
+                            ? Messages.text("DeclarationChecks.ownNameHint")
+                            : Messages.text("DeclarationChecks.duplicateHint"));
+        }
+    }
+
+    /** The user of {@code as} does not count: a last command can run as a user who is then removed. */
+    private void findRemovedNeeds() {
+        Map<Fact<?, ?>, Entry> removed = new HashMap<>();
+        entries.forEach(entry -> entry.original.removes().forEach(fact -> removed.putIfAbsent(fact, entry)));
+        if (removed.isEmpty()) {
+            return;
+        }
+        for (Entry entry : entries) {
+            for (Fact<?, ?> fact : entry.declared.optional() ? List.<Fact<?, ?>>of() : needed(entry)) {
+                @Nullable Entry remover = removed.get(fact);
+                if (remover != null && !remover.id.equals(entry.id)) {
+                    report(
+                            entry,
+                            remover,
+                            Messages.text("Combination.needsRemoved", entry.id, remover.id),
+                            Messages.text("Combination.needsRemovedHint", remover.id));
+                }
+            }
+        }
+    }
+
+    private static List<Fact<?, ?>> needed(Entry entry) {
+        List<Fact<?, ?>> facts = new ArrayList<>();
+        entry.original.needs().forEach(need -> facts.addAll(need.reads()));
+        return facts;
+    }
+
+    private void report(Entry entry, Entry other, String message, String hint) {
+        problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, entry.declared.place(), message)
+                .withOther(other.declared.place())
+                .withHint(hint));
+    }
+
+    private static Resource plain(Resource resource) {
+        return resource instanceof RunAs as ? as.resource() : resource;
+    }
+
+    private static Optional<Resource> beside(Resource resource, Resource other) {
+        return resource instanceof RunAs as
+                ? as.resource().beside(other).map(adapted -> new RunAs(adapted, as.user()))
+                : resource.beside(other);
+    }
+}
