@@ -2,7 +2,7 @@ description: People who log in with keys and may become root, and those who have
 facts:
   # The user that suil logs in with
   login: {command: 'echo "${SUDO_USER:-${DOAS_USER:-root}}"'}
-  homes: {command: ls /home, output: lines}
+  homes: {command: '{% include "homes.sh" %}', output: lines}
 resources:
   - package: sudo
   - each: groups
@@ -32,15 +32,10 @@ resources:
   - each: accounts
     when: item.absent
     resources:
-      - command: |
-          pkill -KILL -u {{ key }}
-          while pgrep -u {{ key }} >/dev/null; do sleep 0.1; done
-        name: end all processes of {{ key }}
-        only_if: pgrep -u {{ key }}
-        when: key != facts.login
       - user: "{{ key }}"
         absent: yes
         remove_home: "{{ item.remove_home }}"
+        end_processes: "{{ key != facts.login }}"
       # The next new user may get the same ID, and would own these files.
       - directory: "/home/{{ key }}"
         owner: root

@@ -33,8 +33,9 @@ properties:
         uid: {description: The numeric user ID., type: integer, minimum: 0}
         absent:
           description: >-
-            This person has left: suil ends all processes and removes the user. The files in the home directory stay, and only root
-            can read them.
+            This person has left: suil closes the account, ends its services and processes, and removes the user and the
+            crontab. The files in the home directory stay, and only root can read them. If another user has the same ID,
+            the processes and the home directory stay as they are.
           type: boolean
         remove_home: {description: "With `absent`, also remove the home directory.", type: boolean}
   groups:

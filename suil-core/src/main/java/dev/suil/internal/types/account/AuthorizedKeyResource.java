@@ -1,14 +1,22 @@
 package dev.suil.internal.types.account;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.TextLines;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -18,15 +26,26 @@ import java.util.stream.Collectors;
  * @param keys the keys; only one, unless {@code exact}
  * @param exact true to remove all other keys of the user
  * @param absent true to remove the key
+ * @param spared the blobs of keys that other declarations put into the file. Their lines stay, with any comment
+ * @param sparesSecond true if another resource manages the user's second key file
  */
-public record AuthorizedKeyResource(KeyFile file, List<SshKey> keys, boolean exact, boolean absent)
+public record AuthorizedKeyResource(
+        KeyFile file, List<SshKey> keys, boolean exact, boolean absent, Set<String> spared, boolean sparesSecond)
         implements BuiltInResource {
 
     /** The file that sshd reads by default. */
     static final String DEFAULT = "authorized_keys";
 
+    /** By default, sshd reads this file too. */
+    private static final String SECOND = "authorized_keys2";
+
     public AuthorizedKeyResource {
         keys = List.copyOf(keys);
+        spared = Set.copyOf(spared);
+    }
+
+    public AuthorizedKeyResource(KeyFile file, List<SshKey> keys, boolean exact, boolean absent) {
+        this(file, keys, exact, absent, Set.of(), false);
     }
 
     /** Keys in the default file. */
@@ -45,35 +64,141 @@ public record AuthorizedKeyResource(KeyFile file, List<SshKey> keys, boolean exa
 
     @Override
     public Set<Fact<?, ?>> reads() {
-        return file.reads();
+        Set<Fact<?, ?>> reads = new HashSet<>(file.reads());
+        if (limitsSecond()) {
+            reads.addAll(second().reads());
+        }
+        return reads;
     }
 
     @Override
     public Footprint footprint() {
-        return file.footprint();
+        return limitsSecond() ? file.footprint().and(Claim.path(second().shown()).shared()) : file.footprint();
     }
 
     @Override
     public List<Need> needs() {
-        return absent ? List.of() : file.needs();
+        return absent || keys.isEmpty() && file.path().equals(DEFAULT) ? List.of() : file.needs();
+    }
+
+    @Override
+    public Optional<String> contradiction(Resource earlier) {
+        if (!(earlier instanceof AuthorizedKeyResource other) || !isSameFile(other)) {
+            return Optional.empty();
+        } else if (exact && other.exact && !blobs().equals(other.blobs())) {
+            return Optional.of(Messages.text("AuthorizedKeyResource.twoExactLists"));
+        }
+        for (SshKey key : keys) {
+            List<String> options = other.options(key.blob());
+            if (!options.isEmpty() && absent != other.absent) {
+                return Optional.of(Messages.text("Combination.onlyOneAbsent"));
+            } else if (!options.isEmpty() && !absent && !options.equals(options(key.blob()))) {
+                return Optional.of(Messages.text("AuthorizedKeyResource.differentOptions", key.name()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Resource> beside(Resource resource) {
+        if (!(resource instanceof AuthorizedKeyResource other) || !isSameFile(other)) {
+            return Optional.empty();
+        }
+        Set<String> all = new HashSet<>(spared);
+        for (SshKey key : other.keys) {
+            if (!other.absent && !keys.contains(key) && (exact || blobs().contains(key.blob()))) {
+                all.add(key.blob());
+            }
+        }
+        return Optional.of(new AuthorizedKeyResource(file, keys, exact, absent, all, sparesSecond));
+    }
+
+    @Override
+    public Resource among(Set<Fact<?, ?>> asked) {
+        String end = "/" + file.user() + "/.ssh/" + SECOND;
+        boolean managed = limitsSecond()
+                && asked.stream()
+                        .anyMatch(fact ->
+                                fact.key() instanceof FileKey key && key.path().endsWith(end));
+        return new AuthorizedKeyResource(file, keys, exact, absent, spared, managed);
     }
 
     @Override
     public Plan plan(Facts facts, boolean force) {
-        return file.plan(this::edit, facts, force);
+        Plan plan = file.plan(this::edit, facts, force);
+        Fact<String, SshFiles.Content> second = SshFiles.of(file.user(), SECOND);
+        if (!limitsSecond() || sparesSecond || !facts.has(second)) {
+            return plan;
+        } else if (facts.get(second).link()) {
+            return plan.operations().isEmpty()
+                    ? plan
+                    : plan.withRisk(Messages.text("AuthorizedKeyResource.secondIsLink", second.key()));
+        }
+        Plan removal = second().plan(lines -> new KeysEdit(unwanted(lines), List.of(), false), facts, false);
+        return new Parts(facts, force).add("", plan).add(SECOND, removal).plan();
+    }
+
+    private KeyFile second() {
+        return new KeyFile(file.user(), SECOND);
+    }
+
+    /** Whether a line in the second file could allow what this resource forbids. */
+    private boolean limitsSecond() {
+        return file.path().equals(DEFAULT)
+                && (exact || absent || keys.stream().anyMatch(key -> !key.before().isEmpty()));
+    }
+
+    /** The lines that allow more than this resource does. */
+    private List<String> unwanted(List<String> lines) {
+        Set<String> own = blobs();
+        return lines.stream()
+                .filter(line -> SshKey.find(line)
+                        .map(key -> own.contains(key.blob()) ? absent || !hasOptionsOf(key) : exact)
+                        .orElse(exact))
+                .toList();
     }
 
     private KeysEdit edit(List<String> lines) {
-        List<String> wanted = absent
-                ? List.of()
-                : keys.stream().map(key -> TextLines.bytesOf(key.line())).toList();
-        Set<String> blobs = keys.stream().map(SshKey::blob).collect(Collectors.toSet());
+        Set<String> own = blobs();
+        List<String> kept = new ArrayList<>();
+        Set<String> done = new HashSet<>();
+        for (String line : lines) {
+            SshKey.find(line)
+                    .filter(key -> spared.contains(key.blob()) && (!own.contains(key.blob()) || hasOptionsOf(key)))
+                    .ifPresent(key -> {
+                        kept.add(line);
+                        done.add(key.blob());
+                    });
+        }
+        List<String> wanted = new ArrayList<>(kept);
+        keys.stream()
+                .filter(key -> !absent && !done.contains(key.blob()))
+                .forEach(key -> wanted.add(TextLines.bytesOf(key.line())));
         List<String> others = lines.stream()
                 .filter(line -> !wanted.contains(line))
                 .filter(line -> SshKey.find(line)
-                        .filter(key -> blobs.contains(key.blob()))
+                        .filter(key -> own.contains(key.blob()))
                         .isPresent())
                 .toList();
         return new KeysEdit(others, wanted, exact);
+    }
+
+    private boolean isSameFile(AuthorizedKeyResource other) {
+        return file.shown().equals(other.file.shown());
+    }
+
+    private Set<String> blobs() {
+        return keys.stream().map(SshKey::blob).collect(Collectors.toSet());
+    }
+
+    private List<String> options(String blob) {
+        return keys.stream()
+                .filter(key -> key.blob().equals(blob))
+                .map(key -> TextLines.bytesOf(key.before()))
+                .toList();
+    }
+
+    private boolean hasOptionsOf(SshKey onHost) {
+        return options(onHost.blob()).contains(onHost.before());
     }
 }

@@ -27,7 +27,7 @@ record AuthorizedKeyType(
                 withAbsent = true)
         Optional<String> path,
 
-        @Description("Remove all other keys of the user. Default: no.")
+        @Description("Remove all other keys of the user, except those that other items declare. Default: no.")
         boolean exact,
 
         @Description("Remove the key. Default: no.") boolean absent)
@@ -40,8 +40,10 @@ record AuthorizedKeyType(
     @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
         KeyFile file = new KeyFile(user, path.map(this::path).orElse(AuthorizedKeyResource.DEFAULT));
-        List<SshKey> keys =
-                SshKey.lines(key).map(one -> SshKey.of(one, options.orElse(""))).toList();
+        List<SshKey> keys = SshKey.lines(key)
+                .map(one -> SshKey.of(one, options.orElse("")))
+                .map(one -> absent ? one : KeyEncoding.checked(one))
+                .toList();
         if (exact) {
             return List.of(new AuthorizedKeyResource(file, keys, true, false));
         } else if (keys.isEmpty()) {

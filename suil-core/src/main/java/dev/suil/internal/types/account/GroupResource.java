@@ -15,6 +15,7 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.Sh;
@@ -62,11 +63,44 @@ public record GroupResource(
     @Override
     public List<Need> needs() {
         List<Need> needs = new ArrayList<>(List.of(Needs.accountPrograms()));
-        if (absent) {
-            needs.add(isNotPrimary());
-        }
+        needs.add(absent ? isNotPrimary() : isNotFromDirectory(name));
         gid.ifPresent(number -> needs.add(Needs.free(Accounts.Kind.GROUP, name, number)));
         return needs;
+    }
+
+    /** The programs that change groups and their members know only {@code /etc/group}. */
+    static Need isNotFromDirectory(String name) {
+        Fact<String, Group> local = GroupsSource.of(name);
+        Fact<Accounts.Key, Accounts.Entry> any = Accounts.of(Accounts.Kind.GROUP, name);
+        return new Need(
+                Set.of(local, any),
+                facts -> facts.get(local).exists() || !facts.get(any).name().equals(name),
+                Messages.text("GroupResource.fromDirectory", name),
+                any::equals);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> removes() {
+        return absent ? Set.of(Accounts.of(Accounts.Kind.GROUP, name)) : Set.of();
+    }
+
+    @Override
+    public Optional<String> contradiction(Resource earlier) {
+        if (!(earlier instanceof GroupResource other)) {
+            return Optional.empty();
+        } else if (absent != other.absent) {
+            return Optional.of(Messages.text("Combination.onlyOneAbsent"));
+        }
+        return gid.isPresent() && other.gid.isPresent() && !gid.equals(other.gid)
+                ? Optional.of(Messages.text("Combination.differentFields", "gid"))
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<Resource> beside(Resource resource) {
+        return resource instanceof GroupResource other
+                ? Optional.of(new GroupResource(name, gid.or(other::gid), system || other.system, absent))
+                : Optional.empty();
     }
 
     @Override

@@ -108,36 +108,39 @@ public record KeyFile(String user, String path) {
             throw new PlanException(Messages.text("EditedFile.tooLarge", shown(), SshFiles.LIMIT / 1024));
         }
         KeysEdit edit = edit(wanted, is.bytes());
-        if (edit.removes() && !facts.get(UsersSource.of(user, false)).exists()) {
+        UserAccount account = facts.get(UsersSource.of(user, false));
+        if (edit.removes() && !account.exists()) {
             return Plan.nothing();
         }
         List<Change> changes = edit.changes(is.bytes());
         List<Operation> operations = new ArrayList<>();
         if (is.open() && (!edit.removes() || !changes.isEmpty())) {
             changes.add(0, new Change.Attribute("who may write", "others", user));
-            operations.add(Operation.of(Messages.text("KeyFile.restoreOwner", user), giveBack()));
+            operations.add(Operation.of(Messages.text("KeyFile.restoreOwner", user), giveBack(account)));
         }
         if (changes.isEmpty() && !force) {
             return Plan.nothing();
         }
-        operations.add(Operation.of(Messages.text("Operation.edit", shown()), script(edit))
+        operations.add(Operation.of(Messages.text("Operation.edit", shown()), script(account, edit))
                 .withInput(edit.input().toArray())
                 .as(user));
         return new Plan(
                 changes, operations, Map.of(inHome(), new SshFiles.Content(edit.apply(is.bytes()), false, false)));
     }
 
-    private String variables() {
+    private String variables(UserAccount account) {
         return "user=" + Sh.quote(user) + " name=" + Sh.quote(path) + "\n"
-                + "home=$(awk -F : -v name=\"$user\" '$1 == name { print $6; exit }' /etc/passwd)\n";
+                + (account.directory()
+                        ? "home=$(getent passwd \"$user\" | cut -d : -f 6)\n"
+                        : "home=$(awk -F : -v name=\"$user\" '$1 == name { print $6; exit }' /etc/passwd)\n");
     }
 
-    private String giveBack() {
-        return variables() + OtherUsers.ENTER + Bundled.script(KeyFile.class, "keys-give-back.sh");
+    private String giveBack(UserAccount account) {
+        return variables(account) + OtherUsers.ENTER + Bundled.script(KeyFile.class, "keys-give-back.sh");
     }
 
-    private String script(KeysEdit edit) {
-        return variables() + Bundled.script(KeyFile.class, "keys-start.sh") + edit.script()
+    private String script(UserAccount account, KeysEdit edit) {
+        return variables(account) + Bundled.script(KeyFile.class, "keys-start.sh") + edit.script()
                 + "mv -f \"$tmp\" \".ssh/$name\"\n";
     }
 }

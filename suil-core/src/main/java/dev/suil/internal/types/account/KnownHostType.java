@@ -59,7 +59,7 @@ record KnownHostType(
     /** The keys of the host {@code name}. Each line of {@code ssh-keyscan} output names its host. */
     private List<SshKey> keys(String name) {
         List<SshKey> all = SshKey.lines(key.orElse(List.of()))
-                .map(line -> SshKey.of(line, ""))
+                .map(line -> KeyEncoding.checked(SshKey.of(line, "")))
                 .toList();
         List<SshKey> own = all.stream()
                 .filter(one -> one.before().isEmpty() || KnownHostResource.names(one.before(), name))

@@ -46,11 +46,8 @@ public final class SshFiles implements FactSource<String, SshFiles.Content> {
 
     @Override
     public String script(List<String> keys) {
-        StringBuilder script = new StringBuilder(
-                OtherUsers.ENTER + "limit=" + (LIMIT + 1) + "\n" + Bundled.script(SshFiles.class, "ssh-files.sh"));
-        keys.forEach(
-                key -> script.append("suil_ssh_file ").append(Sh.quote(key)).append('\n'));
-        return script.toString();
+        return OtherUsers.ENTER + "limit=" + (LIMIT + 1) + "\nset -- " + Sh.words(keys) + "\n"
+                + Bundled.script(SshFiles.class, "ssh-files.sh");
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.account.GroupsSource.Group;
+import dev.suil.internal.types.account.UserActivity.Activity;
 import dev.suil.internal.types.base.Accounts;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
@@ -15,10 +16,14 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -26,11 +31,16 @@ import java.util.Set;
  *
  * @param name the login name
  * @param removeHome true to remove the home folder and mail spool too
+ * @param endProcesses true to end what runs as the user
  */
-public record UserAbsent(String name, boolean removeHome) implements BuiltInResource {
+public record UserAbsent(String name, boolean removeHome, boolean endProcesses) implements BuiltInResource {
 
     public UserAbsent {
         Check.newAccount(Messages.text("Check.user"), name);
+    }
+
+    public UserAbsent(String name, boolean removeHome) {
+        this(name, removeHome, false);
     }
 
     @Override
@@ -40,12 +50,15 @@ public record UserAbsent(String name, boolean removeHome) implements BuiltInReso
 
     @Override
     public Set<Fact<?, ?>> reads() {
-        return Set.of(UsersSource.of(name, false));
+        return Set.of(UsersSource.of(name, false), UserActivity.of(name));
     }
 
     @Override
     public Footprint footprint() {
-        Footprint user = Footprint.of(Claim.user(name));
+        Footprint user = Footprint.of(
+                Claim.user(name),
+                Claim.path("/var/spool/cron/crontabs/" + name).shared(),
+                Claim.path("/var/lib/systemd/linger/" + name).shared());
         return removeHome ? user.and(Claim.path("~" + name).shared().saved(Backup.Copy.TREE)) : user;
     }
 
@@ -55,9 +68,35 @@ public record UserAbsent(String name, boolean removeHome) implements BuiltInReso
     }
 
     @Override
+    public Set<Fact<?, ?>> removes() {
+        return Set.of(Accounts.of(Accounts.Kind.USER, name));
+    }
+
+    @Override
+    public Optional<String> contradiction(Resource earlier) {
+        if (earlier instanceof UserResource) {
+            return Optional.of(Messages.text("Combination.onlyOneAbsent"));
+        }
+        return earlier instanceof UserAbsent other && other.removeHome != removeHome
+                ? Optional.of(Messages.text("Combination.differentFields", "remove_home"))
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<Resource> beside(Resource resource) {
+        return resource instanceof UserAbsent other
+                ? Optional.of(new UserAbsent(name, removeHome, endProcesses || other.endProcesses))
+                : Optional.empty();
+    }
+
+    @Override
     public Plan plan(Facts facts, boolean force) {
         UserAccount is = facts.get(UsersSource.of(name, false));
-        if (!is.exists() && !force) {
+        Activity activity = facts.has(UserActivity.of(name)) ? facts.get(UserActivity.of(name)) : Activity.NONE;
+        boolean jobs = activity.crontab() || activity.linger();
+        if (is.directory()) {
+            throw new PlanException(Messages.text("DirectoryUser.cannotRemove", name));
+        } else if (!is.exists() && !jobs && !force) {
             return Plan.nothing();
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(UsersSource.known(name, facts, user -> UserAccount.ABSENT));
@@ -68,11 +107,43 @@ public record UserAbsent(String name, boolean removeHome) implements BuiltInReso
             predicted.putAll(Accounts.predict(
                     Accounts.Kind.GROUP, name, false, is.group().id(), null));
         }
-        return new Plan(
-                is.exists()
-                        ? List.of(new Change.Attribute("user", Check.presence(true), Check.presence(false)))
-                        : List.of(),
-                List.of(Operation.of(Messages.text("UserAbsent.remove", name), UserScripts.remove(name, removeHome))),
-                predicted);
+        predicted.put(UserActivity.of(name), Activity.NONE);
+        List<Change> changes = new ArrayList<>();
+        removed(changes, "user", is.exists());
+        removed(changes, "crontab", activity.crontab());
+        removed(changes, "linger", activity.linger());
+        List<Operation> operations = new ArrayList<>();
+        if (jobs) {
+            operations.add(Operation.of(Messages.text("UserAbsent.stopJobs", name), UserScripts.stopJobs(name)));
+        }
+        operations.add(Operation.of(
+                Messages.text("UserAbsent.remove", name),
+                endProcesses || !activity.sharing().isEmpty()
+                        ? UserScripts.close(name, removeHome, endProcesses)
+                        : UserScripts.remove(name, removeHome)));
+        return new Plan(changes, operations, predicted, false, risks(activity));
+    }
+
+    private static void removed(List<Change> changes, String what, boolean exists) {
+        if (exists) {
+            changes.add(new Change.Attribute(what, Check.presence(true), Check.presence(false)));
+        }
+    }
+
+    private List<String> risks(Activity activity) {
+        List<String> risks = new ArrayList<>();
+        if (endProcesses && !activity.processes().isEmpty()) {
+            risks.add(Messages.text("UserAbsent.processes", name, String.join(", ", activity.processes())));
+        }
+        if (endProcesses && !activity.units().isEmpty()) {
+            risks.add(Messages.text("UserAbsent.units", name, String.join(", ", activity.units())));
+        }
+        if (!activity.sharing().isEmpty()) {
+            risks.add(Messages.text("UserAbsent.sharedId", name, String.join(", ", activity.sharing())));
+        }
+        if (activity.crontab()) {
+            risks.add(Messages.text("UserAbsent.crontab", name));
+        }
+        return risks;
     }
 }

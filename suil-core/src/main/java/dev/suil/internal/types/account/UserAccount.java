@@ -7,12 +7,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user in the node's own files. A null value is not known: the user does not exist, or is only predicted.
+ * A user of the node. A null value is not known: the user does not exist, or is only predicted.
  *
  * @param exists if false, the other values have no meaning
  * @param group the primary group
  * @param groups the other groups, by name
  * @param passwordDigest the SHA-256, in hex, of the password field in {@code /etc/shadow}; null if it was not requested
+ * @param directory true if the user comes from a directory service, and is not in {@code /etc/passwd}
  */
 public record UserAccount(
         boolean exists,
@@ -22,13 +23,27 @@ public record UserAccount(
         @Nullable String comment,
         @Nullable String home,
         @Nullable String shell,
-        @Nullable String passwordDigest) {
+        @Nullable String passwordDigest,
+        boolean directory) {
 
     /** No such user. */
     public static final UserAccount ABSENT = new UserAccount(false, null, null, Set.of(), null, null, null, null);
 
     public UserAccount {
         groups = Collections.unmodifiableSet(new TreeSet<>(groups));
+    }
+
+    /** A local user. */
+    public UserAccount(
+            boolean exists,
+            @Nullable Long uid,
+            @Nullable Ident group,
+            Set<String> groups,
+            @Nullable String comment,
+            @Nullable String home,
+            @Nullable String shell,
+            @Nullable String passwordDigest) {
+        this(exists, uid, group, groups, comment, home, shell, passwordDigest, false);
     }
 
     /** Does not show the password's digest. */

@@ -22,6 +22,7 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +33,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -47,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  * @param password as in {@code /etc/shadow}: a crypt hash, or {@code *} if no password is valid
  * @param create the options for a new user
  * @param expiry the expiry settings
+ * @param spared the groups that other declarations give the user; {@code exact} does not remove them
  */
 public record UserResource(
         String name,
@@ -59,7 +62,8 @@ public record UserResource(
         @Nullable String shell,
         @Nullable Bytes password,
         Create create,
-        Expiry expiry)
+        Expiry expiry,
+        Set<String> spared)
         implements BuiltInResource {
 
     /**
@@ -89,8 +93,26 @@ public record UserResource(
     public UserResource {
         Check.newAccount(Messages.text("Check.user"), name);
         groups = Collections.unmodifiableSet(new TreeSet<>(groups));
-        groups.forEach(other -> Check.newAccount(Messages.text("Check.group"), other));
+        spared = Set.copyOf(spared);
+        // A name that only a directory can have is accepted here, so that the plan can give the true reason.
+        groups.forEach(other -> Check.account(Messages.text("Check.group"), other));
         checkPassword("password", password);
+    }
+
+    /** The only declaration of a user. */
+    public UserResource(
+            String name,
+            @Nullable Long uid,
+            @Nullable String group,
+            Set<String> groups,
+            boolean exact,
+            @Nullable String comment,
+            @Nullable String home,
+            @Nullable String shell,
+            @Nullable Bytes password,
+            Create create,
+            Expiry expiry) {
+        this(name, uid, group, groups, exact, comment, home, shell, password, create, expiry, Set.of());
     }
 
     /** A user whose password and account expiry are left unchanged. */
@@ -146,6 +168,7 @@ public record UserResource(
     public List<Need> needs() {
         List<Need> needs = new ArrayList<>(List.of(Needs.accountPrograms()));
         groups.forEach(other -> needs.add(Needs.group(other)));
+        groups.forEach(other -> needs.add(GroupResource.isNotFromDirectory(other)));
         if (group != null) {
             needs.add(Needs.group(group));
         }
@@ -156,14 +179,34 @@ public record UserResource(
     }
 
     @Override
+    public Optional<String> contradiction(Resource earlier) {
+        if (earlier instanceof UserAbsent) {
+            return Optional.of(Messages.text("Combination.onlyOneAbsent"));
+        }
+        return earlier instanceof UserResource other ? UserDeclarations.contradiction(other, this) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Resource> beside(Resource other) {
+        return other instanceof UserResource user ? Optional.of(UserDeclarations.beside(this, user)) : Optional.empty();
+    }
+
+    @Override
     public Plan plan(Facts facts, boolean force) {
         UserAccount is = facts.get(fact());
         List<Change> changes = changes(is);
+        if (is.directory()) {
+            DirectoryUser.check(this, changes);
+            Operation setGroups = DirectoryUser.setGroups(name, is.groups(), groupsThen(is));
+            return changes.isEmpty() && !force
+                    ? Plan.nothing()
+                    : new Plan(changes, List.of(setGroups), predict(is, facts));
+        }
         List<Operation> operations = new ArrayList<>();
         if (!changes.isEmpty() || force) {
             operations.add(Operation.of(
                     is.exists() ? Messages.text("UserResource.change", name) : Messages.text("UserResource.add", name),
-                    UserScripts.addOrChange(this)));
+                    UserScripts.addOrChange(this, ownAndSpared(is))));
         }
         boolean otherPassword = password != null && !password.sha256().equals(is.passwordDigest());
         if (otherPassword) {
@@ -229,13 +272,19 @@ public record UserResource(
 
     private Set<String> groupsThen(UserAccount is) {
         Set<String> then = new TreeSet<>(exact ? Set.of() : is.groups());
-        then.addAll(groups);
+        then.addAll(ownAndSpared(is));
         // The primary group is not one of the supplementary groups, even if it was requested as one.
         Ident primary = predictGroup(is);
         if (primary != null && primary.name() != null) {
             then.remove(primary.name());
         }
         return then;
+    }
+
+    private Set<String> ownAndSpared(UserAccount is) {
+        Set<String> all = new TreeSet<>(groups);
+        is.groups().stream().filter(spared::contains).forEach(all::add);
+        return all;
     }
 
     private Map<Fact<?, ?>, Object> predict(UserAccount before, Facts facts) {
@@ -250,7 +299,8 @@ public record UserResource(
                         comment != null ? comment : is.comment(),
                         home != null ? home : is.home(),
                         shell != null ? shell : is.shell(),
-                        password != null ? password.sha256() : is.passwordDigest())));
+                        password != null ? password.sha256() : is.passwordDigest(),
+                        is.directory())));
         predicted.putAll(
                 Accounts.predict(Accounts.Kind.USER, name, true, before.uid(), uid != null ? uid : before.uid()));
         if (!before.exists() && group == null) {

@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The scripts that change users. Each checks again whether the user exists. */
@@ -27,7 +28,7 @@ final class UserScripts {
         return line.toByteArray();
     }
 
-    static String addOrChange(UserResource user) {
+    static String addOrChange(UserResource user, Set<String> groups) {
         List<String> common = new ArrayList<>();
         option(common, "-u", user.uid());
         option(common, "-g", user.group());
@@ -37,13 +38,13 @@ final class UserScripts {
         List<String> change = new ArrayList<>(common);
         List<String> add = new ArrayList<>(common);
         if (user.exact()) {
-            option(change, "-G", String.join(",", user.groups()));
-        } else if (!user.groups().isEmpty()) {
+            option(change, "-G", String.join(",", groups));
+        } else if (!groups.isEmpty()) {
             change.add("-a");
-            option(change, "-G", String.join(",", user.groups()));
+            option(change, "-G", String.join(",", groups));
         }
-        if (!user.groups().isEmpty()) {
-            option(add, "-G", String.join(",", user.groups()));
+        if (!groups.isEmpty()) {
+            option(add, "-G", String.join(",", groups));
         }
         if (user.create().system()) {
             add.add("-r");
@@ -60,11 +61,24 @@ final class UserScripts {
 
     static String remove(String name, boolean home) {
         return "name=" + Sh.quote(name) + "\n" + Bundled.script(UserScripts.class, "user-remove.sh")
-                + (home
-                        ? OtherUsers.ENTER
-                                + FolderScripts.REMOVE
-                                + Bundled.script(UserScripts.class, "user-remove-home.sh")
-                        : "");
+                + removeHome(home);
+    }
+
+    /** Like {@link #remove}, for a user with whose ID processes may run. */
+    static String close(String name, boolean home, boolean endProcesses) {
+        return "name=" + Sh.quote(name) + " end=" + (endProcesses ? "yes" : "") + "\n" + UserActivity.FUNCTIONS
+                + Bundled.script(UserScripts.class, "user-close.sh") + removeHome(home);
+    }
+
+    static String stopJobs(String name) {
+        return "name=" + Sh.quote(name) + "\n" + OtherUsers.ENTER
+                + Bundled.script(UserScripts.class, "user-stop-jobs.sh");
+    }
+
+    private static String removeHome(boolean home) {
+        return home
+                ? OtherUsers.ENTER + FolderScripts.REMOVE + Bundled.script(UserScripts.class, "user-remove-home.sh")
+                : "";
     }
 
     private static void option(List<String> words, String option, @Nullable Object value) {

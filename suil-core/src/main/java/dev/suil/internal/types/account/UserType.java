@@ -53,12 +53,18 @@ record UserType(
 
         ExpiryFields expiry,
 
-        @Description("Remove the user. Default: no.") boolean absent,
+        @Description("Remove the user, with the crontab. Default: no.") boolean absent,
 
         @Description(
                 value = "With `absent`: also remove the home directory and the mail. Default: no.",
                 withAbsent = true)
-        boolean removeHome)
+        boolean removeHome,
+
+        @Description(
+                value = "With `absent`: close the account, stop its services and kill its processes, unless another"
+                        + " user has the same ID. Default: no.",
+                withAbsent = true)
+        boolean endProcesses)
         implements ResourceType {
 
     UserType {
@@ -66,6 +72,8 @@ record UserType(
         group.ifPresent(other -> Check.account(Messages.text("Check.group"), other));
         if (removeHome && !absent) {
             throw new BadResource(Messages.text("UserType.removeHomeNeedsAbsent"));
+        } else if (endProcesses && !absent) {
+            throw new BadResource(Messages.text("UserType.endProcessesNeedsAbsent"));
         } else if (password.isPresent() && initialPassword.isPresent()) {
             throw new BadResource(Messages.text("UserType.conflictingPasswords"));
         }
@@ -74,7 +82,7 @@ record UserType(
     @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
         if (absent) {
-            return List.of(new UserAbsent(name, removeHome));
+            return List.of(new UserAbsent(name, removeHome, endProcesses));
         }
         return List.of(new UserResource(
                 name,

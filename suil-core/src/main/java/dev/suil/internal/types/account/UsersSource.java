@@ -18,9 +18,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users in {@code /etc/passwd}, {@code /etc/group} and, if a password matters, {@code /etc/shadow}. Users from a
- * directory service are not included: they are managed there. The content of {@code /etc/shadow} never leaves the node,
- * only its digest does.
+ * Users in {@code /etc/passwd}, {@code /etc/group} and, if a password matters, {@code /etc/shadow}. Other names are
+ * looked up in the host's directory service. The content of {@code /etc/shadow} never leaves the node, only its digest
+ * does.
  */
 public final class UsersSource implements FactSource<UserKey, UserAccount> {
 
@@ -65,8 +65,12 @@ public final class UsersSource implements FactSource<UserKey, UserAccount> {
             groups.add(answer.next().split(":", -1));
         }
         List<String[]> entries = new ArrayList<>();
+        List<Boolean> fromDirectory = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
-            entries.add(answer.next("user:").split(":", -1));
+            String line = answer.peek();
+            boolean directory = line != null && line.startsWith("directory:");
+            fromDirectory.add(directory);
+            entries.add(answer.next(directory ? "directory:" : "user:").split(":", -1));
         }
         Map<UserKey, UserAccount> users = new LinkedHashMap<>();
         for (int i = 0; i < keys.size(); i++) {
@@ -77,7 +81,9 @@ public final class UsersSource implements FactSource<UserKey, UserAccount> {
             }
             String digest = key.password() ? answer.next("password:").replaceFirst(" .*", "") : null;
             try {
-                users.put(key, entry.length == 1 ? UserAccount.ABSENT : account(entry, groups, digest));
+                users.put(
+                        key,
+                        entry.length == 1 ? UserAccount.ABSENT : account(entry, groups, digest, fromDirectory.get(i)));
             } catch (NumberFormatException e) {
                 throw answer.wrong();
             }
@@ -101,7 +107,8 @@ public final class UsersSource implements FactSource<UserKey, UserAccount> {
         return shown;
     }
 
-    private static UserAccount account(String[] entry, List<String[]> groups, @Nullable String digest) {
+    private static UserAccount account(
+            String[] entry, List<String[]> groups, @Nullable String digest, boolean directory) {
         Long gid = Long.valueOf(entry[3]);
         String primary = null;
         Set<String> others = new TreeSet<>();
@@ -116,8 +123,9 @@ public final class UsersSource implements FactSource<UserKey, UserAccount> {
         if (primary != null) { // the group with that number may not exist
             others.remove(primary);
         }
+        Ident group = new Ident(primary, gid);
         return new UserAccount(
-                true, Long.valueOf(entry[2]), new Ident(primary, gid), others, entry[4], entry[5], entry[6], digest);
+                true, Long.valueOf(entry[2]), group, others, entry[4], entry[5], entry[6], digest, directory);
     }
 
     private static void put(Map<String, Object> shown, String name, @Nullable Object value) {

@@ -67,9 +67,11 @@ public final class Check {
         return checked;
     }
 
-    /** Checks the name or number of a user or group. */
+    /** Checks the name or number of a user or group. A directory's group can have spaces: {@code domain users}. */
     public static String account(String what, String name) {
-        if (!name.matches("[A-Za-z0-9_][A-Za-z0-9_.@\\\\-]{0,255}\\$?")) {
+        boolean spaces = what.endsWith("group") && !name.endsWith(" ");
+        String word = spaces ? name.replace(' ', '-') : name;
+        if (!word.matches("[A-Za-z0-9_][A-Za-z0-9_.@\\\\-]{0,255}\\$?")) {
             throw new BadResource(Messages.text("Check.invalidName", name, what));
         }
         return name;

@@ -1,11 +1,12 @@
-# `suil_ssh_file ~USER/.ssh/NAME` prints whether others can change the file, and its first $limit bytes.
+# For each argument ~USER/.ssh/NAME, prints whether others can change the file, and its first $limit bytes.
 # shellcheck shell=sh
 suil_ssh_file() {
-  name=${1##*/} user=${1#?}
-  entry=$(awk -F : -v name="${user%%/*}" '$1 == name { print $3 ":" $6; exit }' /etc/passwd)
   folder=${entry#*:}/.ssh
   whose=own content=
+  # shellcheck disable=SC3013 # dash and BusyBox have -ef
   if [ "$folder" = /.ssh ] || ! suil_is "$folder"; then
+    :
+  elif [ "$name" = authorized_keys2 ] && { [ ! -e "$folder/$name" ] || [ "$folder/$name" -ef "$folder/authorized_keys" ]; }; then
     :
   elif [ -L "$folder" ] || [ -L "$folder/$name" ]; then
     # shellcheck disable=SC2209 # a word, not a command
@@ -21,3 +22,11 @@ suil_ssh_file() {
   fi
   echo "$whose $content"
 }
+awk -F : '
+  BEGIN { for (i = 2; i < ARGC; i++) { key[i] = ARGV[i]; ARGV[i] = "" } }
+  !($1 in entry) { entry[$1] = $3 ":" $6 }
+  END { for (i = 2; i < ARGC; i++) { split(substr(key[i], 2), part, "/"); print part[1], part[3], entry[part[1]] } }
+' /etc/passwd "$@" | while read -r user name entry; do
+  [ -n "$entry" ] || entry=$(getent passwd "$user" 2>/dev/null </dev/null | cut -d : -f 3,6)
+  suil_ssh_file </dev/null
+done

@@ -22,10 +22,10 @@ who has left loses the account, and everything that still runs:
   state:
     from: applied
     user: {bob: {uid: 1001}}
-    command: {pgrep -u bob: yes}
+    activity: {bob: {processes: [tmux], crontab: yes}}
     file: {/home/bob: {type: directory, owner: bob}}
   want:
-    changes: [command end all processes of bob, user bob, directory /home/bob]
+    changes: [user bob, directory /home/bob]
 
 an account without keys is refused:
   config: {accounts: {ann: {name: Ann Example}}}

@@ -76,6 +76,8 @@ final class SshKeyCases implements TypeCases {
                 new Bad("authorized_key", "ann", Map.of("key", "hello"), "not an SSH public key"),
                 new Bad("authorized_key", "ann", Map.of("key", "ssh-rsa AAAAone", "path", "/x/%h"), "%u"),
                 new Bad("authorized_key", "ann", Map.of("key", "ssh-rsa AAAAone", "path", "x"), "must start with /"),
+                new Bad("authorized_key", "ann", Map.of("key", HASHED_KEY.substring(0, 60)), "cut off or damaged"),
+                new Bad("known_host", "git", Map.of("key", HASHED_KEY.substring(0, 60)), "cut off or damaged"),
                 new Bad("known_host", "git", Map.of(), "needs a key"),
                 new Bad("known_host", "git", Map.of("key", "hello"), "not an SSH public key"),
                 new Bad("known_host", "git", Map.of("key", "db ssh-rsa AAAAone"), "the keys are for db, not for git"),

@@ -9,6 +9,7 @@ import dev.suil.internal.types.States;
 import dev.suil.internal.types.TypeCases;
 import dev.suil.internal.types.account.ShadowSource.Days;
 import dev.suil.internal.types.account.ShadowSource.Password;
+import dev.suil.internal.types.account.UserActivity.Activity;
 import dev.suil.internal.types.base.Ident;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
@@ -87,6 +88,7 @@ final class UserCases implements TypeCases {
                         "ann",
                         Map.of("password", "$6$a", "initial_password", "$6$b"),
                         "cannot be used together"),
+                new Bad("user", "ann", Map.of("end_processes", "true"), "absent: true"),
                 new Bad("user", "ann", Map.of("uid", "-1"), "from 0 to"),
                 new Bad("user", "ann", Map.of("remove_home", "true"), "absent: true"));
     }
@@ -187,6 +189,11 @@ final class UserCases implements TypeCases {
                                 new UserAccount(
                                         true, 1001L, new Ident(null, 4242L), Set.of("adm"), "", "/", "/bin/sh", null))),
                 new Sample<>(
+                        UserActivity.INSTANCE,
+                        List.of("ann"),
+                        "sharing:\nprocesses:sh tmux sh \nunits:bot.service \nstarts: linger\n",
+                        Map.of("ann", new Activity(Set.of(), Set.of("sh", "tmux"), Set.of("bot.service"), false, true))),
+                new Sample<>(
                         ShadowSource.INSTANCE,
                         List.of("ann", "bob"),
                         "locked:0:90::14:20849\nabsent\n",
@@ -215,6 +222,8 @@ final class UserCases implements TypeCases {
     public @Nullable Object answer(Fact<?, ?> fact) {
         if (fact.source() instanceof UsersSource) {
             return UserAccount.ABSENT;
+        } else if (fact.source() instanceof UserActivity) {
+            return Activity.NONE;
         } else if (fact.source() instanceof LocalUsers) {
             return List.of(Map.of("name", "taken", "gid", 1000L));
         }
@@ -230,6 +239,8 @@ final class UserCases implements TypeCases {
     public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
         if (fact.source() instanceof UsersSource) {
             return userStates(((UserKey) fact.key()).password());
+        } else if (fact.source() instanceof UserActivity) {
+            return Arbitraries.of(Activity.NONE, new Activity(Set.of(), Set.of("tmux"), Set.of(), true, true));
         } else if (fact.source() instanceof ShadowSource) {
             return Combinators.combine(
                             Arbitraries.of(ShadowSource.Password.values()),
@@ -292,7 +303,7 @@ final class UserCases implements TypeCases {
 
     private static Arbitrary<States.Case> users() {
         Arbitrary<Resource> absent =
-                Arbitraries.<Resource>of(new UserAbsent("ann", true), new UserAbsent("ann", false));
+                Arbitraries.<Resource>of(new UserAbsent("ann", true, true), new UserAbsent("ann", false));
         Arbitrary<Resource> present = Combinators.combine(
                         States.maybe(List.of(1000L, 3000L)),
                         States.maybe(List.of("ann", "users", "100", "7")),

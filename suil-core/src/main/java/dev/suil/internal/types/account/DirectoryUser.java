@@ -1,0 +1,46 @@
+package dev.suil.internal.types.account;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.resource.Change;
+import dev.suil.resource.Operation;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.Sh;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.List;
+
+/** What suil can change for a user from a directory service, such as LDAP: only the local groups. */
+final class DirectoryUser {
+
+    private DirectoryUser() {}
+
+    /** Fails if the user differs in more than the groups, or has fields that only the directory can set. */
+    static void check(UserResource user, List<Change> changes) {
+        Set<String> fields = new TreeSet<>();
+        changes.forEach(change -> fields.add(change.what()));
+        fields.remove("groups");
+        if (user.password() != null) {
+            fields.add("password");
+        }
+        if (user.expiry().locked() != null) {
+            fields.add("password_lock");
+        }
+        user.expiry().days().keySet().forEach(field -> fields.add(field.key()));
+        if (!fields.isEmpty()) {
+            throw new PlanException(Messages.text("DirectoryUser.cannotSet", user.name(), String.join(", ", fields)));
+        }
+    }
+
+    /** Uses gpasswd, because usermod knows only local users. */
+    static Operation setGroups(String name, Set<String> before, Set<String> then) {
+        StringBuilder script = new StringBuilder(":\n");
+        for (String group : before) {
+            if (!then.contains(group)) {
+                script.append(Sh.words(List.of("gpasswd", "-d", name, group))).append('\n');
+            }
+        }
+        then.forEach(group ->
+                script.append(Sh.words(List.of("gpasswd", "-a", name, group))).append('\n'));
+        return Operation.of(Messages.text("UserResource.change", name), script.toString());
+    }
+}

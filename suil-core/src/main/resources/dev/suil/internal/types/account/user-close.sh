@@ -1,0 +1,37 @@
+# Removes the user $name although processes run with its ID, and sets $entry to its ID and home. With $end, it ends
+# these processes, unless another user has the same ID. Needs user-processes.sh.
+# shellcheck shell=sh
+# shellcheck disable=SC2154 # set earlier: $name, $end
+entry=$(awk -F : -v name="$name" '$1 == name { print $3 ":" $6; exit }' /etc/passwd)
+[ -n "$entry" ] || exit 0
+uid=${entry%%:*}
+[ "$uid" != 0 ] && [ -z "$(suil_sharing)" ] || end=
+suil_end() {
+  tries=0
+  while pids=$(suil_processes) && [ -n "$pids" ] && [ $((tries += 1)) -le 30 ]; do
+    # shellcheck disable=SC2086 # a list of numbers
+    kill -KILL $pids 2>/dev/null || :
+    sleep 0.1
+  done
+}
+if [ -n "$end" ]; then
+  # No new login may start while the old ones end.
+  usermod -L -e 1 -- "$name"
+  # A unit would start its process again.
+  for unit in $(suil_units); do systemctl --no-ask-password --no-block stop -- "$unit" </dev/null; done
+  loginctl terminate-user "$uid" 2>/dev/null </dev/null || :
+  suil_end
+fi
+gid=$(awk -F : -v name="$name" '$1 == name { print $3; exit }' /etc/group)
+userdel -f -- "$name"
+# With -f, it removes the group of that name even if that is the primary group of another user.
+if [ -n "$gid" ] && cut -d : -f 4 /etc/passwd | grep -qxF "$gid" && ! cut -d : -f 1 /etc/group | grep -qxF -e "$name"; then
+  groupadd -o -g "$gid" -- "$name"
+fi
+if [ -n "$end" ]; then
+  suil_end
+  if [ -n "$pids" ]; then
+    echo "$name is removed, but processes with the ID $uid still run: stop the program that starts them" >&2
+    exit 1
+  fi
+fi

@@ -1,0 +1,6 @@
+# Prints the folders in /home, except those whose owner has the ID of a user with another name.
+# shellcheck shell=sh
+cd /home || exit 0
+stat -c %u:%n -- * 2>/dev/null | awk -F : '
+  FILENAME == "/etc/passwd" { users[$3]++; name[$3] = $1; next }
+  $1 == 0 || !($1 in users) || users[$1] == 1 && name[$1] == $2 { print $2 }' /etc/passwd -
