@@ -1,6 +1,6 @@
 description: A firewall that drops everything except the ports in the data
 facts:
-  ssh: {command: "sshd -T | sed -n 's/^port //p'", output: lines}
+  ssh: {command: '{% include "ssh-ports.sh" %}', output: lines}
 resources:
   - package: nftables
   # Ports that are not in the data any more
@@ -20,3 +20,13 @@ resources:
     from: "{{ open.ssh.from }}"
   - firewall: default
     policy: "{{ policy }}"
+  - assert: the loaded rules accept the open ports
+    command: |
+      from=anyone
+      {% include "in-force.sh" %}
+    message: "a packet must pass every firewall: open the port in the other one too, or switch that off"
+  - assert: no other firewall limits the open ports
+    command: |
+      from=strangers
+      {% include "in-force.sh" %}
+    optional: yes

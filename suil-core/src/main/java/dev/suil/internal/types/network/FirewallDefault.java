@@ -12,6 +12,7 @@ import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.network.FirewallPorts.Ports;
 import dev.suil.internal.types.service.SystemdScripts;
 import dev.suil.internal.types.service.SystemdServiceResource;
 import dev.suil.resource.Backup;
@@ -24,10 +25,13 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +39,9 @@ import org.jspecify.annotations.Nullable;
  * boot. suil does not change other tables or the nftables service's rules.
  *
  * @param policy what happens to all other packets, {@code drop} or {@code reject}; null to remove the firewall
+ * @param items the other items of the node
  */
-public record FirewallDefault(@Nullable String policy) implements BuiltInResource {
+public record FirewallDefault(@Nullable String policy, DeclaredRules items) implements BuiltInResource {
 
     /** The folder that holds the {@link FirewallRules} files. */
     static final String FOLDER = "/etc/suil/firewall";
@@ -112,6 +117,10 @@ public record FirewallDefault(@Nullable String policy) implements BuiltInResourc
             ExecStopPost=%1$s
             """.formatted("-/bin/sh -c 'test -e /run/suil-firewall || exit 0; " + LOAD + "'");
 
+    public FirewallDefault(@Nullable String policy) {
+        this(policy, DeclaredRules.NONE);
+    }
+
     @Override
     public ResourceId id() {
         return new ResourceId("firewall", "default");
@@ -121,6 +130,7 @@ public record FirewallDefault(@Nullable String policy) implements BuiltInResourc
     public Set<Fact<?, ?>> reads() {
         Set<Fact<?, ?>> reads = Parts.reads(List.of(folder(), table(), unit(), dropInFolder(), dropIn(), service()));
         reads.add(LOADED);
+        reads.add(FirewallPorts.ALL);
         return reads;
     }
 
@@ -149,6 +159,11 @@ public record FirewallDefault(@Nullable String policy) implements BuiltInResourc
     }
 
     @Override
+    public Optional<Resource> beside(Resource other) {
+        return other.id().equals(id()) ? Optional.empty() : Optional.of(new FirewallDefault(policy, items.and(other)));
+    }
+
+    @Override
     public Plan plan(Facts facts, boolean force) {
         Parts parts = new Parts(facts, force);
         if (policy == null) {
@@ -169,15 +184,26 @@ public record FirewallDefault(@Nullable String policy) implements BuiltInResourc
             parts.add("", new Plan(List.of(), List.of(read), Map.of()));
         }
         boolean loaded = facts.get(LOADED);
-        if (!loaded || !parts.plan().operations().isEmpty()) {
+        Ports ports = facts.get(FirewallPorts.ALL);
+        Map<String, String> purged = DeclaredRules.purged(facts);
+        if (!purged.isEmpty()) {
+            Change unload = new Change.Attribute("items", String.join(", ", purged.keySet()), null);
+            Map<String, String> rest = new TreeMap<>(ports.rules());
+            rest.keySet().removeAll(purged.keySet());
+            parts.add(
+                    "",
+                    new Plan(List.of(unload), List.of(), Map.of(FirewallPorts.ALL, new Ports(ports.listening(), rest))));
+        }
+        if (!loaded || !purged.isEmpty() || !parts.plan().operations().isEmpty()) {
             parts.add("", load(loaded));
         }
         String enabled = "/etc/systemd/system/sysinit.target.wants/" + UNIT;
-        return AllOrNothing.of(
+        Plan plan = AllOrNothing.of(
                 Messages.text("FirewallDefault.enable"),
                 parts.plan(),
                 List.of(TABLE, UNIT_FILE, DROP_IN_FILE, enabled),
                 READ_UNITS);
+        return items.withClosing(plan, loaded ? purged.values() : List.of(DeclaredRules.EVERYTHING), facts);
     }
 
     static DirectoryResource folder() {

@@ -19,6 +19,7 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +30,14 @@ import org.jspecify.annotations.Nullable;
  * @param rules lines for nftables; null to remove them
  * @param limited true if only some senders may use the ports
  * @param enforced true if one of the node's modules declares a {@link FirewallDefault}
+ * @param others the other items of the node
  */
-public record FirewallRules(String name, @Nullable Bytes rules, boolean limited, boolean enforced)
+public record FirewallRules(String name, @Nullable Bytes rules, boolean limited, boolean enforced, DeclaredRules others)
         implements BuiltInResource {
+
+    public FirewallRules(String name, @Nullable Bytes rules, boolean limited, boolean enforced) {
+        this(name, rules, limited, enforced, DeclaredRules.NONE);
+    }
 
     @Override
     public ResourceId id() {
@@ -43,6 +49,7 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
         Set<Fact<?, ?>> reads = new HashSet<>(FirewallDefault.folder().reads());
         reads.addAll(file().reads());
         reads.add(FilesSource.attributes(FirewallDefault.TABLE));
+        reads.add(FirewallPorts.ALL);
         return reads;
     }
 
@@ -53,7 +60,14 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
 
     @Override
     public Resource among(Set<Fact<?, ?>> asked) {
-        return new FirewallRules(name, rules, limited, asked.contains(FirewallDefault.DECLARED));
+        return new FirewallRules(name, rules, limited, asked.contains(FirewallDefault.DECLARED), others);
+    }
+
+    @Override
+    public Optional<Resource> beside(Resource other) {
+        return other.id().equals(id())
+                ? Optional.empty()
+                : Optional.of(new FirewallRules(name, rules, limited, enforced, others.and(other)));
     }
 
     @Override
@@ -82,13 +96,18 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
         if (on) {
             parts.add("", FirewallDefault.load(true));
         }
-        return AllOrNothing.of(
+        Plan plan = AllOrNothing.of(
                 rules == null
                         ? Messages.text("FirewallRules.remove", name)
                         : Messages.text("FirewallRules.write", name),
                 parts.plan(),
                 List.of(file().path()),
                 "");
+        if (!on || !facts.has(FirewallPorts.ALL)) {
+            return plan;
+        }
+        String before = facts.get(FirewallPorts.ALL).rules().getOrDefault(name, "");
+        return others.and(this).withClosing(plan, List.of(before), facts);
     }
 
     private static Change withoutEffect(Change change) {

@@ -8,12 +8,17 @@ import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Ident;
+import dev.suil.internal.types.network.FirewallPorts.Ports;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import org.jspecify.annotations.Nullable;
 
 final class FirewallCases implements TypeCases {
 
@@ -97,6 +102,27 @@ final class FirewallCases implements TypeCases {
         return List.of(
                 new Mistake(new FirewallDefault("drop"), "nft is not installed", file("/usr/bin/nft", Attributes.ANY)),
                 new Mistake(new FirewallRules("db", Bytes.of("x"), true, false), "everyone can use these ports", null));
+    }
+
+    @Override
+    public List<Sample<?, ?>> samples() {
+        return List.of(new Sample<>(
+                FirewallPorts.ALL.source(),
+                List.of("all"),
+                "22/tcp\n22/tcp\nrule/db/ip saddr 192.0.2.0/24 accept\nend\n",
+                Map.of("all", new Ports(Set.of("22/tcp"), Map.of("db", "ip saddr 192.0.2.0/24 accept\n")))));
+    }
+
+    @Override
+    public @Nullable Object answer(Fact<?, ?> fact) {
+        return fact.equals(FirewallPorts.ALL) ? Ports.NONE : null;
+    }
+
+    @Override
+    public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
+        return fact.equals(FirewallPorts.ALL)
+                ? Arbitraries.of(Ports.NONE, new Ports(Set.of("80/tcp"), Map.of("old", "tcp dport { 80 } accept\n")))
+                : null;
     }
 
     @Override

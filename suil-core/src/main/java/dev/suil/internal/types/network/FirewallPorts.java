@@ -1,0 +1,64 @@
+package dev.suil.internal.types.network;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactSource;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The ports on which programs wait for other hosts, and the rule files that decide who reaches them. */
+public final class FirewallPorts implements FactSource<String, FirewallPorts.Ports> {
+
+    /** The only fact that this source provides. */
+    static final Fact<String, Ports> ALL = new Fact<>(new FirewallPorts(), "all");
+
+    private FirewallPorts() {}
+
+    /**
+     * @param listening such as {@code 8080/tcp}
+     * @param rules the lines of each rule file, by the name of its item
+     */
+    public record Ports(Set<String> listening, Map<String, String> rules) {
+
+        public static final Ports NONE = new Ports(Set.of(), Map.of());
+    }
+
+    @Override
+    public String name() {
+        return "ports";
+    }
+
+    @Override
+    public String script(List<String> keys) {
+        return "folder=" + FirewallDefault.FOLDER + "\n" + Bundled.script(FirewallPorts.class, "firewall-ports.sh");
+    }
+
+    @Override
+    public Map<String, Ports> parse(byte[] output, List<String> keys) {
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
+        Set<String> listening = new TreeSet<>();
+        Map<String, String> rules = new TreeMap<>();
+        for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
+            String[] part = line.split("/", 3);
+            if (line.matches("[0-9]{1,5}/(tcp|udp)")) {
+                listening.add(line);
+            } else if (part.length == 3 && part[0].equals("rule")) {
+                rules.merge(part[1], part[2] + "\n", String::concat);
+            } else {
+                throw answer.wrong();
+            }
+        }
+        answer.end();
+        return Map.of("all", new Ports(listening, rules));
+    }
+
+    @Override
+    public Object shown(Ports ports) {
+        return List.copyOf(ports.listening());
+    }
+}

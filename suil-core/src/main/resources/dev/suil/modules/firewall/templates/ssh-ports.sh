@@ -1,0 +1,13 @@
+# Prints the ports of the SSH server. They may come from its options, from an address or from its socket.
+# shellcheck shell=sh
+# shellcheck disable=SC1091 # a file of the host
+[ ! -e /etc/default/ssh ] || . /etc/default/ssh
+{
+  # shellcheck disable=SC2086 # a list of options
+  sshd -T ${SSHD_OPTS:-}
+  [ ! -L /etc/systemd/system/sockets.target.wants/ssh.socket ] || systemctl show -p Listen ssh.socket
+} | awk '
+  $1 == "port" || $1 == "listenaddress" { port = $2 }
+  /^Listen=/ { port = $1 }
+  { sub(/.*[:=]/, "", port) }
+  port ~ /^[0-9]+$/ && !seen[port]++ { print port }'

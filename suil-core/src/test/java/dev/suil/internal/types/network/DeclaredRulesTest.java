@@ -1,0 +1,49 @@
+package dev.suil.internal.types.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.network.FirewallPorts.Ports;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Plan;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class DeclaredRulesTest {
+
+    private static final Ports PORTS = new Ports(
+            Set.of("22/tcp", "53/udp", "5432/tcp", "8005/tcp", "10000/tcp"),
+            Map.of("old", "tcp dport { 10000 } accept\n"));
+
+    private static final Map<String, String> RULES = Map.of(
+            "web", "tcp dport { 22, 53, 8000-8010 } accept\n",
+            "db", "ip saddr 192.0.2.1 tcp dport { 5432 } accept\n");
+
+    @Test
+    void portsThatNoRuleOpensForEveryoneAreNamed() {
+        assertThat(closing(true, DeclaredRules.EVERYTHING))
+                .singleElement()
+                .asString()
+                .endsWith(": 53/udp, 5432/tcp (except for the senders in 'from'), 10000/tcp");
+    }
+
+    @Test
+    void ruleFileThatStaysKeepsItsPortOpen() {
+        assertThat(closing(false, "tcp dport { 10000 } accept\n")).isEmpty();
+    }
+
+    @Test
+    void portThatWasClosedBeforeIsNotNamed() {
+        assertThat(closing(true, "tcp dport { 22 } accept\n")).isEmpty();
+    }
+
+    private static List<String> closing(boolean purged, String before) {
+        Trees.Entries left = new Trees.Entries(purged ? List.of() : List.of("/etc/suil/firewall/old.nft"), true);
+        Facts facts = Facts.of(Map.of(FirewallPorts.ALL, PORTS, DeclaredRules.ENTRIES, left));
+        return new DeclaredRules(RULES)
+                .withClosing(Plan.nothing(), List.of(before), facts)
+                .risks();
+    }
+}
