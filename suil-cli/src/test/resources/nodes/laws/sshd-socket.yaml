@@ -1,7 +1,14 @@
-pasts: [ssh-socket]
+pasts: [ssh-socket, ssh-people, ssh-cloud-init]
 works:
+  inside: login-as ann
   outside: ssh -F "$SSH_CONFIG" "$NODE" true
 steps:
   - role: {modules: [sshd]}
-    holds:
-      outside: '! ssh -F "$SSH_CONFIG" -l root "$NODE" true'
+    plan: [root (not allowed), carl (keys in authorized_keys2), dora (has only a password)]
+    holds: |
+      ! login-as root || exit 1
+      login-as dora 2>&1 | grep -F 'Permission denied (publickey)'
+  # sshd -t accepts an address that the host does not have.
+  - role: {modules: [sshd], sshd: {settings: {ListenAddress: 192.0.2.99}}}
+    exit: 1
+    says: [Cannot bind any address]

@@ -4,6 +4,13 @@ facts:
   login: {command: 'echo "${SUDO_USER:-${SSH_CONNECTION:+$(id -un)}}"'}
 resources:
   - package: [openssh-server, openssh-client]
+  - risk: these logins over SSH end
+    command: |
+      users={{ users | join(" ") | sh }} groups={{ groups | join(" ") | sh }}
+      root={{ settings.PermitRootLogin | default(facts.login == "root" ? "yes" : "no") | sh }}
+      passwords={{ settings.PasswordAuthentication ? "yes" : "" }}
+      other_keys={{ settings.AuthorizedKeysFile == ".ssh/authorized_keys" ? "" : "yes" }}
+      {% include "lost-logins.sh" %}
   - file: /etc/ssh/sshd_config
     template: sshd_config
     mode: "0600"
@@ -33,3 +40,9 @@ resources:
   - service: ssh
     running: yes
     enabled: yes
+  - assert: sshd listens on its ports, and admits only the users in the data
+    command: '{% include "in-force.sh" %}'
+  - assert: no drop-in overrides the settings of sshd
+    command: '{% include "drop-ins.sh" %}'
+    message: remove the line, or move it to sshd.settings or sshd.match
+    optional: yes
