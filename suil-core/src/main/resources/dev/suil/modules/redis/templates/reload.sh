@@ -25,9 +25,17 @@ log_from_snapshot() {
 # A server without a log reads only the snapshot, which is old or missing if the last server made none.
 snapshot_from_log() {
   runuser -u redis -- redis-server /etc/redis/redis.conf --appendonly yes --port 0 --pidfile '' --logfile '' \
-    --loglevel notice --daemonize no --unixsocket "$data/convert.sock" --shutdown-on-sigterm save force |
-    awk -F : 'tolower($0) ~ /ready to accept/ && !sent++ { system("kill " $1) }
-      /DB saved on disk/ { saved = 1 } { last = $0 } END { if (!saved) print last; exit !saved }' >&2
+    --loglevel notice --daemonize no --unixsocket "$data/convert.sock" --shutdown-on-sigterm save force | {
+    saved='' last=''
+    while read -r line; do
+      last=$line
+      case $line in
+        *[Rr]'eady to accept'*) runuser -u redis -- sh -c "kill ${line%%[!0-9]*}" 2>/dev/null ;;
+        *'DB saved on disk'*) saved=yes ;;
+      esac
+    done
+    [ "$saved" ] || { printf '%s\n' "$last" >&2; exit 1; }
+  }
 }
 
 restart() {
