@@ -75,9 +75,7 @@ enum Fault {
         } else if (this == INTERRUPTED) {
             return 130;
         }
-        // After the check, the host still records the apply. suil uses sudo for the last time when it reads the facts
-        // again.
-        Step last = this == SUDO ? Step.FACTS_AGAIN : Step.CHECK;
-        return step.compareTo(last) > 0 ? 0 : 1;
+        // After the check, suil still confirms the apply, and the host records it.
+        return step.compareTo(Step.CHECK) > 0 ? 0 : 1;
     }
 }

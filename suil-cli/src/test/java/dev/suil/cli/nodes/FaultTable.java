@@ -127,6 +127,8 @@ final class FaultTable {
         }
         assertThat(out + err).doesNotContain("\tat ").doesNotContain("Exception");
         record(site, exit, step);
+        // An apply that was not confirmed is undone by the host.
+        nodes.shell(host.name(), "timeout 150 sh -c 'while ls -d /var/lib/suil/undo.*; do sleep 1; done'");
         RealNodes.await(
                 "the node's lock",
                 () -> nodes.shell(
@@ -188,7 +190,7 @@ final class FaultTable {
                 .out()
                 .strip();
         return ExampleSite.in(scratch, host)
-                .file("data/roles/ft.yaml", "modules: [ft]\nft: {secret: " + payload + "}\ndeployment: {confirm: no}\n")
+                .file("data/roles/ft.yaml", "modules: [ft]\nft: {secret: " + payload + "}\n")
                 .file("modules/ft/module.yaml", """
                         resources:
                           - file: /etc/ft-one

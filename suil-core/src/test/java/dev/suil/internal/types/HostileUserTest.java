@@ -102,6 +102,8 @@ class HostileUserTest {
             "wait_for", "only waits"));
 
     static {
+        NO_FILES.put("assert", "changes nothing");
+        NO_FILES.put("risk", "changes nothing");
         NO_FILES.put("nixos", "only runs Nix and the activation of the system");
     }
 

@@ -166,9 +166,21 @@ public final class NixEvaluation {
         nix.command().addAll(List.of("--impure", "--json", "--apply", function));
         nix.environment().put("SUIL_NIX_DATA", data.toString());
         try {
-            return mapper.readTree(program.run(nix));
+            return mapper.readTree(run(nix));
         } catch (JsonProcessingException e) {
             throw new NixException(e.getOriginalMessage());
+        }
+    }
+
+    /** Nix gives up if another evaluation is just creating the database of a new store. */
+    private String run(ProcessBuilder nix) throws NixException {
+        try {
+            return program.run(nix);
+        } catch (NixException e) {
+            if (!e.errors().contains("db.sqlite' is busy")) {
+                throw e;
+            }
+            return program.run(nix);
         }
     }
 }

@@ -1,0 +1,28 @@
+package dev.suil.internal.types.remark;
+
+import dev.suil.internal.types.TypeCases;
+import java.util.List;
+import java.util.Map;
+
+final class RemarkCases implements TypeCases {
+
+    @Override
+    public List<Good> good() {
+        return List.of(
+                new Good(
+                        "assert",
+                        List.of("it is large"),
+                        Map.of("that", false, "message", "it is small"),
+                        List.of(new Assertion("it is large", Assertion.Truth.FALSE, null, "it is small", ""))),
+                new Good("risk", List.of("the wiki stops"), Map.of(), List.of(new Risk("the wiki stops", null))));
+    }
+
+    @Override
+    public List<Bad> bad() {
+        return List.of(
+                new Bad("assert", "x", Map.of(), "exactly one of"),
+                new Bad("assert", "x", Map.of("that", true, "command", "true"), "exactly one of"),
+                new Bad("assert", "x", Map.of("unit", "nginx"), "together"),
+                new Bad("assert", "x", Map.of("unit", "nginx", "listens", "80/tcp"), "is not a port"));
+    }
+}
