@@ -14,6 +14,68 @@ suil_running() {
     ! systemctl -q is-active -- "$other" || printf '%s\n' "$other"
   done
 }
+# A reload often only sends a signal to the server $main. These functions wait for its result.
+suil_children() { grep -ls "^PPid:.$main\$" /proc/[0-9]*/status || :; }
+suil_has_new_child() { suil_children | grep -qvxF -e "${children:-none}"; }
+# Waits for at most $1 tenths of a second, until the status of the server has $3 lines that match $2.
+suil_await_status() {
+  tries=$1
+  while [ -e "/proc/$main" ] && [ "$(grep -cE "$2" "/proc/$main/status" 2>/dev/null)" != "$3" ]; do
+    [ $((tries -= 1)) -gt 0 ] || return 1
+    sleep 0.1
+  done
+}
+suil_before_reload() {
+  main=$(suil_property MainPID "$unit") server=
+  [ -r "/proc/${main:-0}/cmdline" ] || return 0
+  server=$(tr '\0' ' ' <"/proc/$main/cmdline") children=$(suil_children) logged=0 cursor=
+  case $server in
+    'nginx: master'*)
+      server=nginx
+      [ ! -f "/proc/$main/fd/2" ] || logged=$(stat -L -c %s "/proc/$main/fd/2")
+      ;;
+    *haproxy\ *-W*)
+      server=haproxy
+      journalctl -q --sync 2>/dev/null || :
+      cursor=$(journalctl -q -n 1 --show-cursor -o cat 2>/dev/null | sed -n 's/^-- cursor: //p')
+      ;;
+    *) server=other ;;
+  esac
+}
+# nginx blocks signals while it works. It starts new workers only if it accepts the configuration.
+suil_nginx_reloaded() {
+  if suil_await_status 1200 '^(State:.S|(ShdPnd|SigBlk):.0+$)' 3; then
+    sleep 0.2
+    ! suil_has_new_child || return 0
+  fi
+  echo "$unit did not take the new configuration" >&2
+  [ -f "/proc/$main/fd/2" ] || suil_said
+  tail -c "+$((logged + 1))" "/proc/$main/fd/2" | sed -nE 's/^[^[]*(\[(emerg|alert)\]) [0-9#]+:/nginx: \1/p' |
+    awk '!seen[$0]++ && ++count <= 10' | grep . >&2 || suil_said
+  exit 1
+}
+suil_haproxy_reloaded() {
+  tries=600
+  until suil_has_new_child && systemctl show -p ActiveState -- "$unit" | grep -q =active; do
+    said=$(journalctl -q --no-pager -o cat ${cursor:+"--after-cursor=$cursor"} _SYSTEMD_UNIT="$unit" 2>/dev/null) || :
+    case $said in *'Loading failure'* | *'Failed to load worker'*) tries=0 ;; esac
+    if [ $((tries -= 1)) -le 0 ] || [ ! -e "/proc/$main" ]; then
+      echo "$unit did not take the new configuration" >&2
+      printf '%s\n' "$said" | grep -F '[ALERT]' >&2 || suil_said
+      exit 1
+    fi
+    sleep 0.1
+  done
+}
+# Servers such as Apache and sshd end if they cannot use the configuration. A busy server may never sleep.
+suil_other_reloaded() {
+  suil_await_status 10 '^(State:.S|ShdPnd:.0+$)' 2 || :
+  sleep 0.3
+  case $(systemctl show -p ActiveState,SubState -- "$unit") in *=failed* | *=inactive* | *=deactivating* | *=auto-restart*)
+    echo "$unit ended when it was reloaded" >&2
+    suil_said
+  esac
+}
 suil_unit() {
   known=$(systemctl show -p NeedDaemonReload,ActiveState,ControlGroup,TriggeredBy -- "$unit") || :
   case $known in *NeedDaemonReload=yes*) systemctl daemon-reload ;; esac
@@ -29,7 +91,11 @@ suil_unit() {
       set -- restart
     fi
   esac
+  server=
+  case $1:$known in reload*:*=active*) suil_before_reload ;; esac
   systemctl --no-ask-password "$1" -- "$unit" </dev/null || suil_said
+  # A unit without a reload was restarted.
+  [ -z "$server" ] || [ "$(suil_property CanReload "$unit")" != yes ] || "suil_${server}_reloaded"
   case $1 in start|restart|reload-or-restart)
     [ "$(systemctl show -p Type -- "$unit")" != Type=simple ] || sleep 0.2
     case $(systemctl show -p ActiveState,SubState -- "$unit") in *=failed*|*=auto-restart*)
