@@ -11,7 +11,29 @@ vars:
     {% endif %}
     {% endfor %}
   certificates: /var/lib/dehydrated/certs
+  cut: >-
+    {% import "macros" %}{{ comments(settings) | trim }}
+    {%- for site in sites %}{{ comments(site.value.settings) | trim }}{% endfor %}
 resources:
+  - risk: requests for unknown host names or for an IP address will get no answer. The default site stops working
+    command: '{% include "default-site.sh" %}'
+  - risk: nginx.conf is replaced. What it has now is lost, unless it is in the data too
+    command: '{% include "edited-conf.sh" %}'
+  - risk: >-
+      sites that are not in the data get the module's settings and headers, such as Content-Security-Policy, and lose
+      the host names that are in the data
+    command: '{% include "other-sites.sh" %}'
+
+  # nginx does not notice every wrong key, and only once the files are in place.
+  - each: sites
+    when: item.tls.key and not item.absent
+    resources:
+      - package: openssl
+      - command: '{% include "key-matches.sh" %}'
+        name: "check the key of {{ key }}"
+        stdin: "{{ item.tls.certificate }}\n{{ item.tls.key }}"
+        triggers: ["{{ item.tls.certificate }}", "{{ item.tls.key }}"]
+
   - package: nginx
   - directory: /etc/systemd/system/nginx.service.d
   - file: /etc/systemd/system/nginx.service.d/restart.conf
@@ -60,23 +82,41 @@ resources:
         name: "temporary certificate of {{ key }}"
         creates: "{{ certificates }}/{{ key }}/fullchain.pem"
 
-  - link: /etc/nginx/sites-enabled/default
-    absent: yes
   - file: /etc/nginx/nginx.conf
     template: nginx.conf
     owner: root
     group: root
     mode: "0640"
-    validate: nginx -t -q -c %s
+    validate: |
+      new=%s
+      {% include "test-conf.sh" %}
     notify: reload nginx
-  - each: sites
-    when: item.absent
-    file: ["/etc/nginx/tls/{{ key }}.crt", "/etc/nginx/tls/{{ key }}.key"]
+  - link: /etc/nginx/sites-enabled/default
     absent: yes
+    notify: reload nginx
   - service: nginx
     running: yes
     enabled: yes
   - run_handlers: yes
+  # Only now: if nginx rejects the change, the old configuration needs them.
+  - each: sites
+    when: item.absent
+    file: ["/etc/nginx/tls/{{ key }}.crt", "/etc/nginx/tls/{{ key }}.key"]
+    absent: yes
+  - assert: nginx listens on its ports
+    command: |
+      unit=nginx.service ports='{{ ports.http }} {{ ports.https }}'
+      {% include "own-ports.sh" %}
+  - assert: no other site takes all requests to an address
+    command: |
+      ports='{{ ports.http }}|{{ ports.https }}'
+      {% include "taken-addresses.sh" %}
+    message: the sites in the data do not answer there; remove the address from that line
+    optional: yes
+  - assert: nginx reads each setting to its end
+    that: cut is empty
+    message: "nginx reads the rest of the line after # as a comment; put the value in quotes"
+    optional: yes
 
   - when: domains
     resources:

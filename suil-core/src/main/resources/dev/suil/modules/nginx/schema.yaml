@@ -43,11 +43,15 @@ properties:
         headers:
           description: >-
             Response headers, besides those in `headers` for all sites. `no` leaves one out. For example,
-            `Strict-Transport-Security: no` does not bind browsers to TLS.
+            `Strict-Transport-Security: no` does not bind browsers to TLS. Write a value as it is sent, without quotes for
+            nginx. `$name` is a variable of nginx, and `${dollar_sign}` is a `$` before a letter.
           $ref: "#/$defs/headers"
           default: {}
         settings:
-          description: Other directives of the `server` block. A mapping is a block, such as `location /news`.
+          description: >-
+            Other directives of the `server` block, in nginx's syntax. A mapping is a block, such as `location /news`.
+            With `proxy`, a location goes to the application unless it has its own `root`, `return` or the like.
+            `proxy_set_header` and `add_header` add to the module's headers, or replace the one with the same name.
           $ref: "#/$defs/settings"
           default: {}
         absent: {description: Remove the site., type: boolean}
@@ -77,8 +81,8 @@ properties:
     $ref: "#/$defs/headers"
   limits:
     description: >-
-      Directives that limit what visitors of a site can do. They replace the stricter ones in `settings`, which apply to
-      everything else, such as sites that other packages install.
+      Directives that limit what visitors of a site can do. They apply only to the sites in `sites`. Other sites, such
+      as those that other packages install, have nginx's defaults and `settings`.
     type: object
     additionalProperties: {type: [string, number]}
   settings:
@@ -89,7 +93,9 @@ properties:
 $defs:
   path: {type: string, pattern: ^/}
   port: {type: integer, minimum: 1, maximum: 65535}
-  headers: {type: object, additionalProperties: {type: [string, boolean, "null"]}}
+  headers:
+    type: object
+    additionalProperties: {type: [string, boolean, "null"], pattern: '^\s*[^\r\n]*\s*$'}
   settings:
     type: object
     additionalProperties:

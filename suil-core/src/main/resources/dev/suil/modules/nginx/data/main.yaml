@@ -2,7 +2,6 @@ nginx:
   ports: {http: 80, https: 443}
   acme: {directory: letsencrypt}
 
-  # The values in settings.http are those of the dev-sec baseline. Browsers and applications need more.
   limits:
     limit_conn: default 1000
     large_client_header_buffers: 4 8k
@@ -34,16 +33,13 @@ nginx:
       gzip_vary: on
       gzip_types: text/css text/plain application/javascript application/json image/svg+xml
 
-      client_max_body_size: 1k
-      client_body_buffer_size: 1k
+      # The sizes of requests keep nginx's defaults, on which sites of other packages count.
       client_header_buffer_size: 1k
-      large_client_header_buffers: 2 1k
       client_body_timeout: 10
       client_header_timeout: 10
       send_timeout: 10
       keepalive_timeout: 5 5
       limit_conn_zone: $binary_remote_addr zone=default:10m
-      limit_conn: default 5
 
       ssl_protocols: TLSv1.2 TLSv1.3
       ssl_ciphers: "'ECDHE-ECDSA-AES256-GCM-SHA384:ECDHE-RSA-AES256-GCM-SHA384:ECDHE-ECDSA-CHACHA20-POLY1305:\

@@ -1,0 +1,9 @@
+# Prints the sites and the directives that were added by hand to the nginx.conf of the package. Values may be secret.
+# shellcheck shell=sh
+[ -f /etc/nginx/nginx.conf ] && read -r first </etc/nginx/nginx.conf || exit 0
+case $first in '# Changes made here by hand'*) exit ;; esac
+sed 's/#.*//' /etc/nginx/nginx.conf | tr '\n' ' ' | tr ';{}' '[\n*]' | awk '
+  $1 ~ /^(user|pid|include|events|http|sendfile|tcp_nopush|types_hash_max_size|default_type|gzip|server_tokens)$/ { next }
+  $1 ~ /^(worker_(processes|connections|cpu_affinity)|(error|access)_log|ssl_(protocols|prefer_server_ciphers))$/ { next }
+  $1 == "server_name" { $1 = "site"; print; next }
+  $1 ~ /^[a-z][a-z0-9_]*$/ && !seen[$1]++ { print $1 }'
