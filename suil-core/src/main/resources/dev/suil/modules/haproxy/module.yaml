@@ -1,6 +1,13 @@
 description: A load balancer for web sites and other services, with health checks of its servers
+vars:
+  ports: >-
+    8404{% for frontend in frontends %}{% if not frontend.value.absent %}
+    {{ frontend.value.port | default(frontend.value.tls ? "443" : "80") }}{% endif %}{% endfor %}
 resources:
+  - risk: haproxy.cfg is replaced. These frontends stop working, unless they are in the data too
+    command: '{% include "other-frontends.sh" %}'
   - package: [haproxy, socat]
+  - package: [iproute2, openssl]
   # A name of a server may be unknown while the host starts.
   - directory: /etc/systemd/system/haproxy.service.d
   - file: /etc/systemd/system/haproxy.service.d/restart.conf
@@ -20,6 +27,9 @@ resources:
       {{ item.certificate | trim }}
       {{ item.key | trim }}
     mode: "0600"
+    validate: |
+      exec <%s
+      {% include "key-matches.sh" %}
     notify: reload haproxy
 
   - file: /etc/haproxy/haproxy.cfg
@@ -30,6 +40,14 @@ resources:
   - service: haproxy
     running: yes
     enabled: yes
+  - assert: haproxy listens on its ports
+    command: |
+      unit=haproxy.service ports='{{ ports }}'
+      {% include "own-ports.sh" %}
+  - assert: haproxy reads each setting to its end
+    command: '{% include "cut-lines.sh" %}'
+    message: "haproxy reads the rest of the line after # as a comment; write \\# or put the word in quotes"
+    optional: yes
 
   - each: frontends
     firewall: "haproxy-{{ key }}"

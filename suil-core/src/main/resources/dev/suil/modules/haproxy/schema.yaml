@@ -55,7 +55,9 @@ properties:
         key: {description: "The private key, encrypted with `suil encrypt`.", type: string}
         absent: {description: Remove the certificate., type: boolean}
   settings:
-    description: Other lines of the sections `global` and `defaults`. A list gives one line for each item.
+    description: >-
+      Other lines of the sections `global` and `defaults`. A list gives one line for each item. All `settings` are in
+      haproxy's syntax, in which `#` starts a comment.
     type: object
     additionalProperties: false
     properties:
