@@ -1,10 +1,26 @@
 description: Applications as services, with a health check and the last three releases
+vars:
+  names: "{% for app in apps %}{% if not app.value.absent %}{{ app.key }} {% endif %}{% endfor %}"
+  ports: '{% include "health-ports" %}'
 resources:
+  - when: names
+    risk: these accounts become those of applications, with another home and without a login
+    command: |
+      names={{ names | trim | sh }}
+      {% include "other-accounts.sh" %}
   - package: curl
+  - package: iproute2
   - file: /usr/local/lib/app-health
     source: app-health
     mode: "0755"
   - directory: /var/lib/app
+
+  # First, because another application may need their ports.
+  - each: apps
+    when: item.absent
+    service: "{{ key }}"
+    running: no
+    enabled: no
 
   - each: apps
     when: not item.absent
@@ -53,13 +69,22 @@ resources:
       - service: "{{ key }}"
         running: yes
         enabled: yes
+      - assert: "systemd passes on the command of {{ key }} as written"
+        that: >-
+          not ((item.command | replace({"%%": "", "%S/": "", "%t/": "", "%C/": "", "%L/": "", "%h/": "", "%d/": ""}))
+          contains "%" or (item.command | trim | replace("\\\n", "")) contains "\n")
+        message: systemd replaces % and the letter after it, and reads only the first line; write %% for %, on one line
+        optional: yes
+
+  - when: ports is not empty
+    assert: the applications listen on their ports
+    command: |
+      apps={{ ports | split | join(" ") | sh }}
+      {% include "own-ports.sh" %}
 
   - each: apps
     when: item.absent
     resources:
-      - service: "{{ key }}"
-        running: no
-        enabled: no
       - file: ["/etc/systemd/system/{{ key }}.service", "/etc/{{ key }}.env", "/etc/{{ key }}.ssh_key"]
         absent: yes
       - directory: "/opt/{{ key }}"

@@ -45,7 +45,7 @@ properties:
         command:
           description: >-
             The command that runs the application, as in systemd's `ExecStart`: `java -jar shop.jar`. It runs in the folder
-            of the release, and a path such as `bin/shop` is relative to it.
+            of the release, and a path such as `bin/shop` is relative to it. Write `%%` for `%`, and `$$` for `$`.
           type: string
         environment:
           description: Variables for the application. They may be secrets.
@@ -55,7 +55,8 @@ properties:
           default: {}
         health:
           description: >-
-            A web address that answers when the application works. If a new version does not answer, the run fails.
+            A web address that answers when the application works. If a new version does not answer, the run fails. On this
+            host, only an answer of the application's own processes counts, directly or through a proxy.
           type: string
           pattern: "^https?://[^\\s%$\"']+$"
         timeout: {description: How many seconds to wait for `health` to answer., type: integer, minimum: 1, default: 60}
