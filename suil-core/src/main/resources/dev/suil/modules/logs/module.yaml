@@ -7,12 +7,17 @@ resources:
       SystemMaxUse={{ size }}
       {{ settings | lines("{key}={value}") }}
     notify: restart systemd-journald
+  - assert: no other file overrides the settings of the journal
+    command: '{% include "later-settings.sh" %}'
+    message: remove that line, or set the same value
 
   - package: logrotate
   - each: files
     file: "/etc/logrotate.d/{{ key }}"
     template: logrotate
-    validate: "! logrotate -d %s 2>&1 | grep ^error: >&2"
+    validate: |
+      new=%s own={{ files | keys | join(" ") | sh }}
+      {% include "test-rule.sh" %}
     absent: "{{ item.absent }}"
   - service: logrotate.timer
     running: yes
