@@ -24,7 +24,7 @@ resources:
 
       # If the repository cannot be reached or has a different password, this fails before the next items change anything.
       - command: |
-          found=$(restic cat config 2>&1) || restic init || { echo "$found"; exit 1; }
+          found=$(restic cat config 2>&1) || restic init || { printf '%s\n' "$found"; exit 1; }
         name: restic repository
         triggers: ["{{ place }}", "{{ password }}"]
         environment: "{{ variables }}"
@@ -34,7 +34,7 @@ resources:
       - file: /usr/local/sbin/restic-backup
         template: restic-backup
         mode: "0700"
-        validate: sh -n %s
+        validate: sh -n %s && sh %s --test-options
       - file: /etc/systemd/system/restic-backup.service
         source: restic-backup.service
         mode: "0644"
@@ -47,3 +47,15 @@ resources:
   - service: restic-backup.timer
     running: yes
     enabled: yes
+  - assert: the timer will start a backup
+    command: |
+      state=$(systemctl show --value -p SubState restic-backup.timer)
+      case $state in waiting | running) ;; *) echo "restic-backup.timer is $state"; exit 1 ;; esac
+    message: set a schedule with a time that will come
+  - assert: the backup has the folders to which links lead
+    command: |
+      set -- {{ paths | unique | sh }}
+      excluded={{ exclude | join("\n") | sh }}
+      {% include "linked-folders.sh" %}
+    message: restic stores only the link; add it to paths, or to exclude
+    optional: yes

@@ -1,0 +1,26 @@
+pasts: [linked-folders]
+steps:
+  - role:
+      modules: [restic]
+      restic: &restic
+        repository: /var/backup
+        password: only for this test
+        paths: !replace [/var/site, /srv]
+        keep: {tag: for good}
+        settings: {tag: "no", compression: off, exclude-caches: no}
+    says: [/srv/uploads]
+    holds: |
+      systemctl start restic-backup
+      restic-backup dump --tag no latest /data/www/index.html | grep page
+      systemctl list-timers restic-backup.timer | grep '^[A-Z].. 2'
+  - role:
+      modules: [restic]
+      restic: {<<: *restic, settings: {limit-uplod: 100}}
+    exit: 1
+    says: ["unknown flag: --limit-uplod"]
+  # systemd accepts a time that never comes.
+  - role:
+      modules: [restic]
+      restic: {<<: *restic, schedule: "*-02-30 02:30"}
+    exit: 1
+    says: [elapsed]
