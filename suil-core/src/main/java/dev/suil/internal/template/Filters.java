@@ -1,7 +1,5 @@
 package dev.suil.internal.template;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.Quoting;
 import dev.suil.internal.yaml.YamlWriter;
@@ -10,10 +8,6 @@ import io.pebbletemplates.pebble.extension.Filter;
 import io.pebbletemplates.pebble.extension.core.DefaultFilter;
 import io.pebbletemplates.pebble.template.EvaluationContext;
 import io.pebbletemplates.pebble.template.PebbleTemplate;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -35,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The template filters, which follow a {@code |}. */
 final class Filters {
-
-    private static final Pattern JSON_NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
 
     /** The placeholders in the format string of the {@code lines} filter. */
     private static final Pattern PLACE = Pattern.compile("\\{(key|value)}");
@@ -117,7 +109,7 @@ final class Filters {
         on("redis", Messages.text("Filters.redis"), x -> words(x, Quoting::redis));
         on("haproxy", Messages.text("Filters.haproxy"), x -> words(x, Quoting::haproxy));
         on("logrotate", Messages.text("Filters.logrotate"), x -> words(x, Quoting::logrotate));
-        on("json", Messages.text("Filters.json"), Filters::json);
+        on("json", Messages.text("Filters.json"), JsonFilter::json);
         on("yaml", Messages.text("Filters.yaml"), YamlWriter::fragment);
         on(
                 "b64encode",
@@ -354,47 +346,6 @@ final class Filters {
 
     private static String nginx(Object value, Arguments arguments) {
         return words(value, arguments.text(0, "").equals("true") ? Quoting::nginxWithVariables : Quoting::nginx);
-    }
-
-    private static String json(Object value) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-            json(value, json);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return text.toString();
-    }
-
-    private static void json(@Nullable Object value, JsonGenerator json) throws IOException {
-        if (value instanceof Map<?, ?> map) {
-            json.writeStartObject();
-            for (Map.Entry<?, ?> entry : map.entrySet()) {
-                json.writeFieldName(String.valueOf(entry.getKey()));
-                json(entry.getValue(), json);
-            }
-            json.writeEndObject();
-        } else if (value instanceof Collection<?> list) {
-            json.writeStartArray();
-            for (Object item : list) {
-                json(item, json);
-            }
-            json.writeEndArray();
-        } else if (value instanceof Number number) {
-            if (JSON_NUMBER.matcher(number.toString()).matches()) {
-                json.writeNumber(number.toString());
-            } else if (number.toString().matches("0[xo].*")) {
-                json.writeNumber(new BigDecimal(((BigDecimal) number).unscaledValue()));
-            } else {
-                json.writeString(number.toString());
-            }
-        } else if (value instanceof Boolean is) {
-            json.writeBoolean(is);
-        } else if (value == null) {
-            json.writeNull();
-        } else {
-            json.writeString(value.toString());
-        }
     }
 
     private static String hash(Object value, Arguments arguments) {

@@ -1,7 +1,11 @@
 package dev.suil.internal.text;
 
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -116,6 +120,31 @@ public final class Quoting {
         return PLAIN_WORD.matcher(value).matches()
                 ? value
                 : '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
+    /** How {@code text} looks inside the quotes of each syntax that can hold it, so that a secret can be masked. */
+    public static Set<String> spellings(String text) {
+        Set<String> spellings = new LinkedHashSet<>();
+        List<UnaryOperator<String>> syntaxes = List.of(
+                Quoting::cron,
+                Quoting::systemd,
+                Quoting::systemdWord,
+                Quoting::postgresql,
+                Quoting::mariadb,
+                Quoting::redis,
+                Quoting::haproxy,
+                Quoting::logrotate);
+        for (UnaryOperator<String> syntax : syntaxes) {
+            try {
+                // The # asks for quotes in some syntaxes, and the space in the others.
+                String word = syntax.apply("# " + text);
+                spellings.add(word.substring("'# ".length(), word.length() - 1));
+            } catch (IllegalArgumentException e) {
+                // it is never written in this syntax
+            }
+        }
+        spellings.add(text.replace("%", "%%"));
+        return spellings;
     }
 
     /** In double quotes, with the escapes of C. Without {@code hex}, rare control characters stay as they are. */

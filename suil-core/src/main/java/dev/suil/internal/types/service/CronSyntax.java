@@ -1,6 +1,7 @@
 package dev.suil.internal.types.service;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.Quoting;
 import dev.suil.resource.ResourceType.BadResource;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
 record CronSyntax(Map<String, String> environment, boolean debian) {
 
     /** Debian's cron cuts a longer line with a variable, and ignores a file with a longer command. */
-    private static final int MAX_BYTES = 998;
+    private static final int MAX_BYTES = Quoting.MAX_CRON_BYTES;
 
     /** The settings of cron itself. Quotes around their values can only be meant as cron's own quotes. */
     private static final Set<String> SETTINGS = Set.of(
