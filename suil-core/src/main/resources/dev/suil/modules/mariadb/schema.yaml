@@ -29,7 +29,9 @@ properties:
         absent: {description: Remove the database if it has no tables., type: boolean}
         remove_data: {description: "With `absent`: remove it with all its data.", type: boolean}
   settings:
-    description: Settings of the server, as in the section `[mysqld]` of my.cnf. A change restarts the server.
+    description: >-
+      Settings of the server, as in the section `[mysqld]` of my.cnf. suil quotes a value unless it is in quotes already. A
+      change restarts the server. suil reports a setting that `SET GLOBAL` or a later file overrides.
     type: object
     additionalProperties: {type: [string, number, boolean]}
   from:

@@ -38,7 +38,8 @@ properties:
         remove_data: {description: "With `absent`: remove it with all its data.", type: boolean}
   settings:
     description: >-
-      Settings as in postgresql.conf. suil restarts the server only if a changed setting needs it.
+      Settings as in postgresql.conf, without quotes or escapes. suil restarts the server only if a changed setting needs
+      it. It reports a setting that `ALTER SYSTEM` or another file overrides.
     type: object
     additionalProperties: {type: [string, number, boolean]}
   from:
