@@ -7,7 +7,8 @@ resources:
   - risk: haproxy.cfg is replaced. These frontends stop working, unless they are in the data too
     command: '{% include "other-frontends.sh" %}'
   - package: [haproxy, socat]
-  - package: [iproute2, openssl]
+  - package: iproute2
+  - {package: openssl, when: certificates}
   # A name of a server may be unknown while the host starts.
   - directory: /etc/systemd/system/haproxy.service.d
   - file: /etc/systemd/system/haproxy.service.d/restart.conf

@@ -11,6 +11,7 @@ vars:
     {% endif %}
     {% endfor %}
   certificates: /var/lib/dehydrated/certs
+  port_filter: "sport = :{{ ports.http }} or sport = :{{ ports.https }}"
   cut: >-
     {% import "macros" %}{{ comments(settings) | trim }}
     {%- for site in sites %}{{ comments(site.value.settings) | trim }}{% endfor %}
@@ -34,6 +35,13 @@ resources:
         stdin: "{{ item.tls.certificate }}\n{{ item.tls.key }}"
         triggers: ["{{ item.tls.certificate }}", "{{ item.tls.key }}"]
 
+  # The package enables nginx, which could then take the port from the other program at the next boot.
+  - command: |
+      echo "another program has a port of nginx; stop that program, or set other ports"
+      ss -Hltnp {{ port_filter | sh }}
+      exit 1
+    name: refuse ports that are in use
+    only_if: test ! -x /usr/sbin/nginx && ss -Hltn {{ port_filter | sh }} | grep -q .
   - package: nginx
   - directory: /etc/systemd/system/nginx.service.d
   - file: /etc/systemd/system/nginx.service.d/restart.conf

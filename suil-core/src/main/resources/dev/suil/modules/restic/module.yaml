@@ -31,6 +31,12 @@ resources:
 
       - file: /etc/restic/environment
         template: environment
+      # In a file, because a path may be a secret.
+      - file: /etc/restic/linked-folders.sh
+        content: |
+          set -- {{ paths | unique | sh }}
+          excluded={{ exclude | join("\n") | sh }}
+          {% include "linked-folders.sh" %}
       - file: /usr/local/sbin/restic-backup
         template: restic-backup
         mode: "0700"
@@ -53,9 +59,6 @@ resources:
       case $state in waiting | running) ;; *) echo "restic-backup.timer is $state"; exit 1 ;; esac
     message: set a schedule with a time that will come
   - assert: the backup has the folders to which links lead
-    command: |
-      set -- {{ paths | unique | sh }}
-      excluded={{ exclude | join("\n") | sh }}
-      {% include "linked-folders.sh" %}
+    command: test ! -e /etc/restic/linked-folders.sh || sh /etc/restic/linked-folders.sh
     message: restic stores only the link; add it to paths, or to exclude
     optional: yes

@@ -8,4 +8,6 @@ for site in /etc/nginx/sites-enabled/*; do
   [ "${site##*/}" = default ] || echo "include \"$site\";"
 done >"$sites"
 sed "s|include /etc/nginx/sites-enabled/\*;|include $sites;|" "$new" >"$copy"
-nginx -t -q -c "$copy"
+said=$(nginx -t -q -c "$copy" 2>&1) || { sed "s|$copy|the new nginx.conf|g" >&2; exit 1; } <<END
+$said
+END
