@@ -48,6 +48,27 @@ final class RealNodesRebootTest {
     }
 
     @Test
+    void refusedRebootIsReportedWithItsReasonAndStaysPending(@TempDir Path scratch) {
+        nodes.shell(
+                HOST,
+                "rm -f /etc/refused-note; systemd-run --unit=backup systemd-inhibit --what=shutdown --why=backup"
+                        + " sleep 300; timeout 20 sh -c 'until systemd-inhibit --list | grep backup; do sleep 1; done'");
+        ExampleSite site = ExampleSite.in(scratch, nodes.host(HOST))
+                .file("data/roles/kernel.yaml", "modules: [kernel]\n")
+                .file("modules/kernel/module.yaml", "resources: [{file: /etc/refused-note, notify: reboot}]\n")
+                .node(nodes.host(HOST), "kernel", "deploy");
+        String before = nodes.shell(HOST, BOOT);
+
+        SuilCommand.Result refused = site.suil().run(ExampleSite.applyArguments("--node", HOST, "--timeout", "30"));
+
+        nodes.shell(HOST, "systemctl stop backup");
+        assertThat(refused.exit()).isEqualTo(1);
+        assertThat(refused.all()).contains("refused to reboot", "inhibit").doesNotContain("is not back");
+        site.apply("--node", HOST);
+        assertThat(nodes.shell(HOST, BOOT)).isNotEqualTo(before);
+    }
+
+    @Test
     void upgradeRebootsTheHostOnlyIfRequired(@TempDir Path scratch) {
         ExampleSite site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/roles/upgrades.yaml", "modules: [upgrade]\n")

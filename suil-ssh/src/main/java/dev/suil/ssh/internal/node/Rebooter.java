@@ -22,11 +22,21 @@ final class Rebooter {
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final Section BOOT =
             new Section(Messages.text("Rebooter.bootTime"), "cat /proc/sys/kernel/random/boot_id || uptime -s");
+    private static final String REFUSAL_FILE = "refusal=${SUIL_NODE_STATE:-/run}/suil-reboot-refused\n";
+
+    /** A system that is shutting down can cut off the answer to the request, which is no refusal. */
+    private static final Section REFUSAL = new Section(Messages.text("Rebooter.refusal"), REFUSAL_FILE + """
+            [ -s "$refusal" ] && [ "$(systemctl is-system-running 2>/dev/null)" != stopping ] || exit 0
+            cat "$refusal"
+            systemd-inhibit --list --no-legend 2>/dev/null | tr -s ' ' | sed -n '/shutdown.* block/s/^/inhibited by: /p'
+            """);
+
     /** Reboots in the background, so that the shell can still report that the operation finished. */
-    private static final Operation REBOOT = Operation.of(
-            "reboot",
-            "(sleep 1; if command -v systemctl >/dev/null 2>&1; then systemctl reboot; else reboot; fi)"
-                    + " </dev/null >/dev/null 2>&1 &");
+    private static final Operation REBOOT = Operation.of("reboot", REFUSAL_FILE + """
+            rm -f "$refusal"
+            (sleep 1; why=$(if command -v systemctl >/dev/null; then systemctl reboot; else reboot; fi 2>&1) ||
+              printf '%s\\n' "${why:-exit status $?}" >"$refusal") </dev/null >/dev/null 2>&1 &
+            """);
 
     private final String node;
     private final RunContext context;
@@ -34,6 +44,9 @@ final class Rebooter {
     private final FactReader factReader;
     private final Deployment deployment;
     private String lastTry = "";
+
+    /** Why the node did not reboot; empty unless it refused. */
+    private String refusal = "";
 
     Rebooter(String node, RunContext context, NodeLink link, FactReader factReader, Deployment deployment) {
         this.node = node;
@@ -64,6 +77,14 @@ final class Rebooter {
         link.close();
         boolean back = outcome.status() == 0 && isBack(before, start);
         Duration took = Duration.ofNanos(System.nanoTime() - start);
+        if (!refusal.isEmpty()) {
+            context.listener().on(new RunEvent.OperationEnded(node, module, resource, handler.name(), 1, refusal, took));
+            operations.add(
+                    new NodeRecord.Operation(module, resource, handler.name(), "failed", 1, refusal, took.toMillis()));
+            throw new NodeFailure(
+                    Messages.text("Rebooter.refused", refusal.replace("\n", "; ")),
+                    Messages.text("Rebooter.refusedHint"));
+        }
         int status = back ? 0 : outcome.status() == 0 ? Outcome.TIMED_OUT : outcome.status();
         context.listener().on(new RunEvent.OperationEnded(node, module, resource, handler.name(), status, "", took));
         operations.add(new NodeRecord.Operation(
@@ -80,7 +101,11 @@ final class Rebooter {
     }
 
     private String boot() throws TransportException {
-        return new String(factReader.read(List.of(BOOT)).get(0).output().toArray(), StandardCharsets.UTF_8);
+        return read(BOOT);
+    }
+
+    private String read(Section section) throws TransportException {
+        return new String(factReader.read(List.of(section)).get(0).output().toArray(), StandardCharsets.UTF_8);
     }
 
     private boolean isBack(String before, long start) {
@@ -91,6 +116,10 @@ final class Rebooter {
                 link.open(deployment);
                 if (!boot().equals(before)) {
                     return true;
+                }
+                refusal = read(REFUSAL).strip();
+                if (!refusal.isEmpty()) {
+                    return false;
                 }
                 link.close();
             } catch (TransportException e) {
