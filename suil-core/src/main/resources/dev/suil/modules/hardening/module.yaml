@@ -1,17 +1,37 @@
 description: Kernel settings, logins and files that make a host harder to attack, as the dev-sec baseline requires
 facts:
   container: {command: systemd-detect-virt --container}
-  # A host that gets its IPv6 address from a router must keep listening to it.
+  # A host that gets its IPv6 address from a router must keep listening to it. The list then has the word `router`.
   kernel:
     command: |
       sysctl -e -N {{ sysctl | keys | sh }} |
-        if ip -6 route | grep -q 'proto ra'; then grep -vE 'ipv6.*\.(accept_ra|autoconf|router_solicitations)'; else cat; fi
+        if { ip -6 route; ip -6 address; } | grep -qE 'proto ra|mngtmpaddr'; then
+          grep -vE 'ipv6.*\.(accept_ra|autoconf|router_solicitations)'; echo router
+        else cat; fi
     output: lines
-  file_systems: {command: "cut -d ' ' -f 3 /proc/mounts", output: lines}
+  # The next boot also needs those in /etc/fstab that are not mounted now.
+  file_systems: {command: "awk '$1 !~ /^#/ { print $3 }' /proc/mounts /etc/fstab || :", output: lines}
+  sizes: {command: [awk, '$1 !~ /^#/ && match($4, /size=[^,]*/) { print $2, substr($4, RSTART, RLENGTH) }', /etc/fstab], output: lines}
   efi: {path: /sys/firmware/efi}
-  cron_folders: {command: "find /etc -maxdepth 1 -type d -name 'cron.*'", output: lines}
+  private_folders: {command: "readlink -e /root; find /etc -maxdepth 1 -type d -name 'cron.*'", output: lines}
+  modprobe: {path: /etc/modprobe.d}
   crontab: {path: /etc/crontab}
+vars:
+  interfaces: /etc/sysctl.d/99-hardening-interfaces.conf
 resources:
+  - risk: hardening can stop what this host uses
+    command: |
+      {% if sysctl["net.ipv4.conf.all.rp_filter"] | default(0) == 1 %}
+      [ "$(cat /proc/sys/net/ipv4/conf/all/rp_filter)" = 1 ] || [ "$({ ip rule; ip route show default; } | wc -l)" -le 4 ] ||
+        echo 'it has routing rules or several default routes, and net.ipv4.conf.all.rp_filter: 1 drops packets that take another way back'
+      {% endif %}
+      {% if "net.ipv4.ip_forward" in sysctl and sysctl["net.ipv4.ip_forward"] == 0 %}
+      [ "$(cat /proc/sys/net/ipv4/ip_forward)" = 0 ] || echo 'it forwards packets, and net.ipv4.ip_forward: 0 ends that'
+      {% endif %}
+      for name in {% for module in kernel_modules %}{% if not module.value %}{{ module.key | sh }} {% endif %}{% endfor %}; do
+        [ ! -e "/sys/module/$name/refcnt" ] || grep -qsw "$name" /proc/filesystems /etc/modprobe.d/hardening.conf ||
+          echo "the kernel module $name is loaded, and cannot be loaded after a reboot"
+      done
   # Lists hosts whose users can log in without a password.
   - file: /etc/hosts.equiv
     absent: yes
@@ -23,8 +43,19 @@ resources:
   - each: sysctl
     when: key in facts.kernel
     sysctl: "{{ key }}"
-    value: "{{ item }}"
+    # The link-local address would be the only one.
+    value: "{{ 'router' in facts.kernel and key == 'net.ipv6.conf.default.max_addresses' and item == 1 ? 16 : item }}"
+  # `default` only reaches interfaces that appear later.
+  - file: "{{ interfaces }}"
+    content: |
+      {% for setting in sysctl %}
+      {% if setting.key in facts.kernel and ".conf.default." in setting.key and ("_redirects" in setting.key or "_source_route" in setting.key) %}
+      {{ setting.key | replace(".default.", ".*.") | replace(".", "/") }} = {{ setting.value }}
+      {% endif %}
+      {% endfor %}
+    notify: set interfaces
   - directory: /etc/modprobe.d
+    when: not facts.modprobe or facts.modprobe.type != "link"
   - file: /etc/modprobe.d/hardening.conf
     content: |
       {% for module in kernel_modules %}
@@ -38,7 +69,8 @@ resources:
         mount: "{{ key }}"
         device: tmpfs
         type: tmpfs
-        options: "{{ item }}"
+        # A size that the host has already stays.
+        options: "{{ item }}{% for line in facts.sizes | default([]) %}{% if line | split | first == key and 'size=' not in item %},{{ line | split | last }}{% endif %}{% endfor %}"
         mounted: yes
       - package: auditd
       - service: auditd
@@ -66,13 +98,12 @@ resources:
     owner: root
     group: shadow
     mode: "0640"
-  - directory: /root
-    mode: "0700"
-  - each: facts.cron_folders
+  - each: facts.private_folders
     directory: "{{ item }}"
     mode: "0700"
   - file: /etc/crontab
     mode: "0600"
+    follow: yes
     when: facts.crontab
   # dpkg keeps this when it updates the program.
   - each: no_setuid
@@ -103,6 +134,18 @@ resources:
   - replace: /etc/pam.d/common-account
     match: (pam_unix\.so).*
     text: \1 no_pass_expiry
+  - assert: PAM counts wrong passwords
+    when: '"deny" not in faillock or faillock.deny != 0'
+    command: grep -q '^[^#]*pam_faillock' /etc/pam.d/common-auth
+    message: >-
+      /etc/pam.d/common-auth was edited by hand, so pam-auth-update leaves it alone: add pam_faillock there, or run
+      pam-auth-update --force, or set faillock.deny to 0
 
 handlers:
+  # systemd-sysctl spares the interfaces that have their own setting.
+  set interfaces:
+    command: |
+      cd /proc/sys && [ -x /lib/systemd/systemd-sysctl ] || exit 0
+      set -- $(for path in $(cut -d ' ' -f 1 {{ interfaces }}); do [ ! -w "$path" ] || echo "--prefix=/$path"; done)
+      [ $# = 0 ] || /lib/systemd/systemd-sysctl "$@"
   update PAM: {command: [pam-auth-update, --package]}

@@ -3,8 +3,8 @@ additionalProperties: false
 properties:
   sysctl:
     description: >-
-      Kernel settings. Those that it does not have are left out. A host that forwards packets, such as one with
-      Docker, needs `net.ipv4.ip_forward: 1`.
+      Kernel settings. Those that it does not have are left out. Forwarding stays as it is unless you set it, so
+      containers and routers keep working. A host that gets its IPv6 address from a router keeps listening to it.
     $ref: "#/$defs/settings"
   kernel_modules:
     description: "Whether the kernel may load these modules, such as `squashfs: yes`. File systems in use always can."

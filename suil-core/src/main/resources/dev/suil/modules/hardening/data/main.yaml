@@ -16,9 +16,7 @@ hardening:
     kernel.yama.ptrace_scope: 2
     net.core.bpf_jit_harden: 2
 
-    # The host is not a router, and others cannot change its routes
-    net.ipv4.ip_forward: 0
-    net.ipv6.conf.all.forwarding: 0
+    # Others cannot change the host's routes. Forwarding is off unless the host needs it, so it stays as it is
     net.ipv4.conf.all.accept_redirects: 0
     net.ipv4.conf.default.accept_redirects: 0
     net.ipv4.conf.all.secure_redirects: 0

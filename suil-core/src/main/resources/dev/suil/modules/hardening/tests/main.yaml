@@ -8,7 +8,8 @@ a virtual machine:
     kernel: [net.ipv4.ip_forward]
     file_systems: [ext4, udf]
     efi: {type: directory}
-    cron_folders: [/etc/cron.d]
+    sizes: [/dev/shm size=8G, /tmp size=1G]
+    private_folders: [/root, /etc/cron.d]
     crontab: {type: file}
   state:
     file:

@@ -1,0 +1,13 @@
+pasts: [router, linked-system-folders, hand-made-sysctl, hand-made-fstab]
+works:
+  inside: |
+    test "$(sysctl -n net.ipv4.ip_forward)" = 1
+    findmnt /srv/cache
+  outside: ssh -F "$SSH_CONFIG" "$NODE" sudo true
+steps:
+  - role: {modules: [base]}
+    holds:
+      inside: |
+        test "$(sysctl -n net.ipv4.tcp_syncookies)" = 1
+        timeout 30 sh -c 'until fail2ban-client status sshd; do sleep 1; done'
+      outside: '! ssh -F "$SSH_CONFIG" -l root "$NODE" true'
