@@ -25,6 +25,16 @@ public record FileKey(String path, boolean digest, @Nullable String known) {
         return new FileKey(path, true, known);
     }
 
+    /** False if {@code state} was read with another {@code known}, and so lacks content that this key needs. */
+    public boolean isAnsweredBy(FileState state) {
+        return !digest
+                || state.sha256() == null
+                || state.content() != null
+                || state.size() > FilesSource.CONTENT_LIMIT
+                || "*".equals(known)
+                || state.sha256().equals(known);
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof FileKey that && path.equals(that.path) && digest == that.digest;
