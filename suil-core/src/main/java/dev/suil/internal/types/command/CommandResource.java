@@ -46,17 +46,19 @@ public record CommandResource(
      * {@code unless} succeeds. It runs again if the triggers change. If only triggers are set, they alone decide. If
      * only {@code onlyIf} is set, it must fail once the command is done.
      *
-     * @param creates an absolute path, or a pattern for one, that exists once the command is done
+     * @param creates an absolute path that exists once the command is done
      * @param unless a command that succeeds once this command is done
      * @param onlyIf a command that must succeed; otherwise this command does not run, even if the other conditions
      *     allow it
      * @param triggers the values that the command depends on, which may be secrets; null for none
+     * @param pattern true if {@code creates} is a shell pattern
      */
     public record When(
             @Nullable String creates,
             @Nullable Command unless,
             @Nullable Command onlyIf,
-            @Nullable Bytes triggers) {
+            @Nullable Bytes triggers,
+            boolean pattern) {
         public When {
             if (creates == null && unless == null && onlyIf == null && triggers == null) {
                 throw new ResourceType.BadResource(Messages.text("CommandResource.missingGuard"));
@@ -66,12 +68,20 @@ public record CommandResource(
             }
         }
 
+        public When(
+                @Nullable String creates,
+                @Nullable Command unless,
+                @Nullable Command onlyIf,
+                @Nullable Bytes triggers) {
+            this(creates, unless, onlyIf, triggers, false);
+        }
+
         /** Maps each fact to its value once the command is done. One match is enough. */
         private Map<Fact<?, ?>, Object> done() {
             Map<Fact<?, ?>, Object> done = new HashMap<>();
             if (creates != null) {
                 done.put(
-                        isPattern(creates)
+                        pattern
                                 ? CommandChecks.holds(Messages.text("CommandCheck.exists", creates), matches(creates))
                                 : CommandChecks.exists(creates),
                         true);
@@ -165,17 +175,13 @@ public record CommandResource(
         return new Plan(due ? List.of(change) : List.of(), List.of(operation), predicted, true);
     }
 
-    private static boolean isPattern(String path) {
-        return path.chars().anyMatch(c -> c == '*' || c == '?' || c == '[');
-    }
-
     /** A shell condition: a path has exactly this name, or matches it as a pattern. */
     private static String matches(String pattern) {
         return "(IFS= p=" + Sh.quote(pattern) + "; for f in \"$p\" $p; do [ ! -e \"$f\" ] || exit 0; done; exit 1)";
     }
 
-    private static String isMissing(String path) {
-        return isPattern(path) ? "! " + matches(path) : "[ ! -e " + Sh.quote(path) + " ]";
+    private String isMissing(String path) {
+        return when.pattern() ? "! " + matches(path) : "[ ! -e " + Sh.quote(path) + " ]";
     }
 
     /**

@@ -65,7 +65,8 @@ record CommandType(
                 creates.map(Check::path).orElse(null),
                 unless.orElse(null),
                 onlyIf.orElse(null),
-                triggers.map(values -> Bytes.of(String.join("\0", values))).orElse(null));
+                triggers.map(values -> Bytes.of(String.join("\0", values))).orElse(null),
+                creates.orElse("").chars().anyMatch(c -> c == '*' || c == '?' || c == '['));
         CommandRun run = new CommandRun(
                 command,
                 chdir.map(Check::path).orElse(null),
