@@ -7,6 +7,7 @@ import dev.suil.SuilException;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.Planner;
+import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.Secrets;
@@ -61,7 +62,9 @@ public final class ShellPlanner {
         NodeContext context = new NodeContext(name, node.role(), machine.os(), machine.host()).labelled(node.labels());
         Facts probes = planner.facts(declarer.probes(node, context));
         List<Desired> desired = declarer.declare(node, context.with(probes), new Revealer(identities), false);
-        return Planner.plan(desired, planner.facts(Planner.reads(desired)), machine.pending());
+        NodePlan plan = Planner.plan(desired, planner.facts(Planner.reads(desired)), machine.pending());
+        Set<Fact<?, ?>> risks = Remarks.riskReads(desired, plan);
+        return risks.isEmpty() ? plan : Planner.plan(desired, planner.facts(risks), machine.pending());
     }
 
     private Facts facts(Set<Fact<?, ?>> asked) throws IOException {

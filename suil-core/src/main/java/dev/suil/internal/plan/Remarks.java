@@ -3,10 +3,14 @@ package dev.suil.internal.plan;
 import dev.suil.internal.types.remark.Assertion;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.internal.types.remark.Risk;
+import dev.suil.plan.NodePlan;
 import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Evaluates the assertions and risks that modules declare. */
 public final class Remarks {
@@ -38,6 +42,22 @@ public final class Remarks {
             }
         }
         return verdicts;
+    }
+
+    /** What the risks of the modules that {@code plan} changes ask. Plan again once these facts are read. */
+    public static Set<Fact<?, ?>> riskReads(List<Desired> desired, NodePlan plan) {
+        Set<Fact<?, ?>> reads = new LinkedHashSet<>();
+        for (Desired module : desired) {
+            boolean changes = plan.modules().stream()
+                    .anyMatch(part -> part.module().equals(module.module())
+                            && !part.resources().isEmpty());
+            for (Desired.Item item : changes ? module.resources() : List.<Desired.Item>of()) {
+                if (item.declared().resource() instanceof Risk risk && risk.question() != null) {
+                    reads.add(risk.question().fact());
+                }
+            }
+        }
+        return reads;
     }
 
     static List<String> risks(Desired module, Facts facts) {

@@ -2,11 +2,13 @@ package dev.suil.internal.types.remark;
 
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
+import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.ResourceId;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,11 @@ public record Assertion(String name, Truth truth, @Nullable Question question, S
     }
 
     @Override
+    public Set<Fact<?, ?>> reads() {
+        return question == null ? Set.of() : Set.of(question.fact());
+    }
+
+    @Override
     public Plan plan(Facts facts, boolean force) {
         if (truth == Truth.NEVER) {
             throw new PlanException(String.join("; ", reasons(List.of())));
@@ -69,10 +76,8 @@ public record Assertion(String name, Truth truth, @Nullable Question question, S
         if (question == null) {
             return truth == Truth.FALSE ? reasons(List.of()) : List.of();
         }
-        return question.reply(facts)
-                .filter(reply -> !reply.succeeded())
-                .map(reply -> reasons(reply.lines()))
-                .orElse(List.of());
+        Replies.Reply reply = question.reply(facts);
+        return reply.failed() ? reasons(reply.lines()) : List.of();
     }
 
     private List<String> reasons(List<String> printed) {

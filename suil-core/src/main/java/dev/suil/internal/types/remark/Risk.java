@@ -1,9 +1,11 @@
 package dev.suil.internal.types.remark;
 
+import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Plan;
 import dev.suil.resource.ResourceId;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the changes of a module put at risk. Its findings lead the plan if the module changes something. */
@@ -19,6 +21,12 @@ public record Risk(String text, @Nullable Question question) implements Remark {
         return question == null ? this : new Risk(text, new Question(question.command(), user));
     }
 
+    /** Its question is asked only once a plan changes its module, so that it costs nothing otherwise. */
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of();
+    }
+
     @Override
     public Plan plan(Facts facts, boolean force) {
         return Plan.nothing();
@@ -29,9 +37,7 @@ public record Risk(String text, @Nullable Question question) implements Remark {
         if (question == null) {
             return List.of(text);
         }
-        return question.reply(facts)
-                .filter(reply -> !reply.lines().isEmpty())
-                .map(reply -> List.of(text + ": " + String.join(", ", reply.lines())))
-                .orElse(List.of());
+        List<String> lines = question.reply(facts).lines();
+        return lines.isEmpty() ? List.of() : List.of(text + ": " + String.join(", ", lines));
     }
 }

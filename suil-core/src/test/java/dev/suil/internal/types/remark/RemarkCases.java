@@ -1,6 +1,7 @@
 package dev.suil.internal.types.remark;
 
 import dev.suil.internal.types.TypeCases;
+import dev.suil.resource.Command;
 import java.util.List;
 import java.util.Map;
 
@@ -15,6 +16,17 @@ final class RemarkCases implements TypeCases {
                         Map.of("that", false, "message", "it is small"),
                         List.of(new Assertion("it is large", Assertion.Truth.FALSE, null, "it is small", ""))),
                 new Good("risk", List.of("the wiki stops"), Map.of(), List.of(new Risk("the wiki stops", null))));
+    }
+
+    @Override
+    public List<Sample<?, ?>> samples() {
+        Question first = new Question(new Command(List.of("true"), true), "");
+        Question second = new Question(new Command(List.of("false"), true), "ann");
+        return List.of(new Sample<>(
+                Replies.INSTANCE,
+                List.of(first, second),
+                "1 a port\n0=0\n1 \n1 0=0\n1=1\n",
+                Map.of(first, Replies.Reply.NONE, second, new Replies.Reply(true, List.of("a port", "0=0")))));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.Planner;
+import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.prepared.PreparedResource;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Revealer;
@@ -149,7 +150,14 @@ final class NodeModules {
                 .collect(Collectors.toSet());
     }
 
-    NodePlan plan(Facts facts, Set<HandlerRef> pending) {
+    /** Plans the node. If modules with risks change, their questions take one more exec. */
+    NodePlan plan(Facts facts, Set<HandlerRef> pending, FactReader factReader) throws NodeFailure, TransportException {
+        NodePlan plan = plan(facts, pending);
+        Set<Fact<?, ?>> risks = Remarks.riskReads(state.desired, plan);
+        return risks.isEmpty() ? plan : plan(factReader.facts(risks), pending);
+    }
+
+    private NodePlan plan(Facts facts, Set<HandlerRef> pending) {
         return Planner.plan(prepared.build().toPlan(state.desired, facts), facts, pending);
     }
 

@@ -170,7 +170,7 @@ public final class NodeRun {
         if (context.factsOnly()) {
             return NodeResult.UNCHANGED;
         }
-        NodePlan whole = timeline.step(Step.QUEUE, () -> modules.plan(facts, probe.pending()));
+        NodePlan whole = timeline.step(Step.QUEUE, () -> modules.plan(facts, probe.pending(), factReader));
         NodePlan plan = context.settings().handlersLater() ? whole.withoutHandlers() : whole;
         if (probe.format() == 0 || !plan.isEmpty()) {
             UpgradeWarnings.of(context.declarer().touched(state.node), state.desired, facts, probe.format() == 0)
