@@ -1,5 +1,6 @@
 # An immutable file, an append-only file, and a read-only file system.
 # shellcheck shell=sh
+command -v chattr >/dev/null || apt-get -q -y --no-install-recommends install e2fsprogs
 mkdir -p /srv/locked /srv/frozen
 echo 'tmpfs /srv/frozen tmpfs ro 0 0' >>/etc/fstab
 systemctl daemon-reload

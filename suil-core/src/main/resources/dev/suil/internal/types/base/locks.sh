@@ -5,7 +5,8 @@ LC_ALL=C; export LC_ALL
 suil_flags() {
   flags=
   while read -r has _; do
-    case $has in *[ia]*) flags=$flags$has ;; esac
+    # The rest of a name with a line break is no list of flags.
+    case $has in *[ia]*----*) flags=$flags$has ;; esac
   done <<EOF
 $(lsattr -d -- "$@" 2>/dev/null)
 EOF
@@ -14,6 +15,16 @@ suil_read_only() {
   at=$(readlink -f -- "$1")/ awk '{ gsub(/\\040/, " ", $2); point = $2 == "/" ? "/" : $2 "/" }
     index(ENVIRON["at"], point) == 1 && length(point) >= longest { longest = length(point); options = $4 }
     END { exit options !~ /^ro(,|$)/ }' /proc/self/mounts
+}
+suil_unwritable() {
+  if suil_read_only "$1"; then
+    echo read_only
+  elif [ -f "$1" ]; then
+    # For a host without lsattr: the kernel refuses an immutable file with this error, and other files with another.
+    case $( (: >>"$1") 2>&1) in *'not permitted'*) echo immutable ;; *) echo none ;; esac
+  else
+    echo none
+  fi
 }
 suil_locks() {
   suil_flags "$@"
@@ -25,7 +36,7 @@ suil_locks() {
     case $flags in
       *i*) echo immutable ;;
       *a*) echo append_only ;;
-      *) if [ ! -w "$f" ] && suil_read_only "$f"; then echo read_only; else echo none; fi ;;
+      *) if [ -w "$f" ]; then echo none; else suil_unwritable "$f"; fi ;;
     esac
   done
 }
