@@ -19,7 +19,7 @@ steps:
         ip -n client link set eth0 up
       fi
       for _ in $(seq 30); do
-        ip netns exec client ssh -n -o BatchMode=yes -o StrictHostKeyChecking=no root@198.51.100.1 2>&1 |
+        ip netns exec client timeout 3 ssh -n -o BatchMode=yes -o StrictHostKeyChecking=no root@198.51.100.1 2>&1 |
           grep 'Connection refused' && exit 0
         sleep 0.3
       done

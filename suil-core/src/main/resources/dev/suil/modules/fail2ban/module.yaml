@@ -12,8 +12,7 @@ resources:
     validate: |
       test=$(mktemp -d) && trap 'rm -r "$test"' EXIT
       cp -r /etc/fail2ban/. "$test" && cp %s "$test/jail.local" && fail2ban-client -c "$test" -t
-    # After a reload, a jail whose action has changed has no action at all.
-    notify: restart fail2ban
+    notify: restart the jails
   - service: fail2ban
     running: yes
     enabled: yes
@@ -23,3 +22,6 @@ resources:
       exec /usr/bin/python3 -IB - <<'END'
       {% include "in-force.py" %}
       END
+handlers:
+  # After a reload, a jail whose action has changed has no action at all.
+  restart the jails: {command: '{% include "restart.sh" %}'}

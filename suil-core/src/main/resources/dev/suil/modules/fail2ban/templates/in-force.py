@@ -38,23 +38,13 @@ def differences(jail):
         elif used != MyTime.str2seconds(wanted):
             yield 'has %s %s: see /etc/fail2ban/jail.d' % (key, used)
 
-def last_error():
-    # The server does not write this to the journal.
-    try:
-        with open('/var/log/fail2ban.log', 'rb') as log:
-            log.seek(max(0, log.seek(0, 2) - 65536))
-            since_start = log.read().decode(errors='replace').split('Starting Fail2ban')[-1]
-    except OSError:
-        return ''
-    return ''.join(': ' + line.split('NOK: ')[1][:200] for line in since_start.splitlines() if 'NOK: ' in line)
-
 declared = read('/etc/fail2ban/jail.local')
 own = read('/etc/fail2ban/jail.local', default_section='')
 shipped = read('/etc/fail2ban/jail.conf', default_section='')
 try:
     server = CSocket(read('/etc/fail2ban/fail2ban.conf', '/etc/fail2ban/fail2ban.local').get('Definition', 'socket'))
 except OSError:
-    sys.exit('fail2ban does not answer' + last_error())
+    sys.exit('fail2ban does not answer')
 wrong = []
 for jail in declared.sections():
     if declared.get(jail, 'enabled', fallback='no').lower() in ('1', 'on', 'true', 'yes'):

@@ -104,7 +104,12 @@ nft -s -t list ruleset 2>/dev/null | awk -v from="$from" '
     }
   }
   BEGIN { while ((getline line <"/proc/net/route") > 0) { split(line, part); if (part[2] == "00000000") outside = part[1] } }
-  FILENAME ~ /\.nft$/ { item = FILENAME; gsub(/.*\/|\.nft$/, "", item); if (!/^[ \t]*#/) check($0, item); next }
+  # Only lines as suil writes them: users can add files with any other rules.
+  FILENAME ~ /\.nft$/ {
+    item = FILENAME; gsub(/.*\/|\.nft$/, "", item)
+    if (/^(ip6? saddr [^ ]+ )?(tcp|udp) dport [{][0-9, -]+[}] accept$/) check($0, item)
+    next
+  }
   $1 == "table" { table = $2 " " $3; dormant = 0; next }
   /^\tflags .*dormant/ { dormant = 1 }
   /^\tchain / { chain = $2; if (chain ~ /^ufw/) owner[table] = "ufw"; next }
