@@ -18,6 +18,7 @@
 #   - SSH: X11UseLocalhost. It only matters with X11Forwarding
 # These rules depend on the sites of a web server:
 #   - nginx: HTTP methods, and flags of cookies. The application sets them
+#   - nginx: requests of at most 1 kB, and 5 connections for each visitor. Browsers need more
 wrong=0
 
 # Runs a check. Any output describes a violation.
@@ -242,16 +243,12 @@ if [ -x /usr/sbin/nginx ]; then
     rule "nginx: $setting" nginx_has "$setting"
   done <<'END'
 server_tokens off
-client_body_buffer_size 1k
-client_max_body_size 1k
 client_header_buffer_size 1k
-large_client_header_buffers 2 1k
 client_body_timeout 10
 client_header_timeout 10
 send_timeout 10
 keepalive_timeout 5 5
 limit_conn_zone \$binary_remote_addr zone=default:10m
-limit_conn default 5
 add_header X-Frame-Options "?SAMEORIGIN"?
 add_header X-Content-Type-Options "?nosniff"?
 add_header X-XSS-Protection "1; mode=block"

@@ -1,5 +1,6 @@
 package dev.suil.internal.secret;
 
+import dev.suil.internal.text.Quoting;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collection;
@@ -60,6 +61,7 @@ final class Spellings {
         spellings.add(points(text, false));
         spellings.add(points(text, true));
         url(text, spellings);
+        spellings.addAll(Quoting.spellings(text));
     }
 
     private static void shell(String text, Collection<String> spellings) {

@@ -42,9 +42,8 @@ resources:
     running: yes
     enabled: yes
   - assert: haproxy listens on its ports
-    command: |
-      unit=haproxy.service ports='{{ ports }}'
-      {% include "own-ports.sh" %}
+    unit: haproxy
+    listens: "{{ ports | split }}"
   - assert: haproxy reads each setting to its end
     command: '{% include "cut-lines.sh" %}'
     message: "haproxy reads the rest of the line after # as a comment; write \\# or put the word in quotes"

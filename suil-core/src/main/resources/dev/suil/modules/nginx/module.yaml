@@ -112,9 +112,8 @@ resources:
     file: ["/etc/nginx/tls/{{ key }}.crt", "/etc/nginx/tls/{{ key }}.key"]
     absent: yes
   - assert: nginx listens on its ports
-    command: |
-      unit=nginx.service ports='{{ ports.http }} {{ ports.https }}'
-      {% include "own-ports.sh" %}
+    unit: nginx
+    listens: ["{{ ports.http }}", "{{ ports.https }}"]
   - assert: no other site takes all requests to an address
     command: |
       ports='{{ ports.http }}|{{ ports.https }}'
