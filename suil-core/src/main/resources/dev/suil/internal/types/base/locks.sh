@@ -2,15 +2,8 @@
 # the path. One lsattr asks for all paths; only an unusual one costs more.
 # shellcheck shell=sh
 LC_ALL=C; export LC_ALL
-suil_flags() {
-  flags=
-  while read -r has _; do
-    # The rest of a name with a line break is no list of flags.
-    case $has in *[ia]*----*) flags=$flags$has ;; esac
-  done <<EOF
-$(lsattr -d -- "$@" 2>/dev/null)
-EOF
-}
+# The dashes tell a list of flags from the rest of a name with a line break.
+suil_flags() { flags=$(lsattr -d -- "$@" 2>/dev/null | sed -n 's/^\([^ ]*[ia][^ ]*----[^ ]*\) .*/\1/p'); }
 suil_read_only() {
   at=$(readlink -f -- "$1")/ awk '{ gsub(/\\040/, " ", $2); point = $2 == "/" ? "/" : $2 "/" }
     index(ENVIRON["at"], point) == 1 && length(point) >= longest { longest = length(point); options = $4 }
