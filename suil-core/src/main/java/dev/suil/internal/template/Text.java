@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A string with placeholders, compiled once and rendered for every node. Thread-safe. */
 public sealed interface Text
-        permits Text.Literal, Text.Encrypted, Text.Truth, Text.Assignment, Text.Assignments, PebbleText {
+        permits Text.Literal, Text.Encrypted, Text.YesOrNo, Text.Assignment, Text.Assignments, PebbleText {
 
     /**
      * The string with the values inserted.
@@ -56,7 +56,7 @@ public sealed interface Text
     }
 
     /** A condition, as {@code true} or {@code false}. */
-    record Truth(Expression condition) implements Text {
+    record YesOrNo(Expression condition) implements Text {
         @Override
         public String render(Variables variables) {
             return String.valueOf(condition.isTrue(variables));

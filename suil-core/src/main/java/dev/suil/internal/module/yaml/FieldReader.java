@@ -61,7 +61,7 @@ record FieldReader(Templates templates, Problems problems) {
     Optional<Texts> condition(Entries<Value> entries, String key, KeyPath parent) {
         Origin place = entries.value(entries.indexOf(key)).origin();
         return expression(entries, key, parent)
-                .map(condition -> new Texts(List.of(new Text.Truth(condition)), false, place, parent.child(key)));
+                .map(condition -> new Texts(List.of(new Text.YesOrNo(condition)), false, place, parent.child(key)));
     }
 
     /** The expression in the field {@code key}; empty if it is missing or invalid. */

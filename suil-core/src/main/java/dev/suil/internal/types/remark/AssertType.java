@@ -53,7 +53,7 @@ record AssertType(
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
         return List.of(new Assertion(
                 name,
-                that.orElse(true) ? Assertion.Truth.TRUE : Assertion.Truth.FALSE,
+                that.orElse(true) ? Assertion.Holds.TRUE : Assertion.Holds.FALSE,
                 command.or(() -> unit.map(this::listening))
                         .map(line -> new Question(line, ""))
                         .orElse(null),

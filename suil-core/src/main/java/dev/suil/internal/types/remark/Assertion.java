@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param message what is in the way if it does not hold; may be empty
  * @param wanted the data that its condition uses, as text
  */
-public record Assertion(String name, Truth truth, @Nullable Question question, String message, String wanted)
+public record Assertion(String name, Holds holds, @Nullable Question question, String message, String wanted)
         implements Remark {
 
     /** The value of its condition. */
-    public enum Truth {
+    public enum Holds {
         TRUE,
         /** False with the facts as they were read. */
         FALSE,
@@ -42,7 +42,7 @@ public record Assertion(String name, Truth truth, @Nullable Question question, S
      * @param facts whether it uses facts, which an apply can change
      */
     public Assertion about(String data, boolean facts) {
-        return new Assertion(name, truth == Truth.FALSE && !facts ? Truth.NEVER : truth, question, message, data);
+        return new Assertion(name, holds == Holds.FALSE && !facts ? Holds.NEVER : holds, question, message, data);
     }
 
     /** Its name in the host's state. If it asks for something else, such as another port, it has another one. */
@@ -55,7 +55,7 @@ public record Assertion(String name, Truth truth, @Nullable Question question, S
     public Assertion as(String user) {
         return question == null
                 ? this
-                : new Assertion(name, truth, new Question(question.command(), user), message, wanted);
+                : new Assertion(name, holds, new Question(question.command(), user), message, wanted);
     }
 
     @Override
@@ -65,7 +65,7 @@ public record Assertion(String name, Truth truth, @Nullable Question question, S
 
     @Override
     public Plan plan(Facts facts, boolean force) {
-        if (truth == Truth.NEVER) {
+        if (holds == Holds.NEVER) {
             throw new PlanException(String.join("; ", reasons(List.of())));
         }
         return Plan.nothing();
@@ -74,7 +74,7 @@ public record Assertion(String name, Truth truth, @Nullable Question question, S
     @Override
     public List<String> findings(Facts facts) {
         if (question == null) {
-            return truth == Truth.FALSE ? reasons(List.of()) : List.of();
+            return holds == Holds.FALSE ? reasons(List.of()) : List.of();
         }
         Replies.Reply reply = question.reply(facts);
         return reply.failed() ? reasons(reply.lines()) : List.of();
