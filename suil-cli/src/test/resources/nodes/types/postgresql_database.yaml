@@ -51,7 +51,7 @@ steps:
         absent: true
         remove_data: true
       - postgresql_database: types_port
-        port: 5432
+        cluster: "{{ os.codename == 'bookworm' ? 15 : 17 }}/main"
         absent: true
       - postgresql_database: types_gone
         absent: true

@@ -67,7 +67,7 @@ steps:
       - postgresql_user: [types_report, types_shop, types readers, types_other, types_gone]
         absent: true
       - postgresql_user: types_port
-        port: 5432
+        cluster: "{{ os.codename == 'bookworm' ? 15 : 17 }}/main"
         absent: true
     state: runuser -u postgres -- psql -XAt -c "SELECT rolname FROM pg_roles WHERE rolname LIKE 'types%'"
     expected: ""

@@ -8,9 +8,11 @@ import com.github.difflib.patch.Patch;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -95,16 +97,8 @@ public final class ContentDiff {
      * line gets a newline as a marker.
      */
     private static @Nullable List<String> lines(byte[] content) {
-        String text;
-        try {
-            text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(content))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            return null;
-        }
-        if (text.indexOf('\0') >= 0) {
+        String text = text(content);
+        if (text == null) {
             return null;
         }
         List<String> lines = new ArrayList<>();
@@ -117,6 +111,30 @@ public final class ContentDiff {
             lines.add(text.substring(start) + "\n");
         }
         return lines;
+    }
+
+    /**
+     * Decodes UTF-8, and shows each other byte by its number, as in a Latin-1 file. Null for binary content: it has a
+     * NUL, or such bytes are frequent or come with control characters.
+     */
+    private static @Nullable String text(byte[] content) {
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        ByteBuffer bytes = ByteBuffer.wrap(content);
+        CharBuffer decoded = CharBuffer.allocate(content.length);
+        StringBuilder text = new StringBuilder();
+        int others = 0;
+        while (decoder.decode(bytes, decoded, true).isError()) {
+            if (++others > content.length / 4) {
+                return null;
+            }
+            text.append(decoded.flip()).append("\\x").append(HexFormat.of().toHexDigits(bytes.get()));
+            decoded.clear();
+        }
+        text.append(decoded.flip());
+        boolean mixed = others > 0;
+        return text.chars().anyMatch(c -> c == 0 || mixed && c < ' ' && !Character.isWhitespace(c))
+                ? null
+                : text.toString();
     }
 
     private static String about(byte @Nullable [] content) {

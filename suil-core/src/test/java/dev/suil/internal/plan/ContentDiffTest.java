@@ -42,6 +42,14 @@ final class ContentDiffTest {
     }
 
     @Test
+    void showsBytesOfAnotherEncodingByTheirNumbers() {
+        byte[] from = "caf\u00e9 open\n".getBytes(StandardCharsets.ISO_8859_1);
+
+        assertThat(ContentDiff.unified(from, "caf\u00e9 open\n".getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo("@@ -1,1 +1,1 @@\n-caf\\xe9 open\n+caf\u00e9 open\n");
+    }
+
+    @Test
     void truncatesALongDiff() {
         String to = IntStream.range(0, 3_000).mapToObj(i -> "line " + i + "\n").collect(Collectors.joining());
 

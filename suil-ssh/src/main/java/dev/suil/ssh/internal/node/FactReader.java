@@ -4,6 +4,8 @@ import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.FactBatch;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.FactSource;
@@ -68,9 +70,17 @@ public final class FactReader {
                 parse(came.batch(), came.answer());
             }
         }
-        wanted.removeAll(known.keySet());
+        wanted.removeIf(this::isKnown);
         readNow(wanted, this::read);
         return Facts.of(known);
+    }
+
+    /** The first read leaves out content that it expects to be right. A changed fact can make it wrong. */
+    private boolean isKnown(Fact<?, ?> fact) {
+        Object answer = known.get(fact);
+        return fact.key() instanceof FileKey key && answer instanceof FileState file
+                ? key.isAnsweredBy(file)
+                : answer != null;
     }
 
     /** Rereads {@code asked} and returns all known facts. */

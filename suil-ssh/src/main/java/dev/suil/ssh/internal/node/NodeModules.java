@@ -68,7 +68,14 @@ final class NodeModules {
     }
 
     Set<Fact<?, ?>> asked(List<Desired> desired) {
-        return context.factsOnly() ? NodeApply.reads(desired) : Planner.reads(desired);
+        if (context.factsOnly()) {
+            return NodeApply.reads(desired);
+        }
+        Set<Fact<?, ?>> asked = Planner.reads(desired);
+        if (!context.applies() && !asked.isEmpty()) {
+            asked.addAll(HostObstacles.STATE.reads());
+        }
+        return asked;
     }
 
     private NodeContext node(OsFacts os, Map<String, Object> host) {

@@ -176,6 +176,8 @@ public final class NodeRun {
             UpgradeWarnings.of(context.declarer().touched(state.node), state.desired, facts, probe.format() == 0)
                     .forEach(warning -> context.listener().on(new RunEvent.Notice(name, warning.toString())));
         }
+        HostObstacles.warnings(state.desired, facts)
+                .forEach(warning -> context.listener().on(new RunEvent.Notice(name, safe.of(warning))));
         PlanReview review = new PlanReview(context, state.node, safe);
         AroundChange around = new AroundChange(
                 review.context(), commandHosts, state, probe.memory().after());
@@ -194,6 +196,9 @@ public final class NodeRun {
         }
         state.changed = context.applies() ? 0 : plan.certain().size();
         refuse(plan.problems());
+        if (!plan.isEmpty() && !context.applies()) {
+            HostObstacles.refuseLockedState(facts);
+        }
         Assertions assertions = new Assertions(context, state, safe, probe, whole);
         if (plan.isEmpty() || !context.applies()) {
             assertions.withoutApply();

@@ -38,9 +38,10 @@ final class OperationLog {
     }
 
     /** Records an outcome, and returns its output without secrets. */
-    String ended(Task task, Outcome outcome) {
+    String ended(Task sent, Outcome outcome) {
         int status = outcome.status();
         String output = safe.ofOutput(outcome.output().strip());
+        Task task = status == 0 ? sent : Culprit.of(sent, output, state.desired);
         report(task, status, output, outcome.took());
         keep(
                 task,
@@ -51,7 +52,8 @@ final class OperationLog {
         return output;
     }
 
-    NodeFailure failed(Task task, int status, String output) {
+    NodeFailure failed(Task sent, int status, String output) {
+        Task task = Culprit.of(sent, output, state.desired);
         String where = task.resource() + (task.place() == null ? "" : " (" + task.place() + ")");
         String reason = Reason.in(output).map(line -> ": " + line).orElse("");
         if (status == Outcome.TIMED_OUT) {

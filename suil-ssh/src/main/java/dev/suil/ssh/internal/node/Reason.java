@@ -36,6 +36,9 @@ public final class Reason {
 
     /** Returns a hint for a command that failed with {@code output}. */
     public static String advice(String output) {
+        if (output.contains("Operation not permitted")) {
+            return Messages.text("Reason.notPermitted");
+        }
         Matcher unknown = Pattern.compile("Unable to locate package ([a-z0-9][a-z0-9.+-]*)")
                 .matcher(output);
         return unknown.find()

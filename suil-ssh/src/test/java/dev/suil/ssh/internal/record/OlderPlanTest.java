@@ -26,7 +26,7 @@ final class OlderPlanTest {
         PlannedNode.Resource resource = new PlannedNode.Resource("m", id, null, changes, List.of(), false, "old");
         PlannedNode node = new PlannedNode("n", "main", "would_change", null, List.of(), List.of(resource), List.of());
 
-        assertThat(OlderPlan.updated(node, Map.of(id, "new")).resources())
+        assertThat(OlderPlan.updated(node, Map.of(id, "new"), List.of()).resources())
                 .extracting(PlannedNode.Resource::digest)
                 .containsExactly(digest);
     }

@@ -1,0 +1,43 @@
+package dev.suil.ssh.internal.node;
+
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Locks;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Need;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** What the facts show to be in the way, although no resource would fail. */
+final class HostObstacles {
+
+    /** Every apply records itself on the host. */
+    static final Need STATE = Locks.open("/var/lib/suil/state.json");
+
+    private HostObstacles() {}
+
+    /** Why declared resources are not in force, or will not stay so. */
+    static List<String> warnings(List<Desired> desired, Facts facts) {
+        List<String> warnings = new ArrayList<>();
+        for (Desired module : desired) {
+            for (Desired.Item item : module.resources()) {
+                if (module.touched() && item.declared().resource() instanceof BuiltInResource resource) {
+                    resource.warnings(facts)
+                            .forEach(text -> warnings.add(Messages.text("HostObstacles.warning", item.id(), text)));
+                }
+            }
+        }
+        return warnings.stream().distinct().toList();
+    }
+
+    /** Fails a dry run whose apply could not start. */
+    static void refuseLockedState(Facts facts) throws NodeFailure {
+        if (!STATE.isMet(facts, Set.of())) {
+            throw new NodeFailure(
+                    Messages.text("HostObstacles.lockedState", STATE.message(facts)),
+                    Messages.text("Reason.fixCause"));
+        }
+    }
+}
