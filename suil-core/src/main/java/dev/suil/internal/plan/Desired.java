@@ -12,9 +12,11 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -79,15 +81,20 @@ public record Desired(
      *     public data may decide these
      */
     public static Desired of(String module, Declarations shown, Declarations applied) {
-        Map<ResourceId, DeclaredResource> byId = new HashMap<>();
-        applied.resources()
-                .forEach(declared -> byId.putIfAbsent(declared.resource().id(), declared));
+        // A module can declare one id several times, with different fields.
+        Map<ResourceId, Deque<DeclaredResource>> byId = new HashMap<>();
+        for (DeclaredResource declared : applied.resources()) {
+            byId.computeIfAbsent(declared.resource().id(), id -> new ArrayDeque<>())
+                    .add(declared);
+        }
         List<Problem> problems = new ArrayList<>();
         List<Item> items = new ArrayList<>();
         for (DeclaredResource open : shown.resources()) {
             @Nullable
-            DeclaredResource closed =
-                    shown == applied ? open : byId.get(open.resource().id());
+            DeclaredResource closed = shown == applied
+                    ? open
+                    : byId.getOrDefault(open.resource().id(), new ArrayDeque<>())
+                            .poll();
             if (closed == null) {
                 problems.add(secret(Messages.text("Desired.pathOrName"), open));
                 break;

@@ -78,6 +78,19 @@ final class CombinationTest {
     }
 
     @Test
+    void moduleWithASecretCanDeclareAUserTwice() {
+        DeclaredResource extra = declared(user(false, null, "web"));
+        Desired module = Desired.of(
+                "first",
+                declarations(declared(user(true, "sha256:" + "0".repeat(64), "ops")), extra),
+                declarations(declared(user(true, "$6$s3cret", "ops")), extra));
+
+        assertThat(DeclarationChecks.check(List.of(module)).modules().get(0).resources())
+                .extracting(Desired.Item::hasSecret)
+                .containsExactly(true, false);
+    }
+
+    @Test
     void exactListKeepsTheKeyOfAnotherModule() {
         List<Desired> modules = modules(key(ONE, true, false), key(TWO, false, false));
 

@@ -193,12 +193,12 @@ public final class ModuleTests {
             Declarations declared = declare(test, configuration, facts(test, asked, first.resources(), new Problems()));
             declared.resources().forEach(one -> asked.addAll(one.resource().reads()));
             Desired desired = Desired.open(module.name(), declared).with(true, test.force());
-            List<Problem> clashes = DeclarationChecks.problems(List.of(desired));
-            if (!clashes.isEmpty()) {
-                return new Outcome(nothing, clashes);
+            DeclarationChecks.Checked checked = DeclarationChecks.check(List.of(desired));
+            if (!checked.problems().isEmpty()) {
+                return new Outcome(nothing, checked.problems());
             }
             Facts facts = facts(test, asked, first.resources(), problems);
-            return new Outcome(Planner.plan(List.of(desired), facts, Set.of()).orThrow(), List.of());
+            return new Outcome(Planner.plan(checked.modules(), facts, Set.of()).orThrow(), List.of());
         } catch (SuilException e) {
             return new Outcome(nothing, e.problems());
         }

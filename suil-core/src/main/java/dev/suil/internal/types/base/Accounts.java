@@ -83,7 +83,7 @@ public final class Accounts implements FactSource<Accounts.Key, Accounts.Entry> 
 
     @Override
     public String script(List<Key> keys) {
-        return "set -- " + Sh.words(keys.stream().map(Key::toString).toList()) + "\n"
+        return "set -- " + Sh.words(keys.stream().map(Accounts::word).toList()) + "\n"
                 + Bundled.script(Accounts.class, "accounts.sh");
     }
 
@@ -105,8 +105,13 @@ public final class Accounts implements FactSource<Accounts.Key, Accounts.Entry> 
         }
         answer.end();
         Map<Key, Entry> accounts = new LinkedHashMap<>();
-        keys.forEach(key -> accounts.put(key, found.getOrDefault(key.toString(), Entry.NONE)));
+        keys.forEach(key -> accounts.put(key, found.getOrDefault(word(key), Entry.NONE)));
         return accounts;
+    }
+
+    /** The name of a group can have spaces, but no slash. */
+    private static String word(Key key) {
+        return key.toString().replace(' ', '/');
     }
 
     @Override

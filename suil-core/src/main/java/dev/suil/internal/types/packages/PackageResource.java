@@ -18,6 +18,7 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -140,6 +142,18 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         return names.stream()
                 .flatMap(name -> manager.needs(name, wanted, options).stream())
                 .toList();
+    }
+
+    @Override
+    public Optional<String> contradiction(Resource earlier) {
+        return earlier instanceof PackageResource other
+                ? PackageDeclarations.contradiction(other, this)
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<Resource> beside(Resource other) {
+        return other instanceof PackageResource ? Optional.of(this) : Optional.empty();
     }
 
     @Override
