@@ -43,7 +43,6 @@ final class InForceTest {
     private Path host;
     private EmbeddedNode node;
 
-
     @BeforeEach
     void host() throws IOException {
         host = Files.createDirectory(folder.resolve("host"));

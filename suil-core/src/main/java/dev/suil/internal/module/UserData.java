@@ -46,7 +46,8 @@ public final class UserData {
     /** The whole configuration; empty unless the module is a ready one. */
     public static Optional<UserData> of(ModuleFolder folder, Mapping configuration) {
         String shown = folder.shown();
-        String builtIn = shown.substring(0, Math.max(0, shown.length() - folder.name().length()));
+        String builtIn =
+                shown.substring(0, Math.max(0, shown.length() - folder.name().length()));
         return folder.ready()
                 ? Optional.of(new UserData(builtIn, KeyPath.of(folder.name()), configuration, null, null))
                 : Optional.empty();

@@ -142,7 +142,8 @@ record YamlResources(
             for (Map<String, Variables.Found> one : each(common.each(), variables)) {
                 Variables inside = variables.with(one);
                 if (!common.asksOfEach() || wanted(common, inside)) {
-                    rounds.add(new Round(inside, Objects.requireNonNull(one.get("key")).open()));
+                    rounds.add(new Round(
+                            inside, Objects.requireNonNull(one.get("key")).open()));
                 }
             }
             return rounds;

@@ -73,7 +73,9 @@ public record AuthorizedKeyResource(
 
     @Override
     public Footprint footprint() {
-        return limitsSecond() ? file.footprint().and(Claim.path(second().shown()).shared()) : file.footprint();
+        return limitsSecond()
+                ? file.footprint().and(Claim.path(second().shown()).shared())
+                : file.footprint();
     }
 
     @Override
@@ -145,7 +147,9 @@ public record AuthorizedKeyResource(
     /** Whether a line in the second file could allow what this resource forbids. */
     private boolean limitsSecond() {
         return file.path().equals(DEFAULT)
-                && (exact || absent || keys.stream().anyMatch(key -> !key.before().isEmpty()));
+                && (exact
+                        || absent
+                        || keys.stream().anyMatch(key -> !key.before().isEmpty()));
     }
 
     /** The lines that allow more than this resource does. */

@@ -5,9 +5,9 @@ import dev.suil.resource.Change;
 import dev.suil.resource.Operation;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Sh;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.List;
 
 /** What suil can change for a user from a directory service, such as LDAP: only the local groups. */
 final class DirectoryUser {

@@ -60,8 +60,7 @@ final class UserScripts {
     }
 
     static String remove(String name, boolean home) {
-        return "name=" + Sh.quote(name) + "\n" + Bundled.script(UserScripts.class, "user-remove.sh")
-                + removeHome(home);
+        return "name=" + Sh.quote(name) + "\n" + Bundled.script(UserScripts.class, "user-remove.sh") + removeHome(home);
     }
 
     /** Like {@link #remove}, for a user with whose ID processes may run. */

@@ -53,7 +53,8 @@ record UserType(
 
         ExpiryFields expiry,
 
-        @Description("Remove the user, with the crontab. Default: no.") boolean absent,
+        @Description("Remove the user, with the crontab. Default: no.")
+        boolean absent,
 
         @Description(
                 value = "With `absent`: also remove the home directory and the mail. Default: no.",

@@ -65,10 +65,7 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
      */
     Fact<Question, Entry> fact() {
         return DatabaseEdit.fact(
-                Messages.text("PostgresqlPrivileges.fact", role, database, level),
-                server,
-                database,
-                missing() + """
+                Messages.text("PostgresqlPrivileges.fact", role, database, level), server, database, missing() + """
                         SELECT 'name', current_database()::text
                         UNION ALL SELECT 'missing', count(*)::text FROM missing HAVING count(*) > 0
                         UNION SELECT 'passed on', unnest(losers) FROM missing""");

@@ -192,7 +192,8 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
             rest.keySet().removeAll(purged.keySet());
             parts.add(
                     "",
-                    new Plan(List.of(unload), List.of(), Map.of(FirewallPorts.ALL, new Ports(ports.listening(), rest))));
+                    new Plan(
+                            List.of(unload), List.of(), Map.of(FirewallPorts.ALL, new Ports(ports.listening(), rest))));
         }
         if (!loaded || !purged.isEmpty() || !parts.plan().operations().isEmpty()) {
             parts.add("", load(loaded));

@@ -124,7 +124,10 @@ public record SelfSignedCertificate(
                         FilesSource.attributes(key),
                         attributes.predict(Type.FILE, keyFile, KEY_MODE)),
                 false,
-                risks(is, file, !keepsKey && (keyFile.size() > 0 || !is.expires().isEmpty())));
+                risks(
+                        is,
+                        file,
+                        !keepsKey && (keyFile.size() > 0 || !is.expires().isEmpty())));
     }
 
     /** Why the files must not be replaced. */
@@ -180,7 +183,8 @@ public record SelfSignedCertificate(
         String alternatives = names.stream()
                 .map(each -> (Check.address(each).isPresent() ? "IP:" : "DNS:") + each)
                 .collect(Collectors.joining(","));
-        String subject = (keepsKey ? "/" + Certificates.FOUND_KEY : "") + "/CN=" + Certificates.commonName(names.get(0));
+        String subject =
+                (keepsKey ? "/" + Certificates.FOUND_KEY : "") + "/CN=" + Certificates.commonName(names.get(0));
         // The host's configuration of openssl would make the certificate an authority.
         String make = "printf '[req]\\ndistinguished_name=name\\n[name]\\n' >./config\n"
                 + "openssl req -x509 -config ./config -days " + validDays + " -subj " + Sh.quote(subject)

@@ -25,7 +25,8 @@ final class PackageDeclarations {
                 && !later.manager().is(one, other.version())
                 && !later.manager().is(other, one.version())) {
             return different("version");
-        } else if (hold.isPresent() && !later.options().hold().orElse(hold.get()).equals(hold.get())) {
+        } else if (hold.isPresent()
+                && !later.options().hold().orElse(hold.get()).equals(hold.get())) {
             return different("hold");
         }
         // In different lists, the rest depends on the host: the pinned version may be the newest.

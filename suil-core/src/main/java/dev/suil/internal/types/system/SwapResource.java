@@ -81,8 +81,9 @@ public record SwapResource(
                     Map.of(fact(), mounted ? State.AS_DECLARED : State.NOTHING));
         }
         if (entry != null) {
-            List<String> names =
-                    facts.has(SwapNames.of(path)) ? facts.get(SwapNames.of(path)).names() : List.of();
+            List<String> names = facts.has(SwapNames.of(path))
+                    ? facts.get(SwapNames.of(path)).names()
+                    : List.of();
             // A UUID stays, because the name of a device can change at the next boot.
             String named = entry.isEmpty() || names.isEmpty()
                     ? entry

@@ -138,7 +138,9 @@ public record SysctlResource(String path, @Nullable String value, String file) i
             return false;
         }
         Sysctls.Setting is = facts.get(Sysctls.of(path));
-        return is.writable() && is.value().equals(FINAL.get(path)) && !is.value().equals(value);
+        return is.writable()
+                && is.value().equals(FINAL.get(path))
+                && !is.value().equals(value);
     }
 
     /** The file that loads the setting's module at boot. Without it, the setting may not exist yet when it is set. */

@@ -192,7 +192,9 @@ final class UserCases implements TypeCases {
                         UserActivity.INSTANCE,
                         List.of("ann"),
                         "sharing:\nprocesses:sh tmux sh \nunits:bot.service \nstarts: linger\n",
-                        Map.of("ann", new Activity(Set.of(), Set.of("sh", "tmux"), Set.of("bot.service"), false, true))),
+                        Map.of(
+                                "ann",
+                                new Activity(Set.of(), Set.of("sh", "tmux"), Set.of("bot.service"), false, true))),
                 new Sample<>(
                         ShadowSource.INSTANCE,
                         List.of("ann", "bob"),

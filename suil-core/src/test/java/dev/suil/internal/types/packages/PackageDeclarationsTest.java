@@ -28,11 +28,14 @@ final class PackageDeclarationsTest {
     }
 
     private static PackageResource packages(String names, String state) {
-        return PackageResource.of("debian", List.of(names.split(" ")), switch (state) {
-            case "any" -> new PackageState.Present();
-            case "latest" -> new PackageState.Latest();
-            case "absent" -> new PackageState.Absent();
-            default -> new PackageState.Version(state);
-        });
+        return PackageResource.of(
+                "debian",
+                List.of(names.split(" ")),
+                switch (state) {
+                    case "any" -> new PackageState.Present();
+                    case "latest" -> new PackageState.Latest();
+                    case "absent" -> new PackageState.Absent();
+                    default -> new PackageState.Version(state);
+                });
     }
 }

@@ -248,7 +248,10 @@ final class Applier implements AutoCloseable {
         return resource.changes().stream()
                         .anyMatch(change -> !ATTRIBUTES.contains(change.change().what()))
                 && (state.probe == null
-                        || !state.probe.memory().secrets().contains(resource.id().toString()));
+                        || !state.probe
+                                .memory()
+                                .secrets()
+                                .contains(resource.id().toString()));
     }
 
     /**

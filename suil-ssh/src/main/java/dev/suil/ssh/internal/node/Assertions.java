@@ -141,7 +141,8 @@ final class Assertions {
     private void warn(Verdict verdict) {
         if (!verdict.obstacles().isEmpty()) {
             String message = waiting.contains(verdict.module())
-                    ? Messages.text("Assertions.pending", verdict.declared().resource().id())
+                    ? Messages.text(
+                            "Assertions.pending", verdict.declared().resource().id())
                     : Messages.text("Assertions.warning", text(verdict));
             context.listener().on(new RunEvent.Notice(state.node.name(), message));
         }

@@ -123,8 +123,8 @@ final class GoingBack {
             throws TransportException, ApplyRefusedException {
         Set<String> secret = secretPaths();
         Map<Claim, Boolean> files = new LinkedHashMap<>();
-        rejected.forEach(
-                resource -> files(resource).forEach(claim -> files.put(claim, !secret.contains(claim.name()))));
+        rejected.forEach(resource ->
+                files(resource).forEach(claim -> files.put(claim, !secret.contains(claim.name()))));
         Set<String> paths = new LinkedHashSet<>();
         files.keySet().forEach(claim -> paths.add(claim.name()));
         // A file is restored whole, so every other change to it is gone too.
@@ -180,8 +180,8 @@ final class GoingBack {
         if (outcome.status() == 0) {
             succeeded.accept(output);
         } else {
-            report.failed(String.valueOf(
-                    log.failed(task, outcome.status(), output).getMessage()));
+            report.failed(
+                    String.valueOf(log.failed(task, outcome.status(), output).getMessage()));
         }
         return outcome.status() == 0;
     }

@@ -36,8 +36,7 @@ final class HostObstacles {
     static void refuseLockedState(Facts facts) throws NodeFailure {
         if (!STATE.isMet(facts, Set.of())) {
             throw new NodeFailure(
-                    Messages.text("HostObstacles.lockedState", STATE.message(facts)),
-                    Messages.text("Reason.fixCause"));
+                    Messages.text("HostObstacles.lockedState", STATE.message(facts)), Messages.text("Reason.fixCause"));
         }
     }
 }

@@ -188,8 +188,8 @@ final class NodeApply {
         kept = all.size();
         state.changed = applier.done().size();
         plan.modules()
-                .forEach(module -> module.resources()
-                        .forEach(resource -> planned.putIfAbsent(resource.id(), module.module())));
+                .forEach(module ->
+                        module.resources().forEach(resource -> planned.putIfAbsent(resource.id(), module.module())));
         state.changedResources.clear();
         planned.forEach((resource, module) -> {
             if (applier.done().contains(resource)) {

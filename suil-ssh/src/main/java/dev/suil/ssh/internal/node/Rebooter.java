@@ -78,7 +78,8 @@ final class Rebooter {
         boolean back = outcome.status() == 0 && isBack(before, start);
         Duration took = Duration.ofNanos(System.nanoTime() - start);
         if (!refusal.isEmpty()) {
-            context.listener().on(new RunEvent.OperationEnded(node, module, resource, handler.name(), 1, refusal, took));
+            context.listener()
+                    .on(new RunEvent.OperationEnded(node, module, resource, handler.name(), 1, refusal, took));
             operations.add(
                     new NodeRecord.Operation(module, resource, handler.name(), "failed", 1, refusal, took.toMillis()));
             throw new NodeFailure(

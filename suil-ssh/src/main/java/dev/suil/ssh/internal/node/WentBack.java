@@ -92,9 +92,7 @@ final class WentBack {
         if (withLog && !log.isEmpty()) {
             all.add(Messages.text("WentBack.log", String.join("\n  | ", log)));
         }
-        return new NodeFailure(
-                String.join("\n  ", all),
-                failed ? Messages.text("WentBack.failedHint") : hint);
+        return new NodeFailure(String.join("\n  ", all), failed ? Messages.text("WentBack.failedHint") : hint);
     }
 
     private static String names(Collection<?> all) {
