@@ -106,6 +106,20 @@ final class InForceTest {
     }
 
     @Test
+    void changeOfAnApplyThatEndedEarlyIsJudgedByTheNext() throws IOException {
+        module(SERVICE.replace("CHECK", BY_COMMAND));
+        run(0, "--confirm");
+        Files.writeString(host.resolve("override"), "small");
+        write("modules/z/module.yaml", "resources: [{command: exit 1, unless: exit 2}]");
+        write("data/roles/web.yaml", "modules: [m, z]\nm: {size: large, note: one}");
+        assertThat(run(1, "--confirm")).doesNotContain("does not hold");
+
+        data("large", "one");
+
+        assertThat(run(1, "--confirm")).contains("it is small, not large");
+    }
+
+    @Test
     void conditionWithoutFactsFailsBeforeAnyChange() throws IOException {
         module(SERVICE.replace("CHECK", "{assert: it is large, that: size == 'large', message: set size}"));
 

@@ -21,6 +21,12 @@ import java.util.stream.Collectors;
  */
 final class Assertions {
 
+    /** In the host's state: a change was started, and its result has not been judged. */
+    private static final String UNJUDGED = "?";
+
+    /** Beside {@link #UNJUDGED}, before the digest of an obstacle that is older than that change. */
+    private static final String OLDER = "~";
+
     private final RunContext context;
     private final NodeState state;
     private final SafeText safe;
@@ -34,9 +40,6 @@ final class Assertions {
     /** The modules that the plan changes, and those that require them. */
     private final Set<String> affected;
 
-    /** The modules whose handlers an earlier apply left pending. Nothing has checked those changes. */
-    private final Set<String> unchecked = new HashSet<>();
-
     /** The modules whose changes wait for handlers that this run defers. */
     private final Set<String> waiting = new HashSet<>();
 
@@ -48,7 +51,6 @@ final class Assertions {
         this.known = probe.memory().asserts();
         this.affected = NodeApply.affected(state.node, plan, Set.of());
         verdicts().forEach(verdict -> before.put(verdict.key(), verdict.obstacles()));
-        probe.pending().forEach(handler -> unchecked.add(handler.module()));
         if (context.settings().handlersLater()) {
             plan.modules().stream()
                     .filter(module -> !module.handlers().isEmpty())
@@ -70,6 +72,23 @@ final class Assertions {
         judge(verdicts.stream()
                 .filter(verdict -> !affected.contains(verdict.module()))
                 .toList());
+    }
+
+    /** Notes which assertions the apply concerns, so that a later run judges them if this one ends early. */
+    void beforeApply() {
+        Map<String, Set<String>> remembered = new HashMap<>(known);
+        for (Verdict verdict : verdicts()) {
+            if (affected.contains(verdict.module())) {
+                Set<String> caused = caused(verdict);
+                Set<String> entry = new HashSet<>(Set.of(UNJUDGED));
+                verdict.obstacles().stream()
+                        .map(this::digest)
+                        .filter(digest -> !caused.contains(digest))
+                        .forEach(digest -> entry.add(OLDER + digest));
+                remembered.put(verdict.key(), entry);
+            }
+        }
+        state.asserts = remembered;
     }
 
     /**
@@ -103,9 +122,11 @@ final class Assertions {
         Map<String, Set<String>> remembered = new HashMap<>();
         all().stream()
                 .map(Verdict::key)
-                .filter(known::containsKey)
-                .forEach(key -> remembered.put(key, known.getOrDefault(key, Set.of())));
-        verdicts.forEach(verdict -> remembered.put(verdict.key(), caused(verdict)));
+                .filter(state.asserts::containsKey)
+                .forEach(key -> remembered.put(key, state.asserts.getOrDefault(key, Set.of())));
+        verdicts.stream()
+                .filter(verdict -> !waiting.contains(verdict.module()))
+                .forEach(verdict -> remembered.put(verdict.key(), caused(verdict)));
         state.asserts = remembered;
         verdicts.stream().filter(verdict -> !fails(verdict)).forEach(this::warn);
         String failed =
@@ -126,16 +147,22 @@ final class Assertions {
         }
         String key = verdict.key();
         boolean changed = affected.contains(verdict.module());
-        boolean isNew = !known.containsKey(key) || unchecked.contains(verdict.module());
+        boolean isNew = !known.containsKey(key);
+        Set<String> last = known.getOrDefault(key, Set.of());
         Set<String> caused = new HashSet<>();
         for (String obstacle : verdict.obstacles()) {
-            String digest = Bytes.of(safe.of(obstacle)).sha256();
-            if (known.getOrDefault(key, Set.of()).contains(digest)
+            String digest = digest(obstacle);
+            if (last.contains(digest)
+                    || last.contains(UNJUDGED) && !last.contains(OLDER + digest)
                     || changed && (isNew || !before.getOrDefault(key, List.of()).contains(obstacle))) {
                 caused.add(digest);
             }
         }
         return caused;
+    }
+
+    private String digest(String obstacle) {
+        return Bytes.of(safe.of(obstacle)).sha256();
     }
 
     private void warn(Verdict verdict) {

@@ -255,6 +255,7 @@ public final class NodeRun {
                 return NodeResult.CHANGED;
             }
             around.before(() -> recorder.after(applier.channel()));
+            assertions.beforeApply();
             recorder.started(plan, applier.channel());
             try {
                 NodeApply apply = new NodeApply(context, state, timeline, factReader, applier, assertions);

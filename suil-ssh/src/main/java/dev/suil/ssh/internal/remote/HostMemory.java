@@ -27,7 +27,7 @@ import java.util.TreeSet;
  * @param secrets the names of the resources that may have left a secret on the host
  * @param lookups for each lookup path, the nodes that supplied the host's current values
  * @param after whether the {@code after} command of the host's phase is pending
- * @param asserts the assertions that were checked, each with the digests of the obstacles that an apply caused
+ * @param asserts the assertions that were checked, each with what later runs must know of its obstacles
  */
 public record HostMemory(
         Map<String, String> digests,
