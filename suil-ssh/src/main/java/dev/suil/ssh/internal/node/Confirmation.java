@@ -127,7 +127,9 @@ final class Confirmation {
             if (!channel.isLost()) {
                 channel.confirm();
             }
-        } catch (TransportException | ApplyRefusedException e) {
+        } catch (TransportException e) {
+            // Recording the apply fails next, and reports it.
+        } catch (ApplyRefusedException e) {
             throw NodeFailure.of(e);
         }
     }
