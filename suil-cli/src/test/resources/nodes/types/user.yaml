@@ -74,6 +74,7 @@ steps:
       - user: ada
         absent: true
         remove_home: true
+        end_processes: true
       - user: [bea, cy, dan]
         absent: true
     state: |

@@ -166,6 +166,7 @@ final class OutputSchemasTest {
                       - file: "{{ root }}/a"
                         content: "a\\n"
                         notify: tell
+                      - risk: the old file is lost
                     handlers:
                       tell: {command: ["true"]}
                     """);

@@ -57,7 +57,9 @@ final class RealNodesLockOutTest {
     void cleanHost() {
         nodes.reset(ONE);
         nodes.shell(ONE, PREPARE);
-        site = ExampleSite.in(scratch, nodes.host(ONE)).file("data/roles/locked.yaml", "modules: [locked]\n");
+        site = ExampleSite.in(scratch, nodes.host(ONE))
+                // Otherwise the host would go back before a failed restart locks suil out.
+                .file("data/roles/locked.yaml", "modules: [locked]\ndeployment: {on_failure: keep}\n");
         for (String name : new String[] {ONE, TWO}) {
             site.node(nodes.host(name), "locked", "deploy");
         }
@@ -157,7 +159,8 @@ final class RealNodesLockOutTest {
         SuilCommand.Result result = apply("no", "--node", ONE);
 
         assertThat(canLogIn()).as(result.all()).isFalse();
-        assertThat(nodes.shell(ONE, "ls -A /var/lib/suil | grep undo[.] || true"))
+        assertThat(nodes.shell(ONE, "{ ls /etc/systemd/system; ps -eo args; } | grep 'undo[.]s' || true"))
+                .as("what would undo the apply")
                 .isEmpty();
     }
 

@@ -121,7 +121,7 @@ final class Confirmation {
                 Messages.text("Confirmation.fixConnectionHint"));
     }
 
-    /** Ends an apply that needs no new login. Without a connection, the next apply deletes what was saved. */
+    /** Ends an apply that needs no new login. Without a connection, the host deletes what was saved. */
     private static void keep(ApplyChannel channel) throws NodeFailure {
         try {
             if (!channel.isLost()) {

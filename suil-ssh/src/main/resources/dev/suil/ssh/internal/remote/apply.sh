@@ -52,7 +52,8 @@ leave_session() {
 # would keep the lock for hours. An empty line on standard error does not disturb any output.
 ( while sleep 10 2>/dev/null && kill -0 "$$" 2>/dev/null; do echo >&2; done ) </dev/null >/dev/null &
 pulse=$!
-trap 'kill "$pulse"' EXIT
+# If nothing will undo an apply whose connection is lost, its copies are of no more use.
+trap 'kill "$pulse"; [ "$c" != 0 ] || [ -z "$undo" ] || confirm' EXIT
 
 # A descriptor of this shell holds the lock, so the lock always ends with the shell. Child processes do not inherit it.
 lock() {

@@ -494,6 +494,23 @@ final class ApplyChannelTest {
 
     @ParameterizedTest
     @MethodSource(SHELLS)
+    void withoutALimitTheHostKeepsTheChangesAndDeletesItsCopies(String shell) throws Exception {
+        Path file = Files.writeString(folder.resolve("file"), "old\n");
+        ShellConnection connection = connection(shell).likeSshd();
+        ApplyChannel channel = ApplyChannel.open(connection, NONE, "me");
+        channel.protect(Duration.ZERO);
+        channel.send(saving("echo new >" + quote(file), "file " + quote(file)));
+        assertThat(channel.await(started -> {}).status()).isZero();
+        assertThat(hasUndo()).isTrue();
+
+        connection.lose();
+
+        awaitNoUndo();
+        assertThat(file).hasContent("new");
+    }
+
+    @ParameterizedTest
+    @MethodSource(SHELLS)
     void theHostItselfUndoesAnUnconfirmedApply(String shell) throws Exception {
         Path file = Files.writeString(folder.resolve("file"), "old\n");
         ShellConnection connection = connection(shell).likeSshd();
