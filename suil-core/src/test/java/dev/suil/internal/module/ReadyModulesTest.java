@@ -4,16 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.Node;
 import dev.suil.OpenWorkspace;
+import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.data.Entries;
 import dev.suil.data.Scalar;
+import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Written;
 import dev.suil.internal.data.Contents;
+import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.module.tests.ModuleTests;
 import dev.suil.internal.module.tests.TestResult;
+import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.yaml.YamlReader;
+import dev.suil.resource.NodeContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -92,6 +99,41 @@ class ReadyModulesTest {
         }
         List<TestResult> results = ModuleTests.run(folder, folder.resolve("cache"), module, WRITE);
         assertThat(results).isNotEmpty().allMatch(result -> result.failures().isEmpty());
+    }
+
+    @Test
+    void declarationsAreSharedOnlyByNodesWithTheSameInput() throws IOException {
+        write("modules.yaml", "modules: {logs: {builtin: true}, restic: {builtin: true}}\n");
+        write("data/common.yaml", "");
+        write("data/roles/r.yaml", "modules: [logs, restic]\nrestic: {repository: '/srv/{node}', password: x}\n");
+        Map<String, String> own = Map.of("a", "", "b", "", "c", "logs: {size: 1G}", "d", "logs: {size: 1G}");
+        for (Map.Entry<String, String> node : own.entrySet()) {
+            write("data/nodes/" + node.getKey() + ".yaml", "role: r\n" + node.getValue() + "\n");
+            write("facts/" + node.getKey() + "/suil.yaml", "family: debian\nrelease: '12'\n");
+        }
+        OpenWorkspace workspace = Suil.open(folder, folder.resolve("cache"));
+        Map<String, LoadedModule> loaded =
+                new ModuleLoader(WorkspaceFacade.layered(workspace)).loadAll(List.of("logs", "restic"));
+        List<Node> nodes = workspace.resolve(Run.all()).nodes();
+
+        List<Declarations> logs = declared(loaded, "logs", nodes);
+        List<Declarations> restic = declared(loaded, "restic", nodes);
+
+        assertThat(logs.get(1)).isSameAs(logs.get(0));
+        assertThat(logs.get(2).resources()).isNotEqualTo(logs.get(1).resources());
+        assertThat(String.valueOf(logs.get(3).resources().get(0).place())).startsWith("data/nodes/d.yaml");
+        assertThat(restic.get(1).resources()).isNotEqualTo(restic.get(0).resources());
+    }
+
+    private static List<Declarations> declared(Map<String, LoadedModule> loaded, String name, List<Node> nodes) {
+        return nodes.stream()
+                .map(node -> Objects.requireNonNull(loaded.get(name))
+                        .declare(
+                                node.config(name).orElseThrow(),
+                                Secret::digest,
+                                new NodeContext(node.name(), "r", Objects.requireNonNull(node.os()), Map.of()),
+                                false))
+                .toList();
     }
 
     @Test

@@ -46,7 +46,8 @@ record YamlModule(
         ModuleYaml yaml,
         NameCheck names,
         Definitions definitions,
-        Configuration rules)
+        Configuration rules,
+        LastDeclared last)
         implements LoadedModule {
 
     @Override
@@ -114,7 +115,8 @@ record YamlModule(
                 yaml,
                 names,
                 new Definitions(definitions.scope(), definitions.facts(), definitions.vars(), facts),
-                rules);
+                rules,
+                last);
     }
 
     @Override
@@ -153,6 +155,18 @@ record YamlModule(
         }
         Problems problems = new Problems();
         Map<String, @Nullable Object> facts = definitions.values(configuration, node, problems);
+        return problems.isEmpty()
+                ? last.get(
+                        configuration, node, facts, reveal, how -> declare(configuration, how, node, facts, problems))
+                : declare(configuration, reveal, node, facts, problems);
+    }
+
+    private Declarations declare(
+            Mapping configuration,
+            Function<Secret, String> reveal,
+            NodeContext node,
+            Map<String, @Nullable Object> facts,
+            Problems problems) {
         Variables variables = definitions.variables(configuration, node, facts, reveal);
         List<DeclaredResource> resources = new ArrayList<>();
         YamlResources declaration = declaration(configuration, node, problems);

@@ -26,6 +26,7 @@ public record YamlModules(ModuleFolder folder, String digest, ModuleScope scope,
                 yaml,
                 new NameCheck(folder, templates, yaml),
                 new Definitions(scope, yaml.facts(), yaml.vars(), null),
-                configuration);
+                configuration,
+                new LastDeclared(folder));
     }
 }
