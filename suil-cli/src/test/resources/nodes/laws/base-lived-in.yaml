@@ -5,7 +5,8 @@ works:
     findmnt /srv/cache
   outside: ssh -F "$SSH_CONFIG" "$NODE" sudo true
 steps:
-  - role: {modules: [base]}
+  # fail2ban would ban this machine for its refused logins as root.
+  - role: {modules: [base], fail2ban: {ignore: [198.18.0.0/15]}}
     holds:
       inside: |
         test "$(sysctl -n net.ipv4.tcp_syncookies)" = 1

@@ -2,8 +2,15 @@
 # shellcheck disable=SC2154
 # shellcheck shell=sh
 suil_said() {
-  journalctl -q --sync 2>/dev/null || :
-  journalctl -q --no-pager -o cat -n 10 _SYSTEMD_UNIT="$unit" 2>/dev/null || :
+  # The journal may still be reading the last lines, which have the reason.
+  said=
+  for _ in 1 2 3 4 5 6 7 8 9 10; do
+    journalctl -q --sync 2>/dev/null || :
+    earlier=$said said=$(journalctl -q --no-pager -o cat -n 10 _SYSTEMD_UNIT="$unit" 2>/dev/null) || :
+    [ "$said" != "$earlier" ] || break
+    sleep 0.2
+  done
+  [ -z "$said" ] || printf '%s\n' "$said"
   # It did not run before, and would be started again and again.
   [ "${verb:-}" != start ] || systemctl --no-ask-password stop -- "$unit" 2>/dev/null </dev/null || :
   exit 1
