@@ -59,7 +59,8 @@ served() {
 logged() {
   has_systemd || return 0
   journalctl -q --sync
-  journalctl -q --no-pager -o cat -n 10 --since "@$(stat -c %Y "$0")" -u "$1" | sed 's/^/log /'
+  # Beside --since, -n can select the first lines.
+  journalctl -q --no-pager -o cat --since "@$(stat -c %Y "$0")" -u "$1" | tail -n 15 | sed 's/^/log /'
   # A unit that failed too often refuses to start.
   systemctl reset-failed -- "$1"
 } 2>/dev/null
