@@ -75,7 +75,9 @@ enum Fault {
         } else if (this == INTERRUPTED) {
             return 130;
         }
-        // After the check, suil still confirms the apply, and the host records it.
-        return step.compareTo(Step.CHECK) > 0 ? 0 : 1;
+        // After the check, suil still confirms the apply, and the host records it. Confirming deletes the copies of the
+        // undo, which makes room on a full disk.
+        Step last = this == DISK ? Step.OPERATION_7 : Step.CHECK;
+        return step.compareTo(last) > 0 ? 0 : 1;
     }
 }
