@@ -94,8 +94,11 @@ final class RealNodesReadySshSocketTest {
     @MethodSource("hosts")
     void undoStartsASocketThatFailedWithItsService(SocketHost host) {
         String item = "{line: /etc/ssh/sshd_config, text: Prot 22, validate: 'true %s', notify: restart ssh}";
+        ExampleSite site = site(host, "own", item);
+        // Otherwise the host would go back before the undo is needed.
+        site.file("data/roles/server.yaml", "modules: [own]\ndeployment: {on_failure: keep}\n");
 
-        assertUndone(host, site(host, "own", item));
+        assertUndone(host, site);
     }
 
     @Test
