@@ -31,7 +31,9 @@ public enum DeploymentKey {
     SUDO_USER(Takes.TEXT),
     SUDO_PASSWORD(Takes.CREDENTIAL),
     CONFIRM(Takes.WAIT),
-    ON_FAILURE(Takes.FAILURE);
+    ON_FAILURE(Takes.FAILURE),
+    WORKSPACE(Takes.TEXT),
+    PRUNE(Takes.BOOLEAN);
 
     /** The kind of value that a key takes. */
     public enum Takes {

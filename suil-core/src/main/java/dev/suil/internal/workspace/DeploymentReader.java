@@ -242,6 +242,17 @@ public final class DeploymentReader {
         return Boolean.TRUE.equals(Truth.ofWord(word)) ? Sudo.ALWAYS : Sudo.NEVER;
     }
 
+    /** The name under which the host remembers what this workspace applied; empty if it has none. */
+    public static String workspace(Node node) {
+        String name = new DeploymentReader(node.deployment().entries()).text(DeploymentKey.WORKSPACE);
+        return name == null ? "" : name.strip();
+    }
+
+    /** Whether the data asks for the node's leftovers to be removed. */
+    public static boolean prunes(Node node) {
+        return new DeploymentReader(node.deployment().entries()).flag(DeploymentKey.PRUNE, false);
+    }
+
     /** Whether a node has a host. Runs skip nodes without one, but lookups and exports see them. */
     public static boolean hasHost(Node node) {
         return connector(node.deployment()) != Connector.NONE;
