@@ -12,6 +12,7 @@ import dev.suil.internal.resolve.OwnFile;
 import dev.suil.internal.resolve.UsedKeys;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.Hierarchy;
@@ -148,7 +149,7 @@ final class WorkspaceWarnings {
         layers.values().forEach(all -> all.forEach(layer -> reached.add(layer.file())));
         for (String file : files.all()) {
             String path = "data/" + file;
-            if (reached.contains(path) || path.equals(CommonFile.FILE)) {
+            if (reached.contains(path) || YamlFiles.asYaml(path).equals(CommonFile.FILE)) {
                 continue;
             }
             List<Problem> reasons = new ArrayList<>();
@@ -172,10 +173,7 @@ final class WorkspaceWarnings {
                                                 .hierarchy()
                                                 .nodes()
                                                 .origin())
-                                        .withHint(
-                                                file.endsWith(".yml")
-                                                        ? Messages.text("WorkspaceWarnings.extensionHint")
-                                                        : Messages.text("WorkspaceWarnings.unmatchedFileHint"))
+                                        .withHint(Messages.text("WorkspaceWarnings.unmatchedFileHint"))
                                 : reasons.get(0));
             }
         }

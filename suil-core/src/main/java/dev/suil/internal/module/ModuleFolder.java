@@ -1,6 +1,8 @@
 package dev.suil.internal.module;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.text.TemporaryFiles;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
@@ -32,13 +34,20 @@ public record ModuleFolder(String name, Path root, String shown, ReadOnce files,
     /** The code of a module that is written in YAML. */
     public static final String YAML = "module.yaml";
 
+    private static final String SCHEMA = "schema.yaml";
+
     public static ModuleFolder of(ModuleHomes.Home home) {
         return new ModuleFolder(home.name(), home.folder(), home.shown(), home.files(), home.ready());
     }
 
     /** The location that refers to the module file {@code path} as a whole. */
     public Origin place(String path) {
-        return Origin.file(shown + "/" + path);
+        return Origin.file(shown + "/" + stored(path));
+    }
+
+    /** The name of {@code module.yaml} or {@code schema.yaml} in this folder. Other paths stay as they are. */
+    public String stored(String path) {
+        return !ready && (path.equals(YAML) || path.equals(SCHEMA)) ? YamlFiles.stored(root, path) : path;
     }
 
     /** Whether {@code folder/name} is executable. */
@@ -59,7 +68,7 @@ public record ModuleFolder(String name, Path root, String shown, ReadOnce files,
         if (!Names.isFilePath(name)) {
             return Optional.empty();
         }
-        Path file = root.resolve(folder).resolve(name);
+        Path file = root.resolve(folder).resolve(folder.isEmpty() || folder.equals(".") ? stored(name) : name);
         return isInside(file) ? files.read(file) : Optional.empty();
     }
 
@@ -67,7 +76,7 @@ public record ModuleFolder(String name, Path root, String shown, ReadOnce files,
         return Files.isRegularFile(file) && file.toRealPath().startsWith(root.toRealPath());
     }
 
-    /** The files under {@code folder}, relative to it and sorted. */
+    /** The files under {@code folder}, relative to it and sorted, without temporary files. */
     public List<String> names(String folder) throws IOException {
         Path below = root.resolve(folder);
         return files.list(below, () -> Files.isDirectory(below) ? list(below, path -> true) : List.of());
@@ -103,12 +112,16 @@ public record ModuleFolder(String name, Path root, String shown, ReadOnce files,
         return !path.toLowerCase(Locale.ROOT).endsWith(".md");
     }
 
+    private static boolean isTemporary(Path path) {
+        return TemporaryFiles.matches(String.valueOf(path.getFileName()));
+    }
+
     private static List<String> list(Path folder, Predicate<String> filter) throws IOException {
         List<String> paths = new ArrayList<>();
         Files.walkFileTree(folder, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                return directory.equals(folder) || filter.test(relative(directory) + "/")
+                return directory.equals(folder) || !isTemporary(directory) && filter.test(relative(directory) + "/")
                         ? FileVisitResult.CONTINUE
                         : FileVisitResult.SKIP_SUBTREE;
             }
@@ -116,7 +129,7 @@ public record ModuleFolder(String name, Path root, String shown, ReadOnce files,
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                 String path = relative(file);
-                if (filter.test(path)) {
+                if (!isTemporary(file) && filter.test(path)) {
                     paths.add(path);
                 }
                 return FileVisitResult.CONTINUE;

@@ -12,6 +12,7 @@ import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.template.VariableNames;
 import dev.suil.internal.template.Variables;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.types.base.HostFacts;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.resource.NodeContext;
@@ -147,7 +148,7 @@ public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
         Set<String> keys = new TreeSet<>();
         schema.ifPresent(known -> add(known.tree(), known.tree(), keys, MOST_REFERENCES));
         for (String file : folder.names("data")) {
-            Optional<byte[]> bytes = file.endsWith(".yaml") ? folder.read("data", file) : Optional.empty();
+            Optional<byte[]> bytes = YamlFiles.isYaml(file) ? folder.read("data", file) : Optional.empty();
             if (bytes.isPresent()) {
                 @Nullable Written root = YamlReader.readLayer(bytes.get(), file).root();
                 add(below(root, folder.name()), keys);

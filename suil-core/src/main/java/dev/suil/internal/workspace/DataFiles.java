@@ -1,5 +1,7 @@
 package dev.suil.internal.workspace;
 
+import dev.suil.internal.text.YamlFiles;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +22,7 @@ public final class DataFiles {
 
     private final Set<String> paths;
     private final Set<String> fromJson;
+    private final Map<String, Pattern> regexes = new HashMap<>();
 
     private DataFiles(Set<String> paths, Set<String> fromJson) {
         this.paths = paths;
@@ -43,7 +46,7 @@ public final class DataFiles {
                 if (depth < DEEPEST) {
                     add(files, folder + "/" + name, prefix + name + "/", depth + 1, paths, fromJson);
                 }
-            } else if (name.endsWith(YAML) || name.endsWith(".yml")) {
+            } else if (YamlFiles.isYaml(name)) {
                 paths.add(prefix + name);
             } else if (name.endsWith(JSON)) { // may replace a YAML file of that name
                 fromJson.add(prefix + name.substring(0, name.length() - JSON.length()) + YAML);
@@ -56,27 +59,28 @@ public final class DataFiles {
         return paths;
     }
 
-    /** The paths of all layers under {@code data/}, including those that are written as JSON. */
+    /** The paths of all layers under {@code data/}. A JSON or {@code .yml} file also has its {@code .yaml} path. */
     public Set<String> layers() {
         Set<String> layers = new TreeSet<>(paths);
+        paths.forEach(path -> layers.add(YamlFiles.asYaml(path)));
+        layers.remove("common.yml");
         layers.addAll(fromJson);
         return layers;
     }
 
     /** Whether any YAML or JSON file matches {@code pattern}. */
     public boolean anyFits(LayerPattern pattern) {
-        Pattern regex = regex(pattern);
         return Stream.of(paths, fromJson)
                 .flatMap(Set::stream)
-                .anyMatch(path -> regex.matcher(path).matches());
+                .anyMatch(path -> values(pattern, path) != null);
     }
 
     /**
      * The value of each placeholder of {@code pattern} in {@code path}; null if the path does not match the pattern.
      */
     public @Nullable Map<String, String> values(LayerPattern pattern, String path) {
-        Matcher matcher = regex(pattern).matcher(path);
-        if (!matcher.matches()) {
+        Matcher matcher = regexes.computeIfAbsent(pattern.text(), text -> regex(pattern)).matcher(path);
+        if (!matcher.matches() && !matcher.reset(YamlFiles.asYaml(path)).matches()) {
             return null;
         }
         Map<String, String> values = new LinkedHashMap<>();

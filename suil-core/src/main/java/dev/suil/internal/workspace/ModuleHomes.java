@@ -5,6 +5,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.module.Module;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -191,11 +192,11 @@ public record ModuleHomes(
 
     /** The folders with a {@code module.yaml} in a repository; none if the repository itself has one. */
     private static List<String> modulesIn(Path checkout) throws IOException {
-        if (Files.exists(checkout.resolve(MODULE))) {
+        if (YamlFiles.exists(checkout, MODULE)) {
             return List.of();
         }
         try (Stream<Path> entries = Files.list(checkout)) {
-            return entries.filter(entry -> Files.exists(entry.resolve(MODULE)))
+            return entries.filter(entry -> YamlFiles.exists(entry, MODULE))
                     .map(entry -> entry.getFileName().toString())
                     .sorted()
                     .toList();

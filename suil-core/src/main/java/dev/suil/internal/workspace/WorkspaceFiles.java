@@ -4,6 +4,8 @@ import dev.suil.CancelledException;
 import dev.suil.LayerSource;
 import dev.suil.data.Origin;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TemporaryFiles;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.SharedTexts;
 import dev.suil.internal.yaml.YamlReader;
@@ -33,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads workspace files by their relative paths. A layer can also be a JSON file or come from another source; it then
- * has the path of the YAML file that it replaces. Thread-safe.
+ * has the path of the YAML file that it replaces. A {@code .yml} file is read if nothing else has its {@code .yaml}
+ * path. Temporary files are never listed. Thread-safe.
  */
 public final class WorkspaceFiles {
 
@@ -52,6 +55,8 @@ public final class WorkspaceFiles {
     private final LayerSources sources;
     private final SharedTexts texts = new SharedTexts();
     private final Inputs inputs = new Inputs();
+    /** The {@code .yaml} paths for which a {@code .yml} file was read. */
+    private final Set<String> fromYml = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates a reader for a workspace's files.
@@ -80,6 +85,9 @@ public final class WorkspaceFiles {
         Inputs.Noting noting = new Inputs.Noting(this::asLayer);
         ReadFile file = noting.found(read(path, noting));
         List<ReadFile> others = others(path, noting);
+        if (file == null && others.isEmpty()) {
+            file = yml(path, noting);
+        }
         inputs.file(path, Inputs.Kind.LAYER, noting);
         if (others.isEmpty()) {
             return file;
@@ -128,7 +136,7 @@ public final class WorkspaceFiles {
         ReadFile file = noting.found(read(path, noting));
         if (file == null) {
             List<ReadFile> others = others(path, noting);
-            file = others.isEmpty() ? null : others.get(0);
+            file = others.isEmpty() ? yml(path, noting) : others.get(0);
         }
         inputs.file(path, Inputs.Kind.FACTS, noting);
         return file;
@@ -136,8 +144,41 @@ public final class WorkspaceFiles {
 
     private @Nullable ReadFile alone(String path, Inputs.Noting noting) {
         ReadFile file = noting.found(read(path, noting));
+        if (file == null) {
+            file = yml(path, noting);
+        }
         inputs.file(path, Inputs.Kind.FILE, noting);
         return file;
+    }
+
+    private @Nullable ReadFile yml(String path, Inputs.Noting noting) {
+        String yml = YamlFiles.asYml(path);
+        if (yml.equals(path) || !Files.isRegularFile(resolve(yml, checkout(yml)))) {
+            return null;
+        }
+        fromYml.add(path);
+        return noting.found(read(yml, noting));
+    }
+
+    /** The path of the file that is read for {@code path}: the {@code .yml} file, or else {@code path} itself. */
+    public String stored(String path) {
+        String yml = YamlFiles.asYml(path);
+        return !yml.equals(path) && isFile(yml) && !isFile(path) && !sources.has(path) ? yml : path;
+    }
+
+    /** A warning if a {@code .yml} file is not read, because the {@code .yaml} file {@code path} exists too. */
+    public Optional<Problem> hidden(String path) {
+        String yml = YamlFiles.asYml(path);
+        if (yml.equals(path) || !isFile(yml) || !stored(path).equals(path)) {
+            return Optional.empty();
+        }
+        String json = path.substring(0, path.length() - YamlFiles.YAML.length()) + JsonFiles.JSON;
+        String used = !isFile(path) && isFile(json) ? json : path;
+        return Optional.of(Problem.of(
+                        ProblemCode.WORKSPACE_UNUSED_FILE,
+                        Origin.file(shown(yml)),
+                        Messages.text("WorkspaceFiles.hidden", used.substring(used.lastIndexOf('/') + 1)))
+                .withHint(Messages.text("WorkspaceFiles.hiddenHint")));
     }
 
     /** The layers with that path that are not YAML files in the workspace. */
@@ -154,8 +195,10 @@ public final class WorkspaceFiles {
             case FILE -> alone(path, noting);
             case FACTS -> facts(path, noting);
             case LAYER -> {
-                noting.found(read(path, noting));
-                others(path, noting);
+                ReadFile file = noting.found(read(path, noting));
+                if (others(path, noting).isEmpty() && file == null) {
+                    yml(path, noting);
+                }
                 inputs.file(path, kind, noting);
             }
         }
@@ -169,6 +212,7 @@ public final class WorkspaceFiles {
     public Set<Path> read() {
         Set<Path> read = new TreeSet<>(ofModules.paths());
         inputs.paths().forEach(path -> read.add(resolve(path, checkout(path))));
+        fromYml.forEach(path -> read.add(resolve(YamlFiles.asYml(path), checkout(path))));
         return read;
     }
 
@@ -236,7 +280,7 @@ public final class WorkspaceFiles {
     }
 
     /** The file name to show in problems. */
-    String shown(String path) {
+    public String shown(String path) {
         Path checkout = checkout(path);
         return checkout == null ? path : resolve(path, checkout).toString();
     }
@@ -305,7 +349,10 @@ public final class WorkspaceFiles {
         List<String> names = new ArrayList<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(resolve(folder, checkout(folder)))) {
             for (Path entry : entries) {
-                names.add(String.valueOf(entry.getFileName()));
+                String name = String.valueOf(entry.getFileName());
+                if (!TemporaryFiles.matches(name)) {
+                    names.add(name);
+                }
             }
         } catch (IOException e) {
             endIfInterrupted(e);
@@ -317,10 +364,15 @@ public final class WorkspaceFiles {
         return names;
     }
 
-    /** The names in a folder, including the layers from other sources, sorted. */
+    /** The names in a folder, including the layers from other sources, sorted. A {@code .yml} file has both names. */
     public List<String> layerNames(String folder) {
         List<String> names = names(folder);
         Set<String> others = sources.names(folder);
+        for (String name : names) {
+            if (name.endsWith(YamlFiles.YML)) {
+                others.add(YamlFiles.asYaml(name));
+            }
+        }
         return others.isEmpty()
                 ? names
                 : Stream.concat(names.stream(), others.stream())
@@ -331,7 +383,7 @@ public final class WorkspaceFiles {
 
     /** Whether the layer exists, as a file or in another source. */
     public boolean isLayer(String path) {
-        return isFile(path) || sources.has(path);
+        return isFile(path) || sources.has(path) || isFile(YamlFiles.asYml(path));
     }
 
     /** Whether the folder exists, or another source has layers in it. */
@@ -442,7 +494,7 @@ public final class WorkspaceFiles {
     /** Layers that are written as JSON: {@code data/nodes/a.json} is the layer {@code data/nodes/a.yaml}. */
     private static final class JsonFiles implements LayerSource {
 
-        private static final String YAML = ".yaml";
+        private static final String YAML = YamlFiles.YAML;
         private static final String JSON = ".json";
 
         private final WorkspaceFiles files;

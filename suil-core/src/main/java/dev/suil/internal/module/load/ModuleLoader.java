@@ -240,9 +240,9 @@ public final class ModuleLoader {
             if (homes.code().containsKey(folder.name())) {
                 return load(folder, code, List.of(), List.of(), loading);
             }
-            boolean yaml = code.contains(ModuleFolder.YAML);
             List<String> sources =
                     code.stream().filter(path -> path.endsWith(".java")).toList();
+            boolean yaml = code.contains(sources.isEmpty() ? folder.stored(ModuleFolder.YAML) : ModuleFolder.YAML);
             List<String> jars = code.stream().filter(ModuleLoader::isJar).toList();
             if (!yaml && sources.isEmpty() && jars.isEmpty()) {
                 return Optional.empty();
