@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KnownKeys extends AbstractMap<String, @Nullable Object> {
 
+    /** The variable that holds the whole configuration, if it lacks known keys. No template can write this name. */
+    static final String CONFIGURATION = "configuration with unset keys";
+
     private final Map<String, @Nullable Object> present;
     private final Map<String, @Nullable Object> all;
 
@@ -34,6 +37,21 @@ public final class KnownKeys extends AbstractMap<String, @Nullable Object> {
     /** Returns {@code map} including its known but unset keys. */
     public static Map<?, ?> all(Map<?, ?> map) {
         return map instanceof KnownKeys known ? known.all : map;
+    }
+
+    /** Adds the keys of {@code configuration} to {@code variables}, including the known but unset ones. */
+    public static void addTo(Map<String, @Nullable Object> variables, Map<String, @Nullable Object> configuration) {
+        if (configuration instanceof KnownKeys known) {
+            variables.putAll(known.all);
+            variables.put(CONFIGURATION, known);
+        } else {
+            variables.putAll(configuration);
+        }
+    }
+
+    /** Whether {@code key} is known, but has neither a value nor a default. */
+    boolean isUnset(String key) {
+        return all.containsKey(key) && all.get(key) == null && !present.containsKey(key);
     }
 
     @Override
