@@ -23,4 +23,14 @@ public interface Item {
 
     /** Turns a failure into a warning: the run continues, and the handlers do not run. */
     Item optional();
+
+    /** Applies the resource on one node of the role only. The other nodes wait until it has succeeded. */
+    default Item once() {
+        return set("once", "yes");
+    }
+
+    /** Tries a failed operation up to {@code times} more times, each after a pause of {@code delay} seconds. */
+    default Item retries(long times, long delay) {
+        return set("retries", Long.toString(times)).set("delay", Long.toString(delay));
+    }
 }

@@ -34,6 +34,18 @@ public abstract class TypedItem<T extends TypedItem<T>> {
         return self();
     }
 
+    /** Applies the resource on one node of the role only. The other nodes wait until it has succeeded. */
+    public final T once() {
+        item.once();
+        return self();
+    }
+
+    /** Tries a failed operation up to {@code times} more times, each after a pause of {@code delay} seconds. */
+    public final T retries(long times, long delay) {
+        item.retries(times, delay);
+        return self();
+    }
+
     final T set(String field, boolean value) {
         return set(field, Boolean.toString(value));
     }

@@ -12,20 +12,34 @@ import org.jspecify.annotations.Nullable;
  *     {@code rebuild index}, {@code other/handler}; the resource's own handlers are added
  * @param optional whether a failure is only a warning, and the run continues
  * @param place the location of the declaration in the module; null if unknown
+ * @param once whether only one node of the role applies it
+ * @param retries how its operations are tried again if they fail
  */
 public record DeclaredResource(
         Resource resource,
         List<String> notifies,
         boolean optional,
-        @Nullable Origin place) {
+        @Nullable Origin place,
+        boolean once,
+        Retries retries) {
     public DeclaredResource {
         notifies = Stream.concat(notifies.stream(), resource.notifies().stream())
                 .distinct()
                 .toList();
     }
 
+    /** Creates a resource that every node applies, with one try. */
+    public DeclaredResource(Resource resource, List<String> notifies, boolean optional, @Nullable Origin place) {
+        this(resource, notifies, optional, place, false, Retries.NONE);
+    }
+
     /** Creates a required resource. If it fails, the run stops on that node. */
     public DeclaredResource(Resource resource, List<String> notifies, @Nullable Origin place) {
         this(resource, notifies, false, place);
+    }
+
+    /** Returns a copy with another resource and the same options. */
+    public DeclaredResource with(Resource other) {
+        return new DeclaredResource(other, notifies, optional, place, once, retries);
     }
 }

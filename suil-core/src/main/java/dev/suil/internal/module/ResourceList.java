@@ -15,6 +15,7 @@ import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.ResourceType.BadResource;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,8 @@ public record ResourceList(
 
     private static final Pattern USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*\\$?");
 
+    private static final List<String> GUARDS = List.of("creates", "unless", "only_if", "triggers");
+
     /** Whether {@code text} is a valid name for a user to run operations as. */
     public static boolean isUser(String text) {
         return USER.matcher(text).matches();
@@ -47,13 +50,13 @@ public record ResourceList(
      *
      * @param place the item's location; null if it is not known
      * @param about the value of the key that names the type
-     * @param fields the other fields
+     * @param given the other fields, and the {@link ItemOptions}
      */
     public void add(
             TypeRecord type,
             @Nullable Origin place,
             Value about,
-            Map<String, Value> fields,
+            Map<String, Value> given,
             Optional<String> as,
             List<String> notifies,
             boolean optional) {
@@ -61,10 +64,20 @@ public record ResourceList(
         Problems wrong = new Problems();
         try {
             KeyPath item = path == null ? KeyPath.ROOT : path;
+            Map<String, Value> written = new LinkedHashMap<>(given);
+            written.keySet().retainAll(ItemOptions.keys(type));
+            ItemOptions options = ItemOptions.of(written, item, confidential || path == null, wrong);
+            Map<String, Value> fields = new LinkedHashMap<>(given);
+            fields.keySet().removeAll(written.keySet());
+            if (options.once() && type.name().equals("command") && GUARDS.stream().noneMatch(fields::containsKey)) {
+                // The host's record is enough to know that it is done.
+                fields.put("triggers", new Texts.Rendered(List.of("once"), true).value(about.origin()));
+            }
             for (ResourceType one : type.bind(about, fields, place, item, confidential || path == null, wrong)) {
                 for (Resource resource : one.resources(node, content)) {
                     Resource declared = as.map(user -> as(resource, user)).orElse(resource);
-                    resources.add(new DeclaredResource(declared, notifies, optional, place));
+                    resources.add(
+                            new DeclaredResource(declared, notifies, optional, place, options.once(), options.retries()));
                 }
             }
         } catch (BadResource e) {

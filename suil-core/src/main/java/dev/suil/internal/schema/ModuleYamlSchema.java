@@ -123,11 +123,19 @@ final class ModuleYamlSchema {
     }
 
     private static void common(ObjectNode fields) {
+        fields.putIfAbsent("once", described(Messages.text("ModuleYamlSchema.once"), of(Boolean.class)));
+        fields.putIfAbsent("retries", described(Messages.text("ModuleYamlSchema.retries"), of(Long.class)));
+        fields.putIfAbsent("delay", described(Messages.text("ModuleYamlSchema.delay"), of(Long.class)));
         for (String key : ModuleKeys.ITEM) {
             fields.set(
                     key,
                     switch (key) {
-                        case "each" -> expression(Messages.text("ModuleYamlSchema.each"));
+                        case "each" ->
+                            Json.object(
+                                    "description",
+                                    Messages.text("ModuleYamlSchema.each"),
+                                    "type",
+                                    List.of("string", "number", "boolean", "array", "object"));
                         case "when" -> expression(Messages.text("ModuleYamlSchema.when"));
                         case "notify" -> described(Messages.text("ModuleYamlSchema.notify"), SchemaParts.scalars());
                         case "as" -> described(Messages.text("ModuleYamlSchema.as"), SchemaParts.scalar());

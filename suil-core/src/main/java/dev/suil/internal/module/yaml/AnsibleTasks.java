@@ -43,6 +43,7 @@ final class AnsibleTasks {
         List<String> same = switch (name) {
             case "loop", "with_items", "with_dict", "with_list" -> List.of("each");
             case "ignore_errors" -> List.of("optional");
+            case "run_once" -> List.of("once");
             case "become_user" -> List.of("as");
             case "regexp" -> List.of("match");
             case "insertafter" -> List.of("after");
@@ -64,7 +65,7 @@ final class AnsibleTasks {
             case "tags" -> Messages.text("AnsibleTasks.tags");
             case "register" -> Messages.text("AnsibleTasks.register");
             case "delegate_to" -> Messages.text("AnsibleTasks.delegate");
-            case "retries", "until", "delay" -> Messages.text("AnsibleTasks.retries");
+            case "until" -> Messages.text("AnsibleTasks.retries");
             case "require", "requires" -> Messages.text("AnsibleTasks.require");
             case "serial" -> Messages.text("AnsibleTasks.serial");
             default -> Suggest.hint(name, known);

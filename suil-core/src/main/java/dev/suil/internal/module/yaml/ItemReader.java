@@ -7,12 +7,14 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.data.Kinds;
+import dev.suil.internal.module.ItemOptions;
 import dev.suil.internal.module.Notifications;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.config.RecordField;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Text;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
@@ -108,18 +110,32 @@ record ItemReader(
         Texts notifies = fields.texts(entries, "notify", RESOURCES).orElse(null);
         checkNotifies(notifies);
         return new YamlItem.Common(
-                fields.expression(entries, "each", RESOURCES)
-                        .map(each -> new YamlItem.Each(
-                                each, entries.value(entries.indexOf("each")).origin()))
-                        .orElse(null),
+                each(entries).orElse(null),
                 fields.expression(entries, "when", RESOURCES).orElse(null),
                 notifies,
                 fields.texts(entries, "as", RESOURCES).orElse(null),
                 fields.texts(entries, "optional", RESOURCES).orElse(null));
     }
 
+    private Optional<YamlItem.Each> each(Entries<Value> entries) {
+        @Nullable Value value = entries.get("each");
+        if (value == null || fields.isReported(value)) {
+            return Optional.empty();
+        } else if (!(value instanceof Sequence || value instanceof Mapping)) {
+            return fields.expression(entries, "each", RESOURCES)
+                    .map(items -> new YamlItem.Each(items, null, value.origin()));
+        }
+        try {
+            ModuleVariable written = ModuleVariable.of("each", value, fields.templates());
+            return Optional.of(new YamlItem.Each(null, written, value.origin()));
+        } catch (TemplateException e) {
+            problems.add(e.problem().withPath(RESOURCES.child("each")));
+            return Optional.empty();
+        }
+    }
+
     /**
-     * Reads the fields that the item sets, and reports unknown ones.
+     * Reads the fields and options that the item sets, and reports unknown ones.
      *
      * @param own the key that says what kind of item it is
      * @param what the item's name in messages
@@ -138,9 +154,12 @@ record ItemReader(
                                 ? this.fields.condition(entries, key, RESOURCES)
                                 : this.fields.texts(entries, key, RESOURCES);
                 texts.ifPresent(value -> given.put(key, value));
+            } else if (!key.equals(own) && ItemOptions.KEYS.contains(key)) {
+                this.fields.texts(entries, key, RESOURCES).ifPresent(value -> given.put(key, value));
             } else if (!key.equals(own) && !ModuleKeys.ITEM.contains(key)) {
                 List<String> all = new ArrayList<>(known.keySet());
                 all.addAll(ModuleKeys.ITEM);
+                all.addAll(ItemOptions.KEYS);
                 String written = entries.value(i) instanceof Scalar scalar ? scalar.text() : "";
                 problems.add(Problem.of(
                                 ProblemCode.MODULE_RESOURCE,
@@ -200,7 +219,7 @@ record ItemReader(
             Optional<String> hint = AnsibleTasks.type(key)
                     .or(() -> Suggest.nearest(AnsibleTasks.shortName(key), names)
                             .map(near -> Messages.text("Suggest.didYouMean", near)));
-            if (hint.isPresent() && !ModuleKeys.ITEM.contains(key)) {
+            if (hint.isPresent() && !ModuleKeys.ITEM.contains(key) && !ItemOptions.KEYS.contains(key)) {
                 problems.add(Problem.of(
                                 ProblemCode.MODULE_RESOURCE,
                                 entries.keyOrigin(i),

@@ -1,14 +1,18 @@
 package dev.suil.internal.module.yaml;
 
+import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.template.Expression;
+import dev.suil.internal.template.Variables;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An item under {@code resources} of a {@code module.yaml}. */
@@ -38,8 +42,25 @@ sealed interface YamlItem {
         }
     }
 
-    /** An expression whose value is a list or a mapping, with its location. */
-    record Each(Expression items, Origin place) {}
+    /**
+     * A list or a mapping, with its location.
+     *
+     * @param items the expression that gives it; null if it is written out
+     * @param written the list or mapping itself; null if an expression gives it
+     */
+    record Each(@Nullable Expression items, @Nullable ModuleVariable written, Origin place) {
+
+        Variables.Found find(Variables variables) {
+            return items != null
+                    ? items.find(variables)
+                    : Objects.requireNonNull(written).render(variables);
+        }
+
+        /** Its path in the data, if the expression is only that. */
+        Optional<KeyPath> path() {
+            return items == null ? Optional.empty() : items.path();
+        }
+    }
 
     /**
      * A resource, or several of one type.
@@ -58,7 +79,7 @@ sealed interface YamlItem {
     /**
      * A group of items with common settings.
      *
-     * @param fields {@code owner}, {@code group} and {@code mode} for the items that do not set them
+     * @param fields {@code owner}, {@code group}, {@code mode} and the options for the items that do not set them
      */
     record Group(List<YamlItem> items, Map<String, Texts> fields, Common common) implements YamlItem {
         public Group {

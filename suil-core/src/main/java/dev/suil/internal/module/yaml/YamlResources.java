@@ -6,6 +6,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.internal.data.Kinds;
 import dev.suil.internal.data.Truth;
+import dev.suil.internal.module.ItemOptions;
 import dev.suil.internal.module.LoadedModule.Rendering;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
@@ -116,16 +117,16 @@ record YamlResources(
 
     void declare(YamlItem item, Variables variables, Inherited inherited, List<DeclaredResource> resources) {
         YamlItem.@Nullable Each each = item.common().each();
-        Optional<KeyPath> path = each == null ? Optional.empty() : each.items().path();
+        Optional<KeyPath> path = each == null ? Optional.empty() : each.path();
         for (Round round : rounds(item.common(), variables)) {
             if (inherited.data().isEmpty() || path.isEmpty()) {
-                once(item, round.variables(), inherited, resources);
+                declareRound(item, round.variables(), inherited, resources);
                 continue;
             }
             UserData entry = inherited.data().get().entry(path.get(), round.key());
             Problems own = new Problems();
             new YamlResources(folder, templates, notifications, configuration, definitions, node, own)
-                    .once(item, round.variables(), inherited.about(Optional.of(entry)), resources);
+                    .declareRound(item, round.variables(), inherited.about(Optional.of(entry)), resources);
             own.list().forEach(problem -> problems.add(entry.moved(problem)));
         }
     }
@@ -159,17 +160,16 @@ record YamlResources(
 
     /** The variables {@code item} and {@code key} for each repetition. */
     private List<Map<String, Variables.Found>> each(YamlItem.Each each, Variables variables) {
-        Variables.Found found = each.items().find(variables);
+        Variables.Found found = each.find(variables);
         @Nullable Map<?, ?> open = entries(found.open());
         @Nullable Map<?, ?> revealed = entries(found.revealed());
         if (open == null || revealed == null) {
-            Optional<Value> value = each.items().path().flatMap(path -> ResolvedNode.at(configuration, path));
+            Optional<Value> value = each.path().flatMap(path -> ResolvedNode.at(configuration, path));
             String what = value.map(Kinds::one).orElse("this");
             problems.add(Problem.of(
                             ProblemCode.MODULE_RESOURCE,
                             each.place(),
-                            each.items()
-                                    .path()
+                            each.path()
                                     .map(path -> Messages.text("YamlResources.pathNotIterable", path, what))
                                     .orElse(Messages.text("YamlResources.notIterable")))
                     .withPath(RESOURCES.child("each"))
@@ -199,7 +199,8 @@ record YamlResources(
         return value == null ? Map.of() : value instanceof Map<?, ?> map ? map : null;
     }
 
-    private void once(YamlItem item, Variables variables, Inherited inherited, List<DeclaredResource> resources) {
+    private void declareRound(
+            YamlItem item, Variables variables, Inherited inherited, List<DeclaredResource> resources) {
         int before = problems.list().size();
         List<String> notifies = Stream.concat(
                         inherited.notifies().stream(), notifies(item.common().notifies(), variables).stream())
@@ -258,7 +259,9 @@ record YamlResources(
                         settled(declared.resource(), typed, variables),
                         declared.notifies(),
                         declared.optional(),
-                        place));
+                        place,
+                        declared.once(),
+                        declared.retries()));
     }
 
     /** Lets an assertion know what its condition uses. */
@@ -275,7 +278,7 @@ record YamlResources(
         return assertion.about(variables.shown(data), !Collections.disjoint(names, fromFacts));
     }
 
-    /** The item's fields. A file or folder also inherits the fields of its groups. */
+    /** The item's fields and options. A file or folder also inherits the fields of its groups. */
     private Map<String, Value> fields(YamlItem.Typed item, Variables variables, Inherited inherited) {
         Map<String, Value> fields = fields(written(item, variables), variables);
         List<RecordField> known = item.type().fields();
@@ -284,6 +287,9 @@ record YamlResources(
             known.forEach(field -> Optional.ofNullable(inherited.fields().get(field.name()))
                     .ifPresent(common -> fields.putIfAbsent(field.name(), common)));
         }
+        ItemOptions.keys(item.type())
+                .forEach(key -> Optional.ofNullable(inherited.fields().get(key))
+                        .ifPresent(common -> fields.putIfAbsent(key, common)));
         return fields;
     }
 

@@ -14,6 +14,7 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
+import dev.suil.resource.Retries;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.TransportException;
@@ -24,6 +25,7 @@ import dev.suil.ssh.internal.remote.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -222,13 +224,17 @@ final class Applier implements AutoCloseable {
                     .distinct()
                     .toList();
             List<ResourceId> all = together.stream().map(PlannedResource::id).toList();
+            Retries retries = together.stream()
+                    .map(other -> other.declared().retries())
+                    .max(Comparator.comparingInt(Retries::times))
+                    .orElseThrow();
+            String name = resource.id().toString();
             int last = resource.operations().size() - 1;
             for (int i = 0; i <= last; i++) {
                 Request request = i == 0
                         ? request(kind, resource.operations().get(i), notified, List.of(), saving(together))
                         : request(kind, resource.operations().get(i), List.of(), List.of(), Set.of());
-                tasks.add(new Task(
-                        request.number(), module, resource.id().toString(), all, i == last, resource.place(), request));
+                tasks.add(new Task(request.number(), module, name, all, i == last, resource.place(), request, retries));
             }
         }
         return tasks;
@@ -354,12 +360,12 @@ final class Applier implements AutoCloseable {
                 // Wait for an optional operation to finish: if it fails, the rest of its resource is skipped.
                 while (!waiting.isEmpty()
                         && sent.size() < WINDOW
-                        && (sent.isEmpty() || !sent.getLast().optional())
+                        && (sent.isEmpty() || sent.getLast().attempt().kind() != Request.Kind.OPTIONAL)
                         && (handlers || failure == null)
                         && !context.interruption().asked()) {
                     Task task = waiting.remove();
                     sent.add(task);
-                    channel.send(task.request());
+                    channel.send(task.attempt());
                 }
                 if (sent.isEmpty()) {
                     return failed;
@@ -370,7 +376,12 @@ final class Applier implements AutoCloseable {
                     log.started(first);
                 });
                 sent.remove();
-                if (!ended(first, outcome)) {
+                boolean again = first.retries().times() > 0
+                        && outcome.status() != 0
+                        && outcome.status() != Outcome.SKIPPED;
+                if (again && log.awaitRetry(first, outcome, channel)) {
+                    waiting.addFirst(first.again());
+                } else if (!ended(first, outcome)) {
                     waiting.removeIf(task -> task.resource().equals(first.resource()));
                     failed = failed == null && failure != null ? first : failed;
                 }

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node;
 import dev.suil.Node;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.Planner;
+import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
@@ -10,6 +11,7 @@ import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
+import dev.suil.resource.Retries;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
@@ -17,6 +19,7 @@ import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -126,7 +129,7 @@ final class NodeApply {
     /** A service may need a moment after its reload, so assertions that fail are asked again. */
     private void awaitAssertions(Declaring declaring) throws NodeFailure, TransportException {
         Set<String> failing = assertions.failing();
-        for (int tries = 1; tries < TRIES && !failing.isEmpty() && Confirmation.pause(); tries++) {
+        for (int tries = 1; !failing.isEmpty() && awaitTry(tries); tries++) {
             Set<String> modules = failing;
             state.desired = declaring.now();
             List<Desired> asked = state.desired.stream()
@@ -140,6 +143,19 @@ final class NodeApply {
         } catch (NodeFailure e) {
             throw wentBack(applier.checksFailed(failing, e));
         }
+    }
+
+    /** Waits before an assertion is asked again; false if no try is left. Its {@code retries} follow the usual tries. */
+    private boolean awaitTry(int tries) throws TransportException {
+        if (tries < TRIES) {
+            return Confirmation.pause();
+        }
+        Retries retries = Remarks.verdicts(state.desired, Objects.requireNonNull(state.facts)).stream()
+                .filter(verdict -> !verdict.obstacles().isEmpty())
+                .map(verdict -> verdict.declared().retries())
+                .max(Comparator.comparingInt(Retries::times))
+                .orElse(Retries.NONE);
+        return tries - TRIES < retries.times() && context.pause(retries.delay().toSeconds(), applier.channel());
     }
 
     /** Brings the record up to date with what going back has done. */

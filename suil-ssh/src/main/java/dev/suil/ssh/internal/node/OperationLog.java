@@ -4,6 +4,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,6 +70,23 @@ final class OperationLog {
         return new NodeFailure(
                 Messages.text("Applier.failed", where, task.summary(), status, reason),
                 hint(task.module(), reason).orElse(Reason.advice(output)));
+    }
+
+    /**
+     * Reports a failed try, and waits for the next one.
+     *
+     * @return false if the run was interrupted
+     */
+    boolean awaitRetry(Task task, Outcome outcome, ApplyChannel channel) throws TransportException {
+        String output = safe.ofOutput(outcome.output().strip());
+        long seconds = task.retries().delay().toSeconds();
+        String message = Messages.text(
+                "OperationLog.retry",
+                failed(task, outcome.status(), output).getMessage(),
+                Long.toString(seconds),
+                Integer.toString(task.retries().times()));
+        context.listener().on(new RunEvent.Notice(node, message));
+        return context.pause(seconds, channel);
     }
 
     /** Points to the line of the user's data that the reason quotes. */

@@ -3,11 +3,15 @@ package dev.suil.ssh.internal.node;
 import dev.suil.Directory;
 import dev.suil.internal.host.Declarer;
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Operation;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.record.FactsFolder;
+import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.Probe;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +85,14 @@ public record RunContext(
     /** Returns a copy for the nodes as they were resolved with their actual OS. */
     public RunContext resolved(Directory known) {
         return new RunContext(source, settings, factsOnly, known, declarer, links, listener, interruption, stopped);
+    }
+
+    /** Waits during an apply, and returns false if the run is interrupted. A silent channel would start the undo. */
+    boolean pause(long seconds, ApplyChannel channel) throws TransportException {
+        for (long second = 0; second < seconds && !interruption.asked(); second++) {
+            channel.run(Operation.of("wait", "sleep 1"), Duration.ofMinutes(1));
+        }
+        return !interruption.asked();
     }
 
     /** Prevents more nodes from starting. Running nodes are allowed to finish. */

@@ -1,0 +1,74 @@
+package dev.suil.internal.module;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.internal.module.ThingType.Thing;
+import dev.suil.problem.Problem;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Retries;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ItemOptionsTest {
+
+    @TempDir
+    private Path folder;
+
+    private Workspace module(String yaml) {
+        return new Workspace(folder).file("modules/m/module.yaml", yaml);
+    }
+
+    @Test
+    void eachTakesAListOrMappingThatIsWrittenOut() {
+        List<Thing> things = module("""
+                        resources:
+                          - {thing: "{{ item }}", each: [a, 1.10, "{{ name }}"]}
+                          - {thing: "{{ item.name }}", each: [{name: b, on: yes}, {name: c, on: no}], when: item.on}
+                          - {thing: "{{ key }}{{ item }}", each: {d: 1}}
+                          - {thing: "{{ item }}", each: []}
+                        """).things("m", "name: x");
+
+        assertThat(things).extracting(Thing::name).containsExactly("a", "1.10", "x", "b", "d1");
+    }
+
+    @Test
+    void itemsTakeTheOptionsOfTheirGroupUnlessTheySetThem() {
+        List<DeclaredResource> declared = module("""
+                        resources:
+                          - {thing: a, retries: "{{ unset }}"}
+                          - once: "{{ first }}"
+                            retries: 2
+                            resources:
+                              - {thing: b}
+                              - {thing: c, once: no, retries: 3, delay: 1}
+                        """).declare("m", "{first: yes, unset: null}");
+
+        assertThat(declared).extracting(DeclaredResource::once).containsExactly(false, true, false);
+        assertThat(declared)
+                .extracting(DeclaredResource::retries)
+                .containsExactly(
+                        Retries.NONE, new Retries(2, Duration.ofSeconds(5)), new Retries(3, Duration.ofSeconds(1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            once: perhaps             | yes or no
+            retries: -1               | from 0 to 1000
+            retries: often            | often
+            retries: 1, delay: 100000 | from 0 to 3600
+            delay: 3                  | has no 'retries'
+            run_once: yes             | run_once
+            """)
+    void invalidOptionsAreRefused(String options, String message) {
+        assertThat(module("resources: [{thing: a, " + options + "}]").problems("m", "{}"))
+                .extracting(Problem::message)
+                .singleElement()
+                .asString()
+                .contains(message);
+    }
+}
