@@ -101,6 +101,24 @@ final class RealNodesReadySshSocketTest {
         assertUndone(host, site);
     }
 
+    @ParameterizedTest
+    @MethodSource("hosts")
+    void goingBackStartsASocketThatFailedWithItsService(SocketHost host) {
+        // Without a pause between its starts, the service has reached its limit before suil goes back.
+        String item = "{line: /etc/ssh/sshd_config, text: Prot 22, validate: 'true %s', notify: restart ssh}";
+        ExampleSite site = site(host, "own", item);
+        nodes.shell(host.name(), """
+                mkdir /run/systemd/system/ssh.service.d
+                printf '[Service]\\nRestartSec=0\\n' >/run/systemd/system/ssh.service.d/quick.conf
+                systemctl daemon-reload""");
+
+        SuilCommand.Result result = site.suil().run(ExampleSite.applyArguments("--all"));
+
+        assertThat(result.exit()).as(result.all()).isEqualTo(1);
+        assertThat(result.all()).doesNotContain("cannot log in");
+        assertThat(stateAfterLogin(host)).as(result.all()).isEqualTo(BY_SOCKET);
+    }
+
     @Test
     void undoEndsAListenerThatSystemdHasLost() {
         SocketHost host = new SocketHost(TRIXIE, false);

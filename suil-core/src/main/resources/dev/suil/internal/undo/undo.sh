@@ -412,6 +412,13 @@ start_unit() {
   systemctl reset-failed -- "$1"
   systemctl $later start -- "$1"
 }
+# Starts the sockets that ran before the apply and have failed. A socket fails if its service fails too often.
+put_failed_sockets() {
+  [ -e "$undo/services" ] && has_systemd || return 0
+  while read -r unit active _; do
+    case $unit:$active in *.socket:active) ! systemctl -q is-failed -- "$unit" || start_unit "$unit" ;; esac </dev/null
+  done <"$undo/services"
+}
 put_services() {
   [ -e "$undo/services" ] || return 0
   ! has_systemd || { put_units; return; }
@@ -592,7 +599,10 @@ case $1 in
     set -e
     put "$2" "${1#put}"
     ;;
-  back) go_back ;;
+  back)
+    go_back || exit
+    put_failed_sockets >/dev/null 2>&1 || :
+    ;;
   begin) begin "$2" "$3" ;;
   forget) forget ;;
   now) put_back ;;
