@@ -151,17 +151,21 @@ final class SchemaParts {
     }
 
     static ObjectNode deployment() {
+        ObjectNode schema = value(settings(List.of(DeploymentKey.values())));
+        schema.put("description", Messages.text("SchemaParts.deployment"));
+        return schema;
+    }
+
+    private static ObjectNode settings(List<DeploymentKey> known) {
         ObjectNode keys = Json.object();
-        for (DeploymentKey key : DeploymentKey.values()) {
+        for (DeploymentKey key : known) {
             ObjectNode schema = value(deployment(key.takes()));
             schema.put(
                     "description",
                     Messages.text("SchemaParts.takes", key.takes().words()));
             keys.set(key.key(), schema);
         }
-        ObjectNode schema = value(closed(keys));
-        schema.put("description", Messages.text("SchemaParts.deployment"));
-        return schema;
+        return closed(keys);
     }
 
     private static ObjectNode seconds() {
@@ -178,6 +182,10 @@ final class SchemaParts {
             case SECONDS -> seconds();
             case WAIT -> Json.object("anyOf", Json.array(yesOrNo(), seconds()));
             case CONNECTOR -> oneOf(List.of("ssh", "local", "none"));
+            case LOGIN ->
+                settings(Arrays.stream(DeploymentKey.values())
+                        .filter(DeploymentKey::isLogin)
+                        .toList());
             case FAILURE -> oneOf(List.of("restore", "keep"));
             case SUDO -> Json.object("anyOf", Json.array(yesOrNo(), oneOf(List.of("auto"))));
         };

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param sudo whether commands run through sudo
  * @param confirm how long a host waits before undoing an unconfirmed apply; zero if applies need no confirmation
  * @param goesBack whether the files that a service rejects are restored
+ * @param bootstrap the settings to use if these do not get in; null for none
  */
 public record Deployment(
         String node,
@@ -45,7 +46,8 @@ public record Deployment(
         @Nullable String sudoUser,
         @Nullable Credential sudoPassword,
         Duration confirm,
-        boolean goesBack) {
+        boolean goesBack,
+        @Nullable Deployment bootstrap) {
 
     /** How commands reach a node. */
     public enum Connector {

@@ -30,6 +30,7 @@ public enum DeploymentKey {
     SUDO(Takes.SUDO),
     SUDO_USER(Takes.TEXT),
     SUDO_PASSWORD(Takes.CREDENTIAL),
+    BOOTSTRAP(Takes.LOGIN),
     CONFIRM(Takes.WAIT),
     ON_FAILURE(Takes.FAILURE),
     WORKSPACE(Takes.TEXT),
@@ -48,6 +49,8 @@ public enum DeploymentKey {
         /** A number of seconds, {@code no} for 0, or {@code yes} for the default. */
         WAIT(Messages.text("DeploymentKey.confirm")),
         CONNECTOR(Messages.text("DeploymentKey.transport")),
+        /** A mapping with the keys that are {@link DeploymentKey#isLogin part of a login}. */
+        LOGIN(Messages.text("DeploymentKey.login")),
         FAILURE(Messages.text("DeploymentKey.onFailure")),
         SUDO(Messages.text("DeploymentKey.sudo"));
 
@@ -76,6 +79,11 @@ public enum DeploymentKey {
     /** The key as it is written, such as {@code ssh_host}. */
     public String key() {
         return name().toLowerCase(java.util.Locale.ROOT);
+    }
+
+    /** Whether the key says how to log in and get privileges. Only these keys are valid in {@code bootstrap}. */
+    public boolean isLogin() {
+        return name().startsWith("SSH_") || name().startsWith("SUDO");
     }
 
     /** The key that corresponds to an Ansible variable. */

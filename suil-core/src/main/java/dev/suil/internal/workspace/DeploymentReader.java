@@ -40,7 +40,11 @@ public final class DeploymentReader {
     /** The problems in a deployment: unknown keys and invalid values. */
     public static List<Problem> check(Mapping deployment) {
         Problems problems = new Problems();
-        Entries<Value> entries = deployment.entries();
+        check(deployment.entries(), PATH, problems);
+        return problems.list();
+    }
+
+    private static void check(Entries<Value> entries, KeyPath path, Problems problems) {
         for (int i = 0; i < entries.size(); i++) {
             String key = entries.key(i);
             Value value = entries.value(i);
@@ -50,10 +54,19 @@ public final class DeploymentReader {
                                 ProblemCode.DEPLOYMENT_UNKNOWN_KEY,
                                 entries.keyOrigin(i),
                                 Messages.text("DeploymentReader.unknownKey", key))
-                        .withPath(PATH.child(key))
+                        .withPath(path.child(key))
                         .withHint(DeploymentKey.ofAnsible(key.startsWith("ansible_") ? key : "ansible_" + key)
                                 .map(same -> Messages.text("Suggest.didYouMean", same.key()))
                                 .orElseGet(() -> Suggest.hint(key, DeploymentKey.keys()))));
+            } else if (!known.isLogin() && !path.equals(PATH)) {
+                problems.add(Problem.of(
+                                ProblemCode.DEPLOYMENT_UNKNOWN_KEY,
+                                entries.keyOrigin(i),
+                                Messages.text("DeploymentReader.notInBootstrap", key))
+                        .withPath(path.child(key))
+                        .withHint(Messages.text("DeploymentReader.notInBootstrapHint")));
+            } else if (known.takes() == Takes.LOGIN && value instanceof Mapping login) {
+                check(login.entries(), path.child(key), problems);
             } else if (!fits(value, known.takes())) {
                 problems.add(Problem.of(
                                 ProblemCode.DEPLOYMENT_BAD_VALUE,
@@ -63,10 +76,9 @@ public final class DeploymentReader {
                                         key,
                                         known.takes().words(),
                                         value instanceof Scalar scalar ? "'" + scalar.text() + "'" : Kinds.one(value)))
-                        .withPath(PATH.child(key)));
+                        .withPath(path.child(key)));
             }
         }
-        return problems.list();
     }
 
     private static boolean fits(Value value, Takes takes) {
@@ -91,6 +103,7 @@ public final class DeploymentReader {
             case SECONDS -> isSeconds(text);
             case WAIT -> Truth.ofWord(text) != null || isSeconds(text);
             case CONNECTOR -> word.equals("ssh") || word.equals("local") || word.equals("none");
+            case LOGIN -> false;
             case FAILURE -> word.equals("restore") || word.equals("keep");
             case SUDO -> word.equals("auto") || Truth.ofWord(text) != null;
         };
@@ -111,6 +124,9 @@ public final class DeploymentReader {
             String key = entries.key(i);
             Takes takes = DeploymentKey.of(key).map(DeploymentKey::takes).orElse(Takes.TEXT);
             Value value = entries.value(i);
+            if (takes == Takes.LOGIN && value instanceof Mapping login) {
+                value = typed(login);
+            }
             typed.add(key, entries.keyOrigin(i), value instanceof Scalar scalar ? typed(scalar, takes) : value);
         }
         return new Mapping(typed.build(), deployment.origin());
@@ -128,7 +144,7 @@ public final class DeploymentReader {
             case PORT, COUNT -> new Scalar(Scalar.Type.INTEGER, value.text(), value.origin());
             case SECONDS -> new Scalar(Scalar.Type.FLOAT, value.text(), value.origin());
             case WAIT -> typed(value, isSeconds(value.text()) ? Takes.SECONDS : Takes.BOOLEAN);
-            case TEXT, TEXTS, CREDENTIAL, CONNECTOR, FAILURE -> value;
+            case TEXT, TEXTS, CREDENTIAL, CONNECTOR, LOGIN, FAILURE -> value;
         };
     }
 
@@ -167,7 +183,29 @@ public final class DeploymentReader {
                 reader.text(DeploymentKey.SUDO_USER),
                 reader.credential(DeploymentKey.SUDO_PASSWORD),
                 reader.confirm(),
-                !"keep".equals(reader.word(DeploymentKey.ON_FAILURE)));
+                !"keep".equals(reader.word(DeploymentKey.ON_FAILURE)),
+                reader.value(DeploymentKey.BOOTSTRAP) instanceof Mapping login
+                                && login.entries().size() > 0
+                        ? read(node, reader.with(login))
+                        : null);
+    }
+
+    /** These settings, with those of {@code login} in their place. */
+    private Mapping with(Mapping login) {
+        Entries<Value> own = login.entries();
+        // One user may need sudo and the other not, and a fresh host may have none.
+        boolean decidesSudo = own.get(DeploymentKey.SSH_USER.key()) != null && text(DeploymentKey.SUDO_USER) == null;
+        Entries.Builder<Value> merged = new Entries.Builder<>();
+        for (DeploymentKey key : DeploymentKey.values()) {
+            Value value = key.isLogin() ? own.get(key.key()) : null;
+            if (value == null && key != DeploymentKey.BOOTSTRAP && !(key == DeploymentKey.SUDO && decidesSudo)) {
+                value = entries.get(key.key());
+            }
+            if (value != null) {
+                merged.add(key.key(), value.origin(), value);
+            }
+        }
+        return new Mapping(merged.build(), login.origin());
     }
 
     private @Nullable Value value(DeploymentKey key) {

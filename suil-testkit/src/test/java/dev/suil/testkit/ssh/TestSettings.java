@@ -162,7 +162,8 @@ final class TestSettings {
                 null,
                 null,
                 Duration.ZERO,
-                true);
+                true,
+                null);
     }
 
     private static @Nullable Credential credential(@Nullable String plain) {

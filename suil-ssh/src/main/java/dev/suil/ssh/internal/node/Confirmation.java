@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.internal.host.Answer;
+import dev.suil.internal.host.Section;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
@@ -63,6 +64,19 @@ final class Confirmation {
         return undoneAlone;
     }
 
+    /** Whether the changes so far cannot be confirmed, because only the bootstrap login gets in yet. */
+    boolean isTooEarly(ApplyChannel channel) {
+        if (limit.isZero() || !channel.isUnconfirmed() || link.bootstrapped().isEmpty()) {
+            return false;
+        }
+        try {
+            link.readAgain(Probe.lastApply(), READING);
+            return false;
+        } catch (TransportException e) {
+            return true;
+        }
+    }
+
     /** Makes the host back up everything that is changed through {@code channel}. */
     void protect(ApplyChannel channel) throws TransportException {
         channel.protect(limit);
@@ -86,7 +100,7 @@ final class Confirmation {
         if (channel.isLost() && context.interruption().asked()) {
             throw alone("");
         }
-        Login login = login();
+        Login login = login(false);
         if (login.refusal() != null) {
             context.stop();
         }
@@ -148,11 +162,16 @@ final class Confirmation {
                 undone
                         ? Messages.text("Confirmation.undone", except(undo.output()))
                         : Messages.text("Confirmation.cannotUndo", undo.output()));
-        @Nullable String still = login().refusal();
+        @Nullable String still = login(true).refusal();
         return still == null
                 ? new NodeFailure(
                         Messages.text("Confirmation.loginWorksAgain", first.stripTrailing()),
-                        Messages.text("Confirmation.fixModuleHint"))
+                        link.bootstrapped()
+                                .map(login -> Messages.text(
+                                        "Confirmation.bootstrapHint",
+                                        login.next().user(),
+                                        String.valueOf(login.next().port())))
+                                .orElseGet(() -> Messages.text("Confirmation.fixModuleHint")))
                 : new NodeFailure(
                         Messages.text("Confirmation.loginStillFails", first.stripTrailing(), still),
                         Messages.text("Confirmation.consoleHint"));
@@ -164,11 +183,13 @@ final class Confirmation {
         return lines.isEmpty() ? "" : ", except:\n" + lines.indent(2).stripTrailing();
     }
 
-    private Login login() {
+    /** @param asBefore whether to use the login of this run, not that of the next */
+    private Login login(boolean asBefore) {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
             try {
-                return new Login(link.readAgain(Probe.lastApply(), READING), null);
+                Section last = Probe.lastApply();
+                return new Login(asBefore ? link.readAsBefore(last, READING) : link.readAgain(last, READING), null);
             } catch (TransportException e) {
                 boolean mayPass = e.kind() == Kind.UNREACHABLE || e.kind() == Kind.LOST;
                 if (!mayPass || System.nanoTime() > end || !pause()) {

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node;
 
+import dev.suil.internal.host.Section;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.ApplyChannel;
@@ -7,6 +8,7 @@ import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -29,6 +31,13 @@ public final class HostLock {
     /** The number of active runs in this process, by holder. Runs started in the same second share a holder. */
     private static final Map<String, Integer> RUNNING = new ConcurrentHashMap<>();
 
+    /** Prints a line if the host is waiting to undo an apply. */
+    private static final Section WAITING = new Section(Messages.text("Probe.confirmation"), """
+            for file in "${SUIL_NODE_STATE:-/var/lib/suil}"/undo.*/watcher; do
+              [ ! -s "$file" ] || ! grep -qsF "${file%/*}" "/proc/$(cat "$file")/cmdline" || echo waiting
+            done
+            """);
+
     private HostLock() {}
 
     /** Records that a run has started in this process. */
@@ -41,8 +50,14 @@ public final class HostLock {
     }
 
     /** @param notice receives a message if the call has to wait for the lock */
-    static ApplyChannel take(NodeLink link, Operator operator, Interruption interruption, Consumer<String> notice)
+    public static ApplyChannel take(
+            NodeLink link, Operator operator, Interruption interruption, Consumer<String> notice)
             throws NodeFailure, TransportException {
+        // Taking the lock confirms the last apply, which only the ordinary login may do.
+        if (link.bootstrapped().isPresent()
+                && !link.read(List.of(WAITING), PATIENCE).get(0).text().isEmpty()) {
+            throw new NodeFailure(Messages.text("HostLock.unconfirmed"), Messages.text("HostLock.unconfirmedHint"));
+        }
         long end = System.nanoTime() + PATIENCE.toNanos();
         boolean waiting = false;
         while (true) {

@@ -3,20 +3,32 @@ package dev.suil.ssh.internal.node;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.remote.Elevation;
 import dev.suil.ssh.internal.remote.Reading;
+import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.Transport.SshLogin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The connection to one node, along with its privilege escalation settings. */
+/**
+ * The connection to one node, along with its privilege escalation settings. If the node's ordinary login does not get
+ * in, its bootstrap login is used.
+ */
 public final class NodeLink implements AutoCloseable {
+
+    /** The failures that a fresh host causes. A wrong host key, or a key file that cannot be read, is none of them. */
+    private static final Set<Kind> NOT_IN = Set.of(Kind.UNREACHABLE, Kind.AUTHENTICATION, Kind.LOST, Kind.SUDO);
 
     private final Transport transport;
     private final Interruption interruption;
@@ -24,6 +36,20 @@ public final class NodeLink implements AutoCloseable {
     private final @Nullable String sudoPassword;
     private @Nullable Deployment deployment;
     private @Nullable Connection connection;
+
+    /** Null unless the connection is that of the bootstrap login. */
+    private @Nullable Bootstrap bootstrap;
+
+    /** Whether the ordinary login has worked. From then on, no other one is tried. */
+    private boolean proven;
+
+    /**
+     * A bootstrap login that got in.
+     *
+     * @param next the ordinary login
+     * @param refusal why that did not get in
+     */
+    record Bootstrap(Deployment settings, SshLogin used, SshLogin next, String refusal) {}
 
     /**
      * @param revealer decrypts credentials, and remembers them so that they can be removed from output
@@ -43,18 +69,93 @@ public final class NodeLink implements AutoCloseable {
             return;
         }
         close();
-        connection = interruption.open(() -> transport.connect(to, this::reveal));
+        bootstrap = null;
+        try {
+            connection = interruption.open(() -> transport.connect(to, this::reveal));
+        } catch (TransportException e) {
+            bootstrap(to, e);
+        }
+    }
+
+    /** Opens the bootstrap login, or throws {@code refusal} if that is not to be tried. */
+    private void bootstrap(Deployment to, TransportException refusal) throws TransportException {
+        @Nullable Deployment fresh = to.bootstrap();
+        if (fresh == null || proven || !NOT_IN.contains(refusal.kind()) || interruption.asked()) {
+            throw refusal;
+        }
+        SshLogin next = transport.login(to).orElseThrow(() -> refusal);
+        SshLogin used = transport.login(fresh).orElseThrow(() -> refusal);
+        close();
+        try {
+            connection = interruption.open(() -> transport.connect(fresh, new SameHost.AsIn(to), this::reveal));
+        } catch (TransportException e) {
+            boolean notIn = NOT_IN.contains(e.kind());
+            throw new TransportException(
+                    notIn ? refusal.kind() : e.kind(),
+                    Messages.text("NodeLink.neitherLogin", refusal.getMessage(), e.getMessage()),
+                    notIn ? refusal.hint() : e.hint(),
+                    e);
+        }
+        bootstrap = new Bootstrap(fresh, used, next, String.valueOf(refusal.getMessage()));
+    }
+
+    /** Reads sections with root privileges. An ordinary login that cannot get them has not got in. */
+    List<Answer> read(List<Section> sections, Duration limit) throws TransportException {
+        try {
+            List<Answer> answers = Reading.read(connection(), elevation(), sections, limit);
+            proven |= bootstrap == null;
+            return answers;
+        } catch (TransportException e) {
+            if (e.kind() != Kind.SUDO || bootstrap != null) {
+                throw e;
+            }
+            bootstrap(Objects.requireNonNull(deployment), e);
+            return read(sections, limit);
+        }
+    }
+
+    /** The bootstrap login, if the connection uses it. */
+    Optional<Bootstrap> bootstrapped() {
+        return Optional.ofNullable(bootstrap);
+    }
+
+    /** What the user must know if the connection uses the bootstrap login. */
+    public Optional<String> notice() {
+        return bootstrapped()
+                .map(login -> Messages.text(
+                        "NodeLink.bootstrapped",
+                        login.used().user(),
+                        String.valueOf(login.used().port()),
+                        login.next().user(),
+                        String.valueOf(login.next().port()),
+                        login.refusal()));
     }
 
     /**
-     * Logs in again and reads a section with root privileges, as the next run would. Also works after
-     * {@link Interruption#stop}.
+     * Logs in again and reads a section with root privileges, as the next run would: never with the bootstrap login.
+     * Also works after {@link Interruption#stop}.
      *
      * @param limit the time limit for reading
      */
     Answer readAgain(Section section, Duration limit) throws TransportException {
         Deployment to = Objects.requireNonNull(deployment, "never connected");
-        Connection fresh = interruption.openLast(() -> transport.connect(to, this::reveal));
+        @Nullable Connection open = bootstrap == null ? null : connection;
+        Answer answer = readOnce(to, open == null ? null : new SameHost.AsOn(open), section, limit);
+        proven = true;
+        return answer;
+    }
+
+    /** Like {@link #readAgain}, but with the login that this connection has used. */
+    Answer readAsBefore(Section section, Duration limit) throws TransportException {
+        return bootstrap == null
+                ? readAgain(section, limit)
+                : readOnce(bootstrap.settings(), new SameHost.AsIn(Objects.requireNonNull(deployment)), section, limit);
+    }
+
+    private Answer readOnce(Deployment to, @Nullable SameHost same, Section section, Duration limit)
+            throws TransportException {
+        Connection fresh = interruption.openLast(
+                () -> same == null ? transport.connect(to, this::reveal) : transport.connect(to, same, this::reveal));
         try {
             return Reading.read(fresh, elevation(to, fresh), List.of(section), limit)
                     .get(0);
@@ -80,7 +181,10 @@ public final class NodeLink implements AutoCloseable {
         if (deployment == null) {
             throw new IllegalStateException("not connected");
         }
-        return elevation(deployment, connection());
+        return bootstrap == null
+                ? elevation(deployment, connection())
+                : elevation(bootstrap.settings(), connection())
+                        .before(bootstrap.next().user());
     }
 
     private Elevation elevation(Deployment to, Connection on) {

@@ -11,15 +11,30 @@ import org.jspecify.annotations.Nullable;
  * @param sudo whether they run through sudo, or through doas if there is no sudo
  * @param user the user that runs them; null for root
  * @param password the password for sudo or doas; null if there is none
+ * @param nextLogin the user of later runs, which commands get in {@code SUIL_LOGIN}; null except in a bootstrap
  */
 public record Elevation(
-        boolean sudo, @Nullable String user, @Nullable String password) {
+        boolean sudo,
+        @Nullable String user,
+        @Nullable String password,
+        @Nullable String nextLogin) {
+
+    private static final String PLAIN_NAME = "[A-Za-z0-9_][A-Za-z0-9_.@-]*";
 
     /** Rejects a user name that a shell could read as more than one word. */
     public Elevation {
-        if (user != null && !user.matches("[A-Za-z0-9_][A-Za-z0-9_.@-]*")) {
+        if (user != null && !user.matches(PLAIN_NAME)) {
             throw new IllegalArgumentException(Messages.text("Elevation.invalidSudoUser", user));
         }
+    }
+
+    public Elevation(boolean sudo, @Nullable String user, @Nullable String password) {
+        this(sudo, user, password, null);
+    }
+
+    /** Returns a copy that tells commands the user of later runs. */
+    public Elevation before(String login) {
+        return new Elevation(sudo, user, password, login);
     }
 
     /**
@@ -43,13 +58,17 @@ public record Elevation(
      *     go through it
      */
     String prefix(Mark prompt, boolean terminal) {
+        // sudo clears the environment, so the variable becomes part of the command.
+        String announce = nextLogin == null || !nextLogin.matches(PLAIN_NAME)
+                ? ""
+                : "set -- \"$1\" \"$2\" \"export SUIL_LOGIN=" + nextLogin + "; $3\"; ";
         if (!sudo) {
-            return "";
+            return announce.isEmpty() ? "" : "/bin/sh -c '" + announce + "exec \"$@\"' suil ";
         }
         String to = user == null ? "" : " -u " + user;
         String asSudo = "sudo " + (password == null ? "-n" : "-S -p " + prompt.text()) + to;
         // Force English messages, because Refusal matches on their text.
-        return "/bin/sh -c 'LC_ALL=C; export LC_ALL; "
+        return "/bin/sh -c 'LC_ALL=C; export LC_ALL; " + announce
                 + (terminal ? inTerminal(asSudo, "doas" + to) : inPlace(asSudo, "doas -n" + to))
                 + "' suil ";
     }

@@ -19,21 +19,30 @@ final class ConnectionSecrets {
     /** The secrets that a connection with these settings may need. */
     static List<Secrets.Use> of(Deployment deployment) {
         List<Secrets.Use> uses = new ArrayList<>();
-        if (deployment.connector() == Connector.SSH) {
-            add(deployment, "ssh_password", deployment.password(), uses);
-            add(deployment, "ssh_key_password", deployment.keyPassword(), uses);
-        }
-        if (deployment.sudo() != Sudo.NEVER) {
-            add(deployment, "sudo_password", deployment.sudoPassword(), uses);
+        add(deployment, KeyPath.of("deployment"), uses);
+        @Nullable Deployment bootstrap = deployment.bootstrap();
+        if (bootstrap != null && deployment.connector() == Connector.SSH) {
+            add(bootstrap, KeyPath.of("deployment", "bootstrap"), uses);
         }
         return uses;
     }
 
+    private static void add(Deployment deployment, KeyPath path, List<Secrets.Use> uses) {
+        if (deployment.connector() == Connector.SSH) {
+            add(deployment, path.child("ssh_password"), deployment.password(), uses);
+            add(deployment, path.child("ssh_key_password"), deployment.keyPassword(), uses);
+        }
+        if (deployment.sudo() != Sudo.NEVER) {
+            add(deployment, path.child("sudo_password"), deployment.sudoPassword(), uses);
+        }
+    }
+
     private static void add(
-            Deployment deployment, String key, @Nullable Credential credential, List<Secrets.Use> uses) {
+            Deployment deployment, KeyPath path, @Nullable Credential credential, List<Secrets.Use> uses) {
         @Nullable Secret secret = credential == null ? null : credential.secret();
-        if (secret != null) {
-            uses.add(new Secrets.Use(deployment.node(), secret, KeyPath.of("deployment", key)));
+        // bootstrap inherits the secrets that it does not set
+        if (secret != null && uses.stream().noneMatch(use -> use.secret().equals(secret))) {
+            uses.add(new Secrets.Use(deployment.node(), secret, path));
         }
     }
 }

@@ -6,9 +6,11 @@ import dev.suil.ssh.Connection;
 import dev.suil.ssh.Connector;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.local.LocalConnector;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,21 @@ record Connectors(@Nullable Connector own, Transport ssh, Transport local) imple
                         Messages.text("Connectors.selectHost"),
                         null);
         };
+    }
+
+    @Override
+    public Connection connect(Deployment deployment, SameHost same, Function<Deployment.Credential, String> reveal)
+            throws TransportException {
+        return usesSsh(deployment) ? ssh.connect(deployment, same, reveal) : connect(deployment, reveal);
+    }
+
+    @Override
+    public Optional<SshLogin> login(Deployment deployment) throws TransportException {
+        return usesSsh(deployment) ? ssh.login(deployment) : Optional.empty();
+    }
+
+    private boolean usesSsh(Deployment deployment) {
+        return own == null && deployment.connector() == Deployment.Connector.SSH;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.transport;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Opens connections to nodes. Thread-safe. */
@@ -15,6 +16,20 @@ public interface Transport extends AutoCloseable {
      * @throws TransportException if connecting fails; it includes the reason and a hint
      */
     Connection connect(Deployment deployment, Function<Deployment.Credential, String> reveal) throws TransportException;
+
+    /** Like {@link #connect(Deployment, Function)}, for a host that suil also knows by another login. */
+    default Connection connect(Deployment deployment, SameHost same, Function<Deployment.Credential, String> reveal)
+            throws TransportException {
+        return connect(deployment, reveal);
+    }
+
+    /** The login that {@code deployment} leads to; empty if its SSH settings are not used. */
+    default Optional<SshLogin> login(Deployment deployment) throws TransportException {
+        return Optional.empty();
+    }
+
+    /** A user on a port, after the user's ssh configuration was applied. */
+    record SshLogin(String user, int port) {}
 
     @Override
     void close();

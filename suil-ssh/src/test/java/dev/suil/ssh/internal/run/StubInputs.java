@@ -191,7 +191,8 @@ final class StubInputs implements RunInputs {
                 null,
                 null,
                 confirm,
-                true);
+                true,
+                null);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.SameHost;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -41,13 +42,26 @@ final class Dialer {
     }
 
     /** Connects and authenticates. When the session is closed, its proxies are closed too. */
-    ClientSession dial(Deployment deployment, LazyPassword password, LazyPassword passphrase)
+    ClientSession dial(Deployment deployment, @Nullable SameHost same, LazyPassword password, LazyPassword passphrase)
             throws TransportException {
-        String name = deployment.hostSet() ? deployment.host() : deployment.node();
-        SshConfig config = config(deployment, name, deployment.user(), deployment.port());
-        Target target = new Target(deployment.node(), deployment, config, false);
+        Target target = target(deployment, same);
+        SshConfig config = target.config();
         String jumps = deployment.proxyJump() != null ? deployment.proxyJump() : config.proxyJump();
         return open(target, ProxyJump.parse(jumps), password, passphrase, 0);
+    }
+
+    /** The node of {@code deployment}, with its ssh configuration. */
+    Target target(Deployment deployment, @Nullable SameHost same) throws TransportException {
+        String name = deployment.hostSet() ? deployment.host() : deployment.node();
+        return new Target(
+                deployment.node(),
+                deployment,
+                config(deployment, name, deployment.user(), deployment.port()),
+                false,
+                same instanceof SameHost.AsIn in ? target(in.ordinary(), null) : null,
+                same instanceof SameHost.AsOn on && on.accepted() instanceof MinaConnection open
+                        ? open.hostKey()
+                        : null);
     }
 
     private ClientSession open(
@@ -102,7 +116,7 @@ final class Dialer {
             before = ProxyJump.parse(config.proxyJump());
         }
         String label = Messages.text("Dialer.jumpHost", last.host(), deployment.node());
-        Target host = new Target(label, deployment, config, true);
+        Target host = new Target(label, deployment, config, true, null, null);
         return new ProxyJump(label, open(host, before, password, passphrase, depth + 1));
     }
 

@@ -45,11 +45,13 @@ final class KnownHosts {
     private final String name;
     private final List<Line> lines;
     private final List<Line> withoutPort;
+    private final List<Line> otherPorts;
 
-    private KnownHosts(String name, List<Line> lines, List<Line> withoutPort) {
+    private KnownHosts(String name, List<Line> lines, List<Line> withoutPort, List<Line> otherPorts) {
         this.name = name;
         this.lines = List.copyOf(lines);
         this.withoutPort = List.copyOf(withoutPort);
+        this.otherPorts = List.copyOf(otherPorts);
     }
 
     /** A line that matches the host. */
@@ -94,6 +96,7 @@ final class KnownHosts {
         String name = alias != null ? alias : KnownHostHashValue.createHostPattern(host, port);
         List<Line> lines = new ArrayList<>();
         List<Line> withoutPort = new ArrayList<>();
+        List<Line> otherPorts = new ArrayList<>();
         for (Path file : files) {
             if (!Files.exists(file)) {
                 continue;
@@ -106,10 +109,12 @@ final class KnownHosts {
                     lines.add(new Line(file, i + 1, entry.get()));
                 } else if (entry.isPresent() && alias == null && isAbout(entry.get(), host)) {
                     withoutPort.add(new Line(file, i + 1, entry.get()));
+                } else if (entry.isPresent() && alias == null && isAboutAnyPort(entry.get(), host)) {
+                    otherPorts.add(new Line(file, i + 1, entry.get()));
                 }
             }
         }
-        return new KnownHosts(name, lines, withoutPort);
+        return new KnownHosts(name, lines, withoutPort, otherPorts);
     }
 
     /**
@@ -137,6 +142,19 @@ final class KnownHosts {
         Matcher port = WITH_PORT.matcher(plain);
         return entry.isHostMatch(plain, SshConstants.DEFAULT_PORT)
                 || (port.matches() && entry.isHostMatch(port.group(1), Integer.parseInt(port.group(2))));
+    }
+
+    /** Whether the line names the host with a port. A hashed line does not show its port, so it never does. */
+    private static boolean isAboutAnyPort(KnownHostEntry entry, String host) {
+        return entry.getPatterns().stream()
+                .anyMatch(name -> name.getPort() > 0 && entry.isHostMatch(host, name.getPort()));
+    }
+
+    /** Returns the entries as if those of all ports were for this one. */
+    KnownHosts onAnyPort() {
+        List<Line> all =
+                Stream.of(lines, withoutPort, otherPorts).flatMap(List::stream).toList();
+        return new KnownHosts(name, all, List.of(), List.of());
     }
 
     /** The host's name in the files: {@code host} or {@code [host]:port}. */

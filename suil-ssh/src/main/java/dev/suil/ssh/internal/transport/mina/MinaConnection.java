@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.apache.sshd.client.session.ClientSession;
 import org.apache.sshd.common.channel.exception.SshChannelOpenException;
+import org.apache.sshd.common.config.keys.PublicKeyEntry;
 
 /** An authenticated session with a node. */
 final class MinaConnection implements Connection {
@@ -23,6 +24,11 @@ final class MinaConnection implements Connection {
     MinaConnection(String node, ClientSession session) {
         this.node = node;
         this.session = session;
+    }
+
+    /** The key that the host has shown. */
+    PublicKeyEntry hostKey() {
+        return HostKeyCheck.plain(session.getServerKey());
     }
 
     @Override

@@ -4,9 +4,11 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -50,12 +52,30 @@ public final class MinaConnector implements Transport {
     @Override
     public Connection connect(Deployment deployment, Function<Deployment.Credential, String> reveal)
             throws TransportException {
+        return open(deployment, null, reveal);
+    }
+
+    @Override
+    public Connection connect(Deployment deployment, SameHost same, Function<Deployment.Credential, String> reveal)
+            throws TransportException {
+        return open(deployment, same, reveal);
+    }
+
+    @Override
+    public Optional<SshLogin> login(Deployment deployment) throws TransportException {
+        SshConfig config = dialer.target(deployment, null).config();
+        return Optional.of(new SshLogin(config.user(), config.port()));
+    }
+
+    private Connection open(
+            Deployment deployment, @Nullable SameHost same, Function<Deployment.Credential, String> reveal)
+            throws TransportException {
         prepare();
         LazyPassword password = new LazyPassword(deployment.password(), reveal);
         LazyPassword passphrase = new LazyPassword(deployment.keyPassword(), reveal);
         for (int failed = 0; ; failed++) {
             try {
-                return new MinaConnection(deployment.node(), dialer.dial(deployment, password, passphrase));
+                return new MinaConnection(deployment.node(), dialer.dial(deployment, same, password, passphrase));
             } catch (TransportException e) {
                 password.check();
                 passphrase.check();

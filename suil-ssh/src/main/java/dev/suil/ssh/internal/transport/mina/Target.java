@@ -4,6 +4,7 @@ import dev.suil.internal.workspace.Deployment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param deployment the node's deployment; a jump host uses it too, except for the password and the pinned host key
  * @param config ssh's configuration for this host
  * @param jump whether it is a jump host
+ * @param ordinary the node with its ordinary settings, if these are its bootstrap settings; otherwise null
+ * @param seen the key that the host has shown on another connection; null for none
  */
-record Target(String label, Deployment deployment, SshConfig config, boolean jump) {
+record Target(
+        String label,
+        Deployment deployment,
+        SshConfig config,
+        boolean jump,
+        @Nullable Target ordinary,
+        @Nullable PublicKeyEntry seen) {
 
     private static final List<String> DEFAULT_KEYS = List.of("id_rsa", "id_ecdsa", "id_ed25519");
 
