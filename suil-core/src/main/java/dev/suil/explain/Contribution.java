@@ -1,6 +1,7 @@
 package dev.suil.explain;
 
 import dev.suil.data.Origin;
+import dev.suil.data.Reference;
 import dev.suil.data.Tag;
 import dev.suil.data.Written;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +13,16 @@ import org.jspecify.annotations.Nullable;
  * @param place the location of the value in the layer, or of its tag if it has one
  * @param tag the tag that caused the effect, which may belong to a mapping that contains the value; null for none
  * @param value the value in the layer, without its tag; not a value for this path if the layer
- *     {@linkplain #deletes deletes} it
+ *     {@linkplain #deletes deletes} it. It has each {@code !REF} as a plain string
+ * @param written like {@code value}, but with each {@code !REF} as a {@link Reference}
  */
 public record Contribution(
-        LayerLookup layer, Origin place, @Nullable Tag tag, Effect effect, Written value) {
+        LayerLookup layer, Origin place, @Nullable Tag tag, Effect effect, Written value, Written written) {
+
+    /** A contribution without references. */
+    public Contribution(LayerLookup layer, Origin place, @Nullable Tag tag, Effect effect, Written value) {
+        this(layer, place, tag, effect, value, value);
+    }
 
     /** Whether the layer removes the value. {@link #value} is then not a value for this path. */
     public boolean deletes() {

@@ -8,11 +8,18 @@ import java.util.List;
  * @param node the node's name
  * @param layers every layer that the node may have, lowest first, including those that do not exist
  * @param root the explained value
+ * @param references the values that it refers to with {@code !REF}, directly or through other references; each once
  */
-public record Explanation(String node, List<LayerLookup> layers, Part root) {
+public record Explanation(String node, List<LayerLookup> layers, Part root, List<Part> references) {
 
     public Explanation {
         layers = List.copyOf(layers);
+        references = List.copyOf(references);
+    }
+
+    /** Explains a value without references. */
+    public Explanation(String node, List<LayerLookup> layers, Part root) {
+        this(node, layers, root, List.of());
     }
 
     /** Whether no layer has an effect on the value. */

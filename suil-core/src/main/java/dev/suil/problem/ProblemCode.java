@@ -81,7 +81,11 @@ public enum ProblemCode {
     COMMAND_FAILED,
     COMMAND_INTERRUPTED,
     FORMAT_NEWER,
-    MODULE_UPGRADE;
+    MODULE_UPGRADE,
+
+    REF_MISSING,
+    REF_CYCLE,
+    REF_BAD_VALUE;
 
     /** The code as it appears in messages and JSON, such as {@code merge.type-mismatch}. */
     public String id() {

@@ -1,6 +1,7 @@
 package dev.suil.cli.render;
 
 import dev.suil.data.Mapping;
+import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
@@ -26,6 +27,9 @@ final class AnnotatedYaml {
     private final Colours colours;
     private final boolean originsAlone;
     private final List<Line> lines = new ArrayList<>();
+
+    /** Whether the value that is being added comes from a reference. */
+    private boolean referred;
 
     private record Line(String text, String comment) {}
 
@@ -68,6 +72,7 @@ final class AnnotatedYaml {
 
     /** Adds a value after {@code before}, which is a key with its colon, or the dash of an item. */
     private void writeAfter(String before, @Nullable Part part, Value value, int indent, String comment) {
+        referred = part == null ? referred : isReference(part);
         if (value instanceof Mapping mapping && !mapping.entries().isEmpty()) {
             lines.add(new Line(before, comment));
             entries(part, mapping, indent, "");
@@ -117,6 +122,11 @@ final class AnnotatedYaml {
         }
     }
 
+    private static boolean isReference(Part part) {
+        List<Contribution> all = part.contributions();
+        return !all.isEmpty() && all.get(all.size() - 1).written() instanceof Reference;
+    }
+
     private static String last(Part part) {
         return part.path().segments().get(part.path().segments().size() - 1);
     }
@@ -137,6 +147,7 @@ final class AnnotatedYaml {
             Value value = sequence.items().get(i);
             Part item = i < parts.size() ? parts.get(i) : null;
             if (value instanceof Mapping mapping && !mapping.entries().isEmpty()) {
+                referred = item == null ? referred : isReference(item);
                 entries(item, mapping, indent + 2, dash + " ");
             } else {
                 writeAfter(dash, item, value, indent + 2, comment(item, value));
@@ -148,7 +159,7 @@ final class AnnotatedYaml {
      * The comment with the origin of {@code value}. If the value has parts, only contributions with a tag are shown.
      */
     private String comment(@Nullable Part part, Value value) {
-        if (originsAlone) {
+        if (originsAlone || (part == null && referred)) {
             boolean holds = value instanceof Mapping mapping
                             && !mapping.entries().isEmpty()
                     || value instanceof Sequence sequence && !sequence.items().isEmpty();
@@ -183,6 +194,7 @@ final class AnnotatedYaml {
     }
 
     private static String place(Contribution part) {
-        return Harmless.inLine(part.place() + (part.tag() == null ? "" : " " + part.tag()));
+        String reference = part.written() instanceof Reference ? " !REF" : "";
+        return Harmless.inLine(part.place() + (part.tag() == null ? "" : " " + part.tag()) + reference);
     }
 }

@@ -47,17 +47,20 @@ public final class ExplanationText {
         StringBuilder text = new StringBuilder();
         for (Explanation explanation : explanations) {
             text.append(text.isEmpty() ? "" : "\n");
-            add(text, explanation);
+            add(text, explanation, colours.heading(explanation.node()) + ": ");
+            for (Part reference : explanation.references()) {
+                add(
+                        text.append('\n'),
+                        new Explanation(explanation.node(), explanation.layers(), reference),
+                        Messages.text("ExplanationText.refersTo") + " ");
+            }
         }
         return text.toString();
     }
 
-    private void add(StringBuilder text, Explanation explanation) {
+    private void add(StringBuilder text, Explanation explanation, String heading) {
         Part root = explanation.root();
-        text.append(colours.heading(explanation.node()))
-                .append(": ")
-                .append(Harmless.inLine(root.path().toString()))
-                .append("\n\n");
+        text.append(heading).append(Harmless.inLine(root.path().toString())).append("\n\n");
         if (!explanation.isEmpty() || allLayers) {
             rows(text, explanation);
         } else {
@@ -128,7 +131,7 @@ public final class ExplanationText {
     }
 
     private static String written(Contribution part) {
-        return part.deletes() ? "" : WrittenText.of(part.value());
+        return part.deletes() ? "" : WrittenText.of(part.written());
     }
 
     private static String effect(Contribution part) {

@@ -3,7 +3,9 @@ package dev.suil.internal.data;
 import dev.suil.data.Entries;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
 import dev.suil.data.Sequence;
+import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
 import dev.suil.data.WrittenSequence;
@@ -13,7 +15,35 @@ import org.jspecify.annotations.Nullable;
 /** Reads mappings and lists of both types: resolved ones, and those with tags. */
 public final class Contents {
 
+    /** The maximum number of lists and mappings around a value. */
+    public static final int MAX_DEPTH = 200;
+
+    /** The maximum size to which aliases or references expand, in characters and values. */
+    public static final long MAX_EXPANDED = 16L * 1024 * 1024;
+
     private Contents() {}
+
+    /** Creates a mapping. The result is a {@link Value} if every entry is one. */
+    @SuppressWarnings("unchecked") // every value is a Value, and entries are immutable
+    public static Written mapping(Entries<Written> entries, Origin origin) {
+        for (int i = 0; i < entries.size(); i++) {
+            if (!(entries.value(i) instanceof Value)) {
+                return new WrittenMapping(entries, origin);
+            }
+        }
+        return new Mapping((Entries<Value>) (Entries<?>) entries, origin);
+    }
+
+    /** Creates a list. The result is a {@link Value} if every item is one. */
+    @SuppressWarnings("unchecked") // every item is a Value, and the list is copied
+    public static Written list(List<? extends Written> items, Origin origin) {
+        for (Written item : items) {
+            if (!(item instanceof Value)) {
+                return new WrittenSequence(List.copyOf(items), origin);
+            }
+        }
+        return new Sequence((List<Value>) items, origin);
+    }
 
     /** The entries of a mapping; null for anything else. */
     public static @Nullable Entries<? extends Written> entries(@Nullable Written value) {

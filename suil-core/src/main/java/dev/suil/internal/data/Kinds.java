@@ -2,6 +2,7 @@ package dev.suil.internal.data;
 
 import dev.suil.data.LookupMarker;
 import dev.suil.data.Mapping;
+import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Tagged;
@@ -38,6 +39,8 @@ public final class Kinds {
             return of(tagged.value());
         } else if (value instanceof LookupMarker) {
             return "lookup";
+        } else if (value instanceof Reference) {
+            return "reference";
         }
         return "secret";
     }

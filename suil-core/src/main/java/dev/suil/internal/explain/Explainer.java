@@ -1,30 +1,26 @@
 package dev.suil.internal.explain;
 
+import dev.suil.NodeView;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.Mapping;
-import dev.suil.data.Origin;
-import dev.suil.data.Scalar;
+import dev.suil.data.Reference;
 import dev.suil.data.Sequence;
-import dev.suil.data.Tag;
-import dev.suil.data.Tagged;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
-import dev.suil.explain.Contribution;
-import dev.suil.explain.Contribution.Effect;
 import dev.suil.explain.Explanation;
 import dev.suil.explain.LayerLookup;
 import dev.suil.explain.Lookup;
 import dev.suil.explain.LookupAnswer;
 import dev.suil.explain.Part;
 import dev.suil.internal.data.Contents;
-import dev.suil.internal.merge.Merge;
-import dev.suil.internal.merge.Merged;
+import dev.suil.internal.merge.References;
 import dev.suil.internal.workspace.Layer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,9 +35,16 @@ public final class Explainer {
     private final @Nullable Function<LookupMarker, List<LookupAnswer>> answers;
     private final Map<LookupMarker, Lookup> lookups = new IdentityHashMap<>();
 
+    private final References references;
+    /** The paths that the explained values refer to, in order of appearance. */
+    private final Set<KeyPath> referred = new LinkedHashSet<>();
+
+    private final Deque<KeyPath> pending = new ArrayDeque<>();
+
     /** @param answers returns the answers of the searched nodes to a lookup; null if lookups are not expanded */
-    private Explainer(@Nullable Function<LookupMarker, List<LookupAnswer>> answers) {
+    private Explainer(@Nullable Function<LookupMarker, List<LookupAnswer>> answers, References references) {
         this.answers = answers;
+        this.references = references;
     }
 
     /**
@@ -52,22 +55,45 @@ public final class Explainer {
      * @param answers returns the answers of the searched nodes to a lookup; null if lookups are not expanded there
      */
     public static Explanation explain(
-            String node,
+            NodeView node,
             KeyPath path,
             List<ExplainedLayer> layers,
             Mapping resolved,
             @Nullable Function<LookupMarker, List<LookupAnswer>> answers) {
+        Trace trace = Trace.of(layers);
+        Entries<Written> data = trace.merged() instanceof WrittenMapping all ? all.entries() : Entries.empty();
+        Explainer explainer = new Explainer(answers, new References(data, node.name(), node.role(), node.labels()));
+        explainer.referred.add(path);
+        Part root = explainer.explain(trace, path, resolved);
+        List<Part> followed = new ArrayList<>();
+        while (!explainer.pending.isEmpty()) {
+            followed.add(explainer.explain(trace, explainer.pending.remove(), resolved));
+        }
         return new Explanation(
-                node,
-                layers.stream().map(ExplainedLayer::lookup).toList(),
-                new Explainer(answers).explain(Trace.of(layers), path, resolved));
+                node.name(), layers.stream().map(ExplainedLayer::lookup).toList(), root, followed);
+    }
+
+    /** Remembers to explain the values that {@code reference} names, or their parts at {@code inner}. */
+    private void follow(Reference reference, List<String> inner) {
+        // A broken reference can lead to ever longer paths.
+        KeyPath rest = references.valueOf(reference) == null ? null : new KeyPath(inner);
+        for (KeyPath path : reference.paths()) {
+            KeyPath target = reference.isWhole() ? path.join(rest) : path;
+            if (!References.isOfNode(path) && referred.add(target)) {
+                pending.add(target);
+            }
+        }
     }
 
     private Part explain(Trace whole, KeyPath path, Mapping resolved) {
         Trace trace = whole;
         Value value = resolved;
+        List<String> inner = new ArrayList<>();
         for (String segment : path.segments()) {
-            if (value instanceof Sequence sequence) {
+            if (trace.merged() instanceof Reference reference && reference.isWhole()) {
+                inner.add(segment);
+                value = child(value, segment);
+            } else if (value instanceof Sequence sequence) {
                 int index = index(segment, sequence.items().size());
                 value = index < 0 ? null : sequence.items().get(index);
                 trace = index < 0 ? trace.key(segment) : item(trace, index);
@@ -76,7 +102,19 @@ public final class Explainer {
                 trace = trace.key(segment);
             }
         }
+        if (!inner.isEmpty() && trace.merged() instanceof Reference reference) {
+            follow(reference, inner);
+            return new Part(path, trace.contributions(), List.of(), List.of(), value);
+        }
         return part(trace, path, value);
+    }
+
+    private static @Nullable Value child(@Nullable Value value, String segment) {
+        if (value instanceof Sequence sequence) {
+            int index = index(segment, sequence.items().size());
+            return index < 0 ? null : sequence.items().get(index);
+        }
+        return value instanceof Mapping mapping ? mapping.entries().get(segment) : null;
     }
 
     private static int index(String segment, int size) {
@@ -101,7 +139,8 @@ public final class Explainer {
     }
 
     /** The number of items in the resolved list that come from an item of the merged list. */
-    private int width(Written item) {
+    private int width(Written written) {
+        Written item = written instanceof Reference reference ? references.valueOf(reference) : written;
         Lookup lookup = item instanceof LookupMarker marker ? lookup(marker) : null;
         return lookup == null ? 1 : lookup.count();
     }
@@ -114,7 +153,9 @@ public final class Explainer {
         Written merged = trace.merged();
         List<Lookup> here = new ArrayList<>();
         List<Part> parts = new ArrayList<>();
-        if (merged != null && Contents.isListLike(merged)) {
+        if (merged instanceof Reference reference) {
+            follow(reference, List.of());
+        } else if (merged != null && Contents.isListLike(merged)) {
             for (Written item : Contents.items(merged)) {
                 Lookup lookup = item instanceof LookupMarker marker ? lookup(marker) : null;
                 if (lookup != null) {
@@ -136,217 +177,6 @@ public final class Explainer {
             }
         }
         return new Part(path, trace.contributions(), here, parts, value);
-    }
-
-    /** The effects of all layers on the value at one path, lowest first. */
-    private static final class Trace {
-
-        private final List<Step> steps;
-
-        /**
-         * The effect of one layer.
-         *
-         * @param below the value merged from the lower layers; null if there is none
-         * @param wrote the value in the layer; null if there is none
-         * @param after the value merged from the lower layers and this one; null if there is none
-         */
-        private record Step(
-                LayerLookup layer,
-                @Nullable Written below,
-                @Nullable Wrote wrote,
-                @Nullable Written after) {}
-
-        /**
-         * A value in a layer, without its tag.
-         *
-         * @param tag the tag that applies to the value: its own, or that of an outer mapping that removes all values
-         *     from lower layers
-         * @param byName whether the value is a list that is merged by name
-         */
-        private record Wrote(Written value, @Nullable Tag tag, boolean byName, Origin place) {
-
-            static Wrote of(Written written) {
-                return written instanceof Tagged tagged
-                        ? new Wrote(tagged.value(), tagged.tag(), tagged.tag() == Tag.MERGE, tagged.origin())
-                        : new Wrote(written, null, false, written.origin());
-            }
-
-            /**
-             * The value of {@code key} in this mapping; null if the layer does not affect it.
-             *
-             * @param below the value of the key from the lower layers
-             */
-            @Nullable
-            Wrote key(String key, @Nullable Written below) {
-                Entries<? extends Written> entries = Contents.entries(value);
-                Written inner = entries == null ? null : entries.get(key);
-                boolean decides = (tag == Tag.DELETE || tag == Tag.REPLACE) && below != null;
-                if (inner == null) {
-                    return decides ? this : null;
-                }
-                Wrote own = of(inner);
-                return decides && own.tag != Tag.DELETE ? new Wrote(own.value, tag, own.byName, own.place) : own;
-            }
-        }
-
-        private Trace(List<Step> steps) {
-            this.steps = steps;
-        }
-
-        /** The effects on all data of a node. */
-        public static Trace of(List<ExplainedLayer> layers) {
-            List<Step> steps = new ArrayList<>();
-            Merged merged = Merged.nothing();
-            for (ExplainedLayer explained : layers) {
-                if (explained.layer() != null) {
-                    Merged above = merged.over(explained.layer());
-                    steps.add(new Step(
-                            explained.lookup(),
-                            whole(merged.data()),
-                            Wrote.of(whole(explained.layer().data())),
-                            whole(above.data())));
-                    merged = above;
-                }
-            }
-            return new Trace(steps);
-        }
-
-        private static Written whole(Entries<Written> data) {
-            return new WrittenMapping(data, Origin.file(""));
-        }
-
-        /** The value merged from all layers; null if there is none. */
-        @Nullable
-        Written merged() {
-            return steps.isEmpty() ? null : steps.get(steps.size() - 1).after();
-        }
-
-        /** The keys that the mapping has or had. Keys that still exist come first. */
-        Set<String> keys() {
-            List<Step> highestFirst = new ArrayList<>(steps);
-            Collections.reverse(highestFirst);
-            Set<String> keys = new LinkedHashSet<>();
-            for (Step step : highestFirst) {
-                Entries<? extends Written> entries = Contents.entries(step.after());
-                if (entries == null) {
-                    break; // lower layers no longer matter, because the mapping was removed here
-                }
-                keys.addAll(entries.keys());
-            }
-            return keys;
-        }
-
-        /** The effects on the value of {@code key}. */
-        Trace key(String key) {
-            List<Step> inner = new ArrayList<>();
-            for (Step step : steps) {
-                Written below = entry(step.below(), key);
-                Wrote wrote = step.wrote() == null ? null : step.wrote().key(key, below);
-                inner.add(new Step(step.layer(), below, wrote, entry(step.after(), key)));
-            }
-            return new Trace(inner);
-        }
-
-        private static @Nullable Written entry(@Nullable Written value, String key) {
-            Entries<? extends Written> entries = Contents.entries(value);
-            return entries == null ? null : entries.get(key);
-        }
-
-        /** The effects on the item at {@code index} of the merged list, followed down to its lowest layer. */
-        Trace item(int index) {
-            List<Step> inner = new ArrayList<>();
-            int at = index;
-            for (int i = steps.size() - 1; i >= 0; i--) {
-                Step step = steps.get(i);
-                List<? extends Written> after = items(step.after());
-                if (at < 0 || at >= after.size()) {
-                    inner.add(new Step(step.layer(), null, null, null));
-                    continue;
-                }
-                Written item = after.get(at);
-                List<? extends Written> below = items(step.below());
-                int lower = below(step, at, item, below);
-                inner.add(new Step(
-                        step.layer(), lower < 0 ? null : below.get(lower), wrote(step, at, item, below.size()), item));
-                at = lower;
-            }
-            Collections.reverse(inner);
-            return new Trace(inner);
-        }
-
-        /** The position of an item in the list from the lower layers; -1 if it comes from this layer. */
-        private static int below(Step step, int at, Written item, List<? extends Written> below) {
-            Wrote wrote = step.wrote();
-            if (wrote == null || effect(step, wrote) == Effect.NOTHING) {
-                return at;
-            } else if (wrote.tag() == Tag.REPLACE) {
-                return -1;
-            } else if (wrote.byName()) {
-                return position(below, Merge.itemName(item));
-            }
-            return at < below.size() ? at : -1;
-        }
-
-        private static @Nullable Wrote wrote(Step step, int at, Written item, int below) {
-            Wrote wrote = step.wrote();
-            if (wrote == null || !Contents.isListLike(wrote.value())) {
-                return null;
-            }
-            List<? extends Written> items = Contents.items(wrote.value());
-            int position = wrote.byName()
-                    ? position(items, Merge.itemName(item))
-                    : wrote.tag() == Tag.REPLACE ? at : at - below;
-            return position < 0 || position >= items.size() ? null : Wrote.of(items.get(position));
-        }
-
-        private static int position(List<? extends Written> items, @Nullable String name) {
-            for (int i = 0; i < items.size() && name != null; i++) {
-                if (name.equals(Merge.itemName(items.get(i)))) {
-                    return i;
-                }
-            }
-            return -1;
-        }
-
-        private static List<? extends Written> items(@Nullable Written value) {
-            return value != null && Contents.isListLike(value) ? Contents.items(value) : List.of();
-        }
-
-        /** The contributions of all layers that affect the value. */
-        List<Contribution> contributions() {
-            List<Contribution> contributions = new ArrayList<>();
-            for (Step step : steps) {
-                Wrote wrote = step.wrote();
-                if (wrote != null) {
-                    contributions.add(new Contribution(
-                            step.layer(), wrote.place(), wrote.tag(), effect(step, wrote), wrote.value()));
-                }
-            }
-            return contributions;
-        }
-
-        private static Effect effect(Step step, Wrote wrote) {
-            Written below = step.below();
-            Written after = step.after();
-            if (after == null) {
-                return below == null ? Effect.NOTHING : Effect.DELETED;
-            } else if (below == null) {
-                return wrote.value() instanceof LookupMarker ? Effect.LOOKED_UP : Effect.SET;
-            } else if (wrote.tag() == Tag.REPLACE) {
-                return Effect.REPLACED;
-            } else if (isNull(wrote.value()) && !isNull(after)) {
-                return Effect.NOTHING;
-            } else if (isNull(below)) {
-                return Effect.REPLACED;
-            } else if (Contents.entries(after) != null || wrote.byName()) {
-                return Effect.MERGED;
-            }
-            return Contents.isListLike(after) ? Effect.APPENDED : Effect.REPLACED;
-        }
-
-        private static boolean isNull(Written value) {
-            return value instanceof Scalar scalar && scalar.isNull();
-        }
     }
 
     /**

@@ -65,7 +65,9 @@ public final class AnsibleInventory {
             String role = safe(node.role());
             join(groups, RESERVED.contains(role) ? "role_" + role : role, node);
             join(groups, safe("phase_" + node.phase()), node);
-            node.labels().forEach((label, value) -> join(groups, safe("label_" + label + "_" + value), node));
+            node.labelValues()
+                    .forEach((label, values) ->
+                            values.forEach(value -> join(groups, safe("label_" + label + "_" + value), node)));
         }
         return groups;
     }
@@ -83,11 +85,7 @@ public final class AnsibleInventory {
     private static void described(Node node, JsonGenerator json) throws IOException {
         json.writeStringField("suil_role", node.role());
         json.writeStringField("suil_phase", node.phase());
-        json.writeObjectFieldStart("suil_labels");
-        for (Map.Entry<String, String> label : node.labels().entrySet()) {
-            json.writeStringField(label.getKey(), label.getValue());
-        }
-        json.writeEndObject();
+        DirectoryJson.labels("suil_labels", node, json);
         OsFacts os = node.os();
         if (os != null) {
             json.writeObjectFieldStart("suil_os");

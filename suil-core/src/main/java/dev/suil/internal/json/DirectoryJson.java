@@ -13,6 +13,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.data.LabelMap;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -87,7 +88,7 @@ public final class DirectoryJson {
         json.writeStringField("name", node.name());
         json.writeStringField("role", node.role());
         json.writeStringField("phase", node.phase());
-        texts("labels", node.labels(), json);
+        labels("labels", node, json);
         OsFacts os = node.os();
         if (os == null) {
             json.writeNullField("os");
@@ -109,6 +110,20 @@ public final class DirectoryJson {
         json.writeEndObject();
         json.writeFieldName("deployment");
         PublicJson.write(node.deployment(), json);
+    }
+
+    /** Writes each label as a string, or as a list of strings. */
+    static void labels(String field, Node node, JsonGenerator json) throws IOException {
+        json.writeObjectFieldStart(field);
+        for (Map.Entry<String, String> label : node.labels().entrySet()) {
+            List<String> list = LabelMap.list(node.labels(), label.getKey());
+            if (list == null) {
+                json.writeStringField(label.getKey(), label.getValue());
+            } else {
+                texts(label.getKey(), list, json);
+            }
+        }
+        json.writeEndObject();
     }
 
     private static void run(Run run, JsonGenerator json) throws IOException {

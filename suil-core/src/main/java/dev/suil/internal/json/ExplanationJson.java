@@ -35,6 +35,15 @@ public final class ExplanationJson {
             json.writeStartObject();
             json.writeStringField("node", explanation.node());
             part(explanation.root(), true, json);
+            if (!explanation.references().isEmpty()) {
+                json.writeArrayFieldStart("references");
+                for (Part reference : explanation.references()) {
+                    json.writeStartObject();
+                    part(reference, true, json);
+                    json.writeEndObject();
+                }
+                json.writeEndArray();
+            }
             if (allLayers) {
                 json.writeArrayFieldStart("sought");
                 for (LayerLookup layer : explanation.layers()) {
@@ -91,7 +100,7 @@ public final class ExplanationJson {
         place(part.place(), json);
         json.writeStringField("effect", word(part.effect()));
         json.writeStringField("tag", part.tag() == null ? null : part.tag().toString());
-        json.writeStringField("written", part.deletes() ? null : WrittenText.of(part.value()));
+        json.writeStringField("written", part.deletes() ? null : WrittenText.of(part.written()));
         json.writeObjectFieldStart("layer");
         layer(part.layer(), json);
         json.writeEndObject();

@@ -3,7 +3,7 @@ package dev.suil.internal.merge;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
-import dev.suil.data.Mapping;
+import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
@@ -12,7 +12,6 @@ import dev.suil.data.Tagged;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
-import dev.suil.data.WrittenSequence;
 import dev.suil.internal.data.Contents;
 import dev.suil.internal.data.Kinds;
 import dev.suil.internal.problem.Problems;
@@ -36,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>absent</td><td>anything</td><td>above</td></tr>
  * <tr><td>mapping</td><td>mapping</td><td>key by key, keys in order of first appearance</td></tr>
  * <tr><td>list or marker</td><td>list or marker</td><td>below, then above</td></tr>
- * <tr><td>scalar, secret</td><td>scalar, secret, null</td><td>above</td></tr>
+ * <tr><td>scalar, secret, reference</td><td>scalar, secret, reference, null</td><td>above</td></tr>
  * <tr><td>mapping, list, marker</td><td>null</td><td>below</td></tr>
  * <tr><td>null</td><td>anything</td><td>above</td></tr>
  * </table>
@@ -203,7 +202,7 @@ public final class Merge {
 
     /** Returns {@code written} without its tags, because there is no lower value; null for {@code !delete}. */
     private @Nullable Written clean(Written written) {
-        if (written instanceof Value || written instanceof LookupMarker) {
+        if (written instanceof Value || written instanceof LookupMarker || written instanceof Reference) {
             return written;
         } else if (written instanceof Tagged) {
             return value(null, written);
@@ -252,43 +251,24 @@ public final class Merge {
     }
 
     private static boolean isSingle(Written value) {
-        return value instanceof Scalar || value instanceof Secret;
+        return value instanceof Scalar || value instanceof Secret || value instanceof Reference;
     }
 
     /** The name of a list item for {@code !merge}; null if it has none. */
     public static @Nullable String itemName(Written item) {
         Entries<? extends Written> entries = Contents.entries(item instanceof Tagged tagged ? tagged.value() : item);
-        return entries != null && entries.get("name") instanceof Scalar scalar && !scalar.isNull()
-                ? scalar.text()
-                : null;
+        Written name = entries == null ? null : entries.get("name");
+        if (name instanceof Reference) {
+            return name.toString(); // its value is not known before all layers are merged
+        }
+        return name instanceof Scalar scalar && !scalar.isNull() ? scalar.text() : null;
     }
 
-    /** Creates a mapping from {@code entries}. The result is a {@link Value} if every entry is one. */
     private static Written mapping(Entries<Written> entries, Written at) {
-        for (int i = 0; i < entries.size(); i++) {
-            if (!(entries.value(i) instanceof Value)) {
-                return new WrittenMapping(entries, at.origin());
-            }
-        }
-        return new Mapping(plain(entries), at.origin());
+        return Contents.mapping(entries, at.origin());
     }
 
     private static Written list(List<? extends Written> items, Written at) {
-        for (Written item : items) {
-            if (!(item instanceof Value)) {
-                return new WrittenSequence(List.copyOf(items), at.origin());
-            }
-        }
-        return new Sequence(plain(items), at.origin());
-    }
-
-    @SuppressWarnings("unchecked") // every item is a Value, and the list is copied
-    private static List<Value> plain(List<? extends Written> items) {
-        return (List<Value>) items;
-    }
-
-    @SuppressWarnings("unchecked") // every value is a Value, and entries are immutable
-    private static Entries<Value> plain(Entries<?> entries) {
-        return (Entries<Value>) entries;
+        return Contents.list(items, at.origin());
     }
 }

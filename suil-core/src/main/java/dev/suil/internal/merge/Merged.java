@@ -3,6 +3,7 @@ package dev.suil.internal.merge;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
+import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Tagged;
 import dev.suil.data.Written;
@@ -53,6 +54,11 @@ public final class Merged {
     /** Returns a copy with additional problems. */
     public Merged with(List<Problem> more) {
         return more.isEmpty() ? this : new Merged(data, joined(problems, more), warnings);
+    }
+
+    /** Returns a copy with other data, and with additional problems and warnings. */
+    public Merged with(Entries<Written> other, List<Problem> moreProblems, List<Problem> moreWarnings) {
+        return new Merged(other, joined(problems, moreProblems), joined(warnings, moreWarnings));
     }
 
     /** The merged data: module configurations and {@code deployment}, without tags. */
@@ -111,6 +117,15 @@ public final class Merged {
                             .withHint(Messages.text("Merged.templateInDataHint")));
                 } else if (PlainSecrets.looksEncrypted(scalar.text())) {
                     found.add(PlainSecrets.notDecrypted(scalar, new KeyPath(path)));
+                }
+            } else if (value instanceof Reference reference) {
+                if (reference.paths().isEmpty() && reference.text().contains("{{")) {
+                    found.add(Problem.of(
+                                    ProblemCode.WORKSPACE_TEMPLATE,
+                                    reference.origin(),
+                                    Messages.text("Merged.referenceWithoutPath"))
+                            .withPath(new KeyPath(path))
+                            .withHint(Messages.text("ReferenceReader.hint")));
                 }
             } else if (value instanceof Tagged tagged) {
                 value(tagged.value());

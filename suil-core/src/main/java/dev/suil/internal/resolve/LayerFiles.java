@@ -7,6 +7,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Tagged;
 import dev.suil.data.Written;
+import dev.suil.data.WrittenMapping;
 import dev.suil.internal.data.Contents;
 import dev.suil.internal.data.Kinds;
 import dev.suil.internal.problem.Problems;
@@ -43,6 +44,7 @@ public final class LayerFiles {
     private final WorkspaceFiles files;
     private final Map<String, Optional<OwnFile>> own = new ConcurrentHashMap<>();
     private final Map<String, Optional<Layer>> layers = new ConcurrentHashMap<>();
+    private final Map<String, Optional<LabelFile>> ofLabels = new ConcurrentHashMap<>();
     private final Map<String, List<String>> moduleData = new ConcurrentHashMap<>();
     private final Map<String, Read<Requires>> requires = new ConcurrentHashMap<>();
     private final Map<String, Read<Optional<OsFacts>>> systems = new ConcurrentHashMap<>();
@@ -51,6 +53,9 @@ public final class LayerFiles {
 
     /** The content of a file, and its problems. */
     record Read<T>(T value, List<Problem> problems) {}
+
+    /** A layer whose pattern has only labels as placeholders, and the modules that it lists. */
+    record LabelFile(Layer layer, ModuleNames modules) {}
 
     LayerFiles(WorkspaceFiles files) {
         this.files = files;
@@ -71,6 +76,11 @@ public final class LayerFiles {
         layers.forEach((path, layer) -> {
             if (isKept(path, changed)) {
                 fresh.layers.put(path, layer);
+            }
+        });
+        ofLabels.forEach((path, file) -> {
+            if (isKept(path, changed)) {
+                fresh.ofLabels.put(path, file);
             }
         });
         systems.forEach((node, os) -> {
@@ -100,6 +110,13 @@ public final class LayerFiles {
     @Nullable
     Layer site(String path) {
         return once(layers, path, p -> Optional.ofNullable(readLayer(p, false))).orElse(null);
+    }
+
+    /** The layer of a label; null if it does not exist. */
+    @Nullable
+    LabelFile ofLabel(String path) {
+        return once(ofLabels, path, p -> Optional.ofNullable(files.layer(p)).map(read -> labelFile(p, read)))
+                .orElse(null);
     }
 
     /** A layer from a module's data; null if it does not exist. */
@@ -208,6 +225,11 @@ public final class LayerFiles {
 
     /** The problem for a key in {@link #OWN} in a layer that is not a node or role file. */
     static Problem notOwn(String key, Origin place) {
+        if (key.equals("modules")) {
+            return Problem.of(ProblemCode.WORKSPACE_UNKNOWN_KEY, place, Messages.text("LayerFiles.misplacedModules"))
+                    .withPath(KeyPath.of(key))
+                    .withHint(Messages.text("LayerFiles.misplacedModulesHint"));
+        }
         return Problem.of(ProblemCode.WORKSPACE_UNKNOWN_KEY, place, Messages.text("LayerFiles.misplacedKey", key))
                 .withPath(KeyPath.of(key))
                 .withHint(Messages.text("LayerFiles.misplacedKeyHint"));
@@ -215,9 +237,25 @@ public final class LayerFiles {
 
     private @Nullable Layer readLayer(String path, boolean ofModule) {
         ReadFile read = files.layer(path);
-        if (read == null) {
-            return null;
+        return read == null ? null : layer(path, read, ofModule);
+    }
+
+    private static LabelFile labelFile(String path, ReadFile read) {
+        Entries<? extends Written> entries = Contents.entries(read.root());
+        if (entries == null || !entries.has("modules")) {
+            return new LabelFile(layer(path, read, false), ModuleNames.NONE);
         }
+        Problems problems = new Problems();
+        problems.addAll(read.problems());
+        ModuleNames modules = ModuleNames.read(entries.get("modules"), KeyPath.of("modules"), problems);
+        Entries<Written> data = Entries.Builder.<Written>startingWith(entries, 0)
+                .remove(entries.indexOf("modules"))
+                .build();
+        ReadFile rest = new ReadFile(new WrittenMapping(data, Origin.file(path)), problems.list());
+        return new LabelFile(layer(path, rest, false), modules);
+    }
+
+    private static Layer layer(String path, ReadFile read, boolean ofModule) {
         Problems problems = new Problems();
         problems.addAll(read.problems());
         Entries<? extends Written> entries = Contents.entries(read.root());

@@ -83,7 +83,7 @@ public final class LayeredWorkspace {
 
     /** Whether the configuration of {@code module} may depend on a node's OS. */
     public boolean dependsOnOs(String module) {
-        return data.osLayers().have(KeyPath.of(module));
+        return data.osLayers().have(KeyPath.of(module)) || data.osLayers().areReferredTo();
     }
 
     public Path root() {
@@ -231,7 +231,7 @@ public final class LayeredWorkspace {
         return names;
     }
 
-    /** The modules listed in common.yaml, the roles and the nodes, in that order. */
+    /** The modules listed in common.yaml, the roles, the nodes and the layers of labels, in that order. */
     private Set<String> listedModules() {
         Set<String> names = new LinkedHashSet<>(data.common().modules().names().keySet());
         List<String> files = new ArrayList<>();
@@ -243,6 +243,7 @@ public final class LayeredWorkspace {
                 names.addAll(own.modules().names().keySet());
             }
         }
+        names.addAll(data.nodeLayers().modulesOfLabels());
         return names;
     }
 
@@ -261,7 +262,7 @@ public final class LayeredWorkspace {
             if (state != null) {
                 boolean expanded = node.isExpanded(path.segments().get(0));
                 explanations.add(Explainer.explain(
-                        node.name(),
+                        node,
                         path,
                         data.nodeLayers().explain(state.files(), resolved.overrides()),
                         node.whole(),
@@ -283,7 +284,9 @@ public final class LayeredWorkspace {
             NodeLoader loader = new NodeLoader(data, Map.of(), List.of(), cancellation);
             List<LoadedNode> nodes =
                     new Selection(data, loader, reported).of(Run.all()).touched();
-            nodes.forEach(node -> reported.addAll(node.problems()));
+            nodes.forEach(node -> reported.addAll(node.problems().stream()
+                    .filter(problem -> !node.waitsForOs(problem))
+                    .toList()));
             SuilException.throwIfAny(reported.list());
             Map<LoadedNode, List<Layer>> layers = new LinkedHashMap<>();
             nodes.forEach(node -> layers.put(node, data.nodeLayers().found(node.files())));
@@ -387,7 +390,9 @@ public final class LayeredWorkspace {
             for (int i = 0; i < data.size(); i++) {
                 String key = data.key(i);
                 Optional<String> near = known.computeIfAbsent(key, k -> meant(k, modules));
-                if (near.isPresent() && !UsedKeys.isForOthers(data.keyOrigin(i))) {
+                if (near.isPresent()
+                        && !UsedKeys.isForOthers(data.keyOrigin(i))
+                        && !new UsedKeys(common, List.of(), nodeLayers.found(node.files())).has(key)) {
                     warnings.addAll(List.of(
                             UsedKeys.unused(key, data.keyOrigin(i), near).withNode(node.name())));
                 }

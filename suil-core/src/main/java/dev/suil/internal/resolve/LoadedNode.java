@@ -7,11 +7,13 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Written;
 import dev.suil.internal.lookup.SeenNode;
 import dev.suil.internal.merge.Merged;
+import dev.suil.internal.resolve.NodeReferences.Resolved;
 import dev.suil.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,14 +24,14 @@ public final class LoadedNode implements SeenNode {
 
     private final NodeFiles files;
     private final List<Problem> problems;
-    private final @Nullable Supplier<Merged> merging;
-    private volatile @Nullable Merged merged;
+    private final @Nullable Supplier<Resolved> merging;
+    private volatile @Nullable Resolved resolved;
 
     /**
      * @param problems the problems found in its files, its OS and its modules
      * @param merging merges its layers; null if its files have errors that prevent merging
      */
-    LoadedNode(NodeFiles files, List<Problem> problems, @Nullable Supplier<Merged> merging) {
+    LoadedNode(NodeFiles files, List<Problem> problems, @Nullable Supplier<Resolved> merging) {
         this.files = files;
         this.problems = List.copyOf(problems);
         this.merging = merging;
@@ -76,10 +78,19 @@ public final class LoadedNode implements SeenNode {
     }
 
     Merged merged() {
-        Merged known = merged;
+        return resolved().merged();
+    }
+
+    /** Whether {@code problem} is about a reference to a value that the node may have once its OS is known. */
+    boolean waitsForOs(Problem problem) {
+        return resolved().untilOs().contains(problem);
+    }
+
+    private Resolved resolved() {
+        Resolved known = resolved;
         if (known == null) {
-            known = merging == null ? Merged.nothing() : merging.get();
-            merged = known;
+            known = merging == null ? new Resolved(Merged.nothing()) : merging.get();
+            resolved = known;
         }
         return known;
     }
@@ -96,9 +107,11 @@ public final class LoadedNode implements SeenNode {
 
     @Override
     public List<Problem> problems(KeyPath field) {
-        return problems.isEmpty() && merged().problems().isEmpty()
+        List<Problem> elsewhere = resolved().elsewhere();
+        return problems.isEmpty() && merged().problems().isEmpty() && elsewhere.isEmpty()
                 ? List.of()
-                : problems().stream()
+                : Stream.concat(problems().stream(), elsewhere.stream())
+                        .filter(problem -> !waitsForOs(problem)) // like any other value from an OS layer
                         .filter(problem -> merging == null || concerns(problem, field))
                         .toList();
     }

@@ -21,6 +21,11 @@ public record NodeFiles(
         @Nullable OsFacts os,
         List<NodeModule> modules) {
 
+    /** Returns a copy with other labels. */
+    NodeFiles labelled(Map<String, String> other) {
+        return new NodeFiles(name, role, other, os, modules);
+    }
+
     /** The value of {@code placeholder} in layer paths; null if the node has none. */
     @Nullable
     String value(String placeholder, @Nullable String module) {

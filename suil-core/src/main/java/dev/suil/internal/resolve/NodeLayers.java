@@ -4,17 +4,23 @@ import dev.suil.Node.NodeModule;
 import dev.suil.OsFacts;
 import dev.suil.explain.LayerLookup;
 import dev.suil.explain.LayerLookup.State;
+import dev.suil.internal.data.LabelMap;
 import dev.suil.internal.explain.Explainer.ExplainedLayer;
 import dev.suil.internal.merge.Merged;
 import dev.suil.internal.merge.SharedMerges;
 import dev.suil.internal.workspace.CommonFile;
+import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.LayerPattern;
+import dev.suil.internal.workspace.ModuleNames;
+import dev.suil.internal.workspace.Names;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,11 +41,14 @@ final class NodeLayers {
     /** The labels in shared patterns. */
     private final List<String> labels;
 
+    /** The patterns whose layers may list modules. */
+    private final List<LayerPattern> ofLabels;
+
     private final SharedMerges merges = new SharedMerges();
     private final Map<Kind, Merged> merged = new ConcurrentHashMap<>();
 
     /** The properties of a node that decide which shared layers it has. */
-    private record Kind(String role, @Nullable OsFacts os, List<NodeModule> modules, List<Optional<String>> labels) {
+    private record Kind(String role, @Nullable OsFacts os, List<NodeModule> modules, List<List<String>> labels) {
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Kind that
@@ -68,7 +77,7 @@ final class NodeLayers {
         void layer(String path, @Nullable LayerPattern pattern, @Nullable String module, @Nullable Layer layer);
 
         /** A layer that the node does not have, because a placeholder in its path has no value. */
-        default void leftOut(LayerPattern pattern, @Nullable String module) {}
+        default void leftOut(LayerPattern pattern, NodeFiles node, @Nullable String module) {}
 
         /** A module's OS-specific data, skipped because the node's OS is unknown. */
         default void withoutOs(String module) {}
@@ -84,6 +93,7 @@ final class NodeLayers {
         }
         shared = patterns.subList(0, first);
         own = patterns.subList(first, patterns.size());
+        ofLabels = patterns.stream().filter(LayerPattern::hasOnlyLabels).toList();
         labels = shared.stream()
                 .flatMap(pattern -> pattern.placeholders().stream())
                 .map(LayerPattern::label)
@@ -116,7 +126,48 @@ final class NodeLayers {
         own.forEach(pattern -> visit(pattern, node, visitor));
     }
 
+    /** The module lists in the layers of {@code labels}, lowest first. */
+    List<ModuleNames> modulesOfLabels(Map<String, String> labels) {
+        List<ModuleNames> lists = new ArrayList<>();
+        for (LayerPattern pattern : ofLabels) {
+            for (Map<String, String> choice : pattern.choices(labels)) {
+                String path = pattern.path(placeholder -> {
+                    String value = choice.get(LayerPattern.label(placeholder));
+                    return value != null && Names.isName(value) ? value : null;
+                });
+                LayerFiles.LabelFile file = path == null ? null : files.ofLabel("data/" + path);
+                if (file != null) {
+                    lists.add(file.modules());
+                }
+            }
+        }
+        return lists;
+    }
+
+    /** The modules that any layer of a label lists. */
+    Set<String> modulesOfLabels() {
+        Set<String> names = new LinkedHashSet<>();
+        if (!ofLabels.isEmpty()) {
+            DataFiles data = DataFiles.of(files.files());
+            for (String path : data.layers()) {
+                if (ofLabels.stream().anyMatch(pattern -> data.values(pattern, path) != null)) {
+                    Optional.ofNullable(files.ofLabel("data/" + path))
+                            .ifPresent(file -> names.addAll(file.modules().list()));
+                }
+            }
+        }
+        return names;
+    }
+
     private void visit(LayerPattern pattern, NodeFiles node, Visitor visitor) {
+        if (node.labels() instanceof LabelMap) {
+            pattern.choices(node.labels()).forEach(choice -> visitModules(pattern, node.labelled(choice), visitor));
+        } else {
+            visitModules(pattern, node, visitor);
+        }
+    }
+
+    private void visitModules(LayerPattern pattern, NodeFiles node, Visitor visitor) {
         if (pattern.has("module")) {
             node.modules().forEach(module -> visit(pattern, node, module.name(), visitor));
         } else {
@@ -127,12 +178,15 @@ final class NodeLayers {
     private void visit(LayerPattern pattern, NodeFiles node, @Nullable String module, Visitor visitor) {
         String below = pattern.path(placeholder -> node.value(placeholder, module));
         if (below == null) {
-            visitor.leftOut(pattern, module);
+            visitor.leftOut(pattern, node, module);
             return;
         }
         String path = "data/" + below;
         if (common.hierarchy().isOwnFile(pattern)) {
             OwnFile file = files.own(path);
+            visitor.layer(path, pattern, module, file == null ? null : file.layer());
+        } else if (ofLabels.contains(pattern)) {
+            LayerFiles.LabelFile file = files.ofLabel(path);
             visitor.layer(path, pattern, module, file == null ? null : file.layer());
         } else {
             visitor.layer(path, pattern, module, files.site(path));
@@ -156,7 +210,7 @@ final class NodeLayers {
                 labels.isEmpty()
                         ? List.of()
                         : labels.stream()
-                                .map(label -> Optional.ofNullable(node.labels().get(label)))
+                                .map(label -> LabelMap.values(node.labels(), label))
                                 .toList());
         Merged known = merged.get(kind);
         Merged sofar = known != null ? known : merged.computeIfAbsent(kind, k -> mergeShared(node));
@@ -218,7 +272,7 @@ final class NodeLayers {
         }
 
         @Override
-        public void leftOut(LayerPattern pattern, @Nullable String module) {
+        public void leftOut(LayerPattern pattern, NodeFiles node, @Nullable String module) {
             State state = State.NO_LABEL;
             for (String placeholder : pattern.placeholders()) {
                 if (node.value(placeholder, module) == null) {

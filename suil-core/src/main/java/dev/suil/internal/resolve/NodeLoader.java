@@ -17,6 +17,7 @@ import dev.suil.internal.workspace.ModuleNames;
 import dev.suil.internal.workspace.Names;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,18 +112,22 @@ final class NodeLoader {
             problems.addAll(cached.problems());
             os = cached.value().orElse(null);
         }
-        Map<String, Origin> listed =
-                ModuleNames.join(List.of(data.common().modules(), roleFile.modules(), own.modules()));
-        List<NodeModule> order = data.modules().order(listed, os, name, Labels.texts(labels), problems);
+        Map<String, String> texts = Labels.texts(labels);
+        List<ModuleNames> lists = new ArrayList<>(List.of(data.common().modules(), roleFile.modules()));
+        lists.addAll(data.nodeLayers().modulesOfLabels(texts));
+        lists.add(own.modules());
+        Map<String, Origin> listed = ModuleNames.join(lists);
+        List<NodeModule> order = data.modules().order(listed, os, name, texts, problems);
         checkLabelsInPaths(labels, name, problems);
-        NodeFiles files = new NodeFiles(name, role, Labels.texts(labels), os, order);
+        NodeFiles files = new NodeFiles(name, role, texts, os, order);
         return new LoadedNode(files, problems.list(), () -> merge(files, listed));
     }
 
-    private Merged merge(NodeFiles node, Map<String, Origin> listed) {
+    private NodeReferences.Resolved merge(NodeFiles node, Map<String, Origin> listed) {
         cancellation.check();
         Merged merged = data.nodeLayers().merge(node, overrides);
-        return merged.with(data.dataOnly().check(node.name(), listed, merged.data()));
+        return NodeReferences.resolve(
+                merged.with(data.dataOnly().check(node.name(), listed, merged.data())), node, data);
     }
 
     private void checkLabelsInPaths(Map<String, Label> labels, String node, Problems problems) {
@@ -130,15 +135,20 @@ final class NodeLoader {
             for (String placeholder : pattern.placeholders()) {
                 String name = LayerPattern.label(placeholder);
                 Label label = name == null ? null : labels.get(name);
-                if (name != null && label != null && !Names.isName(label.text())) {
-                    problems.add(Problem.of(
-                                    ProblemCode.WORKSPACE_NAME,
-                                    label.origin(),
-                                    Messages.text("NodeLoader.unsafeLabel", label.text()))
-                            .withNode(node)
-                            .withPath(KeyPath.of("labels", name))
-                            .withOther(pattern.origin())
-                            .withHint(Messages.text("Labels.nameHint")));
+                if (name == null || label == null) {
+                    continue;
+                }
+                for (Scalar value : label.values()) {
+                    if (!Names.isName(value.text())) {
+                        problems.add(Problem.of(
+                                        ProblemCode.WORKSPACE_NAME,
+                                        value.origin(),
+                                        Messages.text("NodeLoader.unsafeLabel", value.text()))
+                                .withNode(node)
+                                .withPath(KeyPath.of("labels", name))
+                                .withOther(pattern.origin())
+                                .withHint(Messages.text("Labels.nameHint")));
+                    }
                 }
             }
         }

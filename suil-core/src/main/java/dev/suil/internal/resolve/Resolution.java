@@ -62,13 +62,15 @@ final class Resolution {
      *
      * @param ignores whether to ignore a problem of a node
      * @param phases whether a node may have no phase
+     * @param os whether a reference may wait for a value from an OS layer
      */
-    record Tolerance(Predicate<Problem> ignores, boolean phases) {
+    record Tolerance(Predicate<Problem> ignores, boolean phases, boolean os) {
 
-        static final Tolerance NONE = new Tolerance(problem -> false, false);
+        static final Tolerance NONE = new Tolerance(problem -> false, false, false);
 
         /** Ignores lookups without a result, because the value may be in an OS layer. */
-        static final Tolerance UNKNOWN_OS = new Tolerance(problem -> problem.code() == ProblemCode.LOOKUP_EMPTY, true);
+        static final Tolerance UNKNOWN_OS =
+                new Tolerance(problem -> problem.code() == ProblemCode.LOOKUP_EMPTY, true, true);
 
         /** Ignores problems with data outside {@code part}, except those without a path, which may concern all data. */
         static Tolerance outside(KeyPath part) {
@@ -77,13 +79,16 @@ final class Resolution {
                         KeyPath path = problem.path();
                         return path != null && !path.isPrefixOf(part) && !part.isPrefixOf(path);
                     },
-                    true);
+                    true,
+                    false);
         }
 
         /** Ignores the problems that this tolerance or {@code other} ignores. */
         Tolerance and(Tolerance other) {
             return new Tolerance(
-                    problem -> ignores.test(problem) || other.ignores.test(problem), phases || other.phases);
+                    problem -> ignores.test(problem) || other.ignores.test(problem),
+                    phases || other.phases,
+                    os || other.os);
         }
     }
 
@@ -129,6 +134,7 @@ final class Resolution {
         ResolvedNode node = node(state, problems);
         List<Problem> all = Stream.concat(before.stream(), problems.list().stream())
                 .filter(problem -> !tolerance.ignores().test(problem))
+                .filter(problem -> !(tolerance.os() && state.waitsForOs(problem)))
                 .toList();
         return new Resolved(all.isEmpty() ? node : null, all);
     }

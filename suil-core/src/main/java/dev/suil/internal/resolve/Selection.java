@@ -3,6 +3,7 @@ package dev.suil.internal.resolve;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.data.Origin;
+import dev.suil.internal.data.LabelMap;
 import dev.suil.internal.lookup.Lookups;
 import dev.suil.internal.problem.ProblemCollector;
 import dev.suil.internal.problem.Suggest;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -218,9 +218,7 @@ final class Selection {
         Set<String> values = new TreeSet<>();
         for (LoadedNode node : nodes) {
             labels.addAll(node.labels().keySet());
-            if (node.labels().containsKey(label)) {
-                values.add(Objects.requireNonNull(node.labels().get(label)));
-            }
+            values.addAll(LabelMap.values(node.labels(), label));
         }
         return values.isEmpty()
                 ? Messages.text("Selection.unknownLabel", label, Suggest.hint(label, labels))

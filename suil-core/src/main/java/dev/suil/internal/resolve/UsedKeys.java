@@ -5,6 +5,7 @@ import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.Origin;
+import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Tagged;
 import dev.suil.data.Written;
@@ -24,7 +25,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The top-level data keys that are used by a module, a lookup, a phase or an export. */
+/** The top-level data keys that are used by a module, a lookup, a reference, a phase or an export. */
 public final class UsedKeys {
 
     private static final String DEPLOYMENT = "deployment";
@@ -34,7 +35,7 @@ public final class UsedKeys {
 
     /**
      * @param modules the modules of all nodes
-     * @param layers the layers to search for lookups
+     * @param layers the layers to search for lookups and references
      */
     public UsedKeys(CommonFile common, Collection<String> modules, Collection<Layer> layers) {
         names.addAll(modules);
@@ -75,6 +76,8 @@ public final class UsedKeys {
             addLookedUp(tagged.value());
         } else if (value instanceof LookupMarker marker) {
             names.add(marker.field().segments().get(0));
+        } else if (value instanceof Reference reference) {
+            reference.paths().forEach(path -> names.add(path.segments().get(0)));
         } else if (Contents.isListLike(value)) {
             Contents.items(value).forEach(this::addLookedUp);
         } else {

@@ -8,7 +8,9 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Tagged;
 import dev.suil.data.Written;
+import dev.suil.data.WrittenMapping;
 import dev.suil.internal.data.Contents;
+import dev.suil.internal.merge.References;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
@@ -31,6 +33,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a workspace. Each is read once and shared by all runs. Thread-safe. */
@@ -303,10 +306,26 @@ public final class WorkspaceData {
     static final class OsLayers {
 
         private final Lazy<List<Layer>> layers;
+        private final Lazy<Boolean> referredTo;
 
         /** @param modules the names of all modules that have a folder */
         OsLayers(LayerFiles files, CommonFile common, Set<String> modules) {
             this.layers = new Lazy<>(() -> find(files, common, modules));
+            this.referredTo = new Lazy<>(() -> !layers.get().isEmpty() && isReferredTo(files, modules));
+        }
+
+        /** Whether a reference in any layer names a value that an OS layer has. */
+        boolean areReferredTo() {
+            return referredTo.get();
+        }
+
+        private boolean isReferredTo(LayerFiles files, Set<String> modules) {
+            Stream<Layer> ofModules = modules.stream()
+                    .flatMap(module -> files.moduleData(module).stream())
+                    .flatMap(path -> Stream.ofNullable(files.ofModule(path)));
+            return Stream.concat(files.all().stream().map(OwnFile::layer), ofModules)
+                    .flatMap(layer -> References.in(new WrittenMapping(layer.data(), Origin.file(layer.file()))))
+                    .anyMatch(reference -> reference.paths().stream().anyMatch(this::have));
         }
 
         private static List<Layer> find(LayerFiles files, CommonFile common, Set<String> modules) {

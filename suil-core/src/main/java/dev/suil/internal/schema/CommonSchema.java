@@ -45,7 +45,7 @@ final class CommonSchema {
                     });
         }
         ObjectNode schema = SchemaParts.closed(keys);
-        schema.set("$defs", SchemaParts.definitions());
+        schema.set("$defs", LayerSchema.definitions());
         return schema;
     }
 

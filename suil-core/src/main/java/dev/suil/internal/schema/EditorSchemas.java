@@ -54,7 +54,7 @@ public final class EditorSchemas {
             case "common" -> CommonSchema.of(known);
             case "node" -> LayerSchema.of(List.of("role", "modules", "labels", "deployment"), List.of("role"), known);
             case "role" -> LayerSchema.of(List.of("modules", "labels", "deployment"), List.of(), known);
-            case "layer" -> LayerSchema.of(List.of("deployment"), List.of(), known);
+            case "layer" -> LayerSchema.of(List.of("modules", "deployment"), List.of(), known);
             case "defaults" -> LayerSchema.of(List.of(), List.of(), known);
             case "module" -> ModuleYamlSchema.of(types);
             case "requires" -> requires(known);

@@ -30,7 +30,7 @@ final class LayerSchema {
                 keys.set(key, own(key, known));
             }
         }
-        ObjectNode definitions = SchemaParts.definitions();
+        ObjectNode definitions = definitions();
         for (String module : known.modules()) {
             JsonNode schema = known.schemas().get(module);
             if (schema == null) {
@@ -54,6 +54,20 @@ final class LayerSchema {
         return schema;
     }
 
+    /** The definitions for data. An editor does not see the tag of a reference, only a string with a path in braces. */
+    static ObjectNode definitions() {
+        ObjectNode definitions = SchemaParts.definitions();
+        definitions.set(
+                "reference",
+                Json.object(
+                        "description", Messages.text("LayerSchema.reference"), "type", "string", "pattern", "\\{.+\\}"));
+        definitions
+                .withObjectProperty("unresolved")
+                .withArrayProperty("anyOf")
+                .add(Json.object("$ref", "#/$defs/reference"));
+        return definitions;
+    }
+
     private static ObjectNode configuration() {
         ObjectNode schema = SchemaParts.value(Json.object("type", "object"));
         schema.put("description", Messages.text("LayerSchema.module"));
@@ -71,7 +85,10 @@ final class LayerSchema {
                         {
                           'type': 'object',
                           'propertyNames': {'pattern': '?'},
-                          'additionalProperties': {'type': ['string', 'number', 'boolean', 'null']}
+                          'additionalProperties': {
+                        'type': ['string', 'number', 'boolean', 'null', 'array'],
+                        'items': {'type': ['string', 'number', 'boolean']}
+                      }
                         }""", SchemaParts.namePattern()));
             case "deployment" -> SchemaParts.deployment();
             default -> throw new IllegalStateException(key);

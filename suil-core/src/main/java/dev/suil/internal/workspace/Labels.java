@@ -2,17 +2,21 @@ package dev.suil.internal.workspace;
 
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
-import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
+import dev.suil.data.Tag;
 import dev.suil.data.Tagged;
 import dev.suil.data.Written;
 import dev.suil.internal.data.Contents;
 import dev.suil.internal.data.Kinds;
+import dev.suil.internal.data.LabelMap;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +27,13 @@ public final class Labels {
 
     private Labels() {}
 
-    /** The value of a label, with its location. */
-    public record Label(String text, Origin origin) {}
+    /**
+     * The values of a label.
+     *
+     * @param list whether it is written as a list
+     * @param appends whether a node's values are added to those of its role
+     */
+    public record Label(List<Scalar> values, boolean list, boolean appends) {}
 
     /** The labels by name, without those that have no value. */
     public static Map<String, Label> read(@Nullable Written value, Problems problems) {
@@ -53,37 +62,67 @@ public final class Labels {
                                 Messages.text("Labels.invalidName", name))
                         .withPath(PATH.child(name))
                         .withHint(Messages.text("Labels.nameHint")));
-            } else if (!(label instanceof Scalar scalar)) {
-                problems.add(Problem.of(
-                                ProblemCode.WORKSPACE_BAD_VALUE,
-                                label.origin(),
-                                Messages.text("Labels.expectedScalar", Kinds.one(label)))
-                        .withPath(PATH.child(name))
-                        .withHint(Messages.text("Labels.scalarHint")));
-            } else if (!scalar.isNull()) {
-                read.put(name, new Label(scalar.text(), scalar.origin()));
+            } else if (!(label instanceof Scalar scalar && scalar.isNull())) {
+                read.put(name, label(label, PATH.child(name), problems));
             }
         }
         return read;
     }
 
-    /** Merges a node's labels with those of its role. If both have a label, the node's wins. */
+    private static Label label(Written written, KeyPath path, Problems problems) {
+        Tag tag = written instanceof Tagged tagged ? tagged.tag() : null;
+        boolean allowed = tag == Tag.APPEND || tag == Tag.REPLACE;
+        Written label = allowed && written instanceof Tagged tagged ? tagged.value() : written;
+        List<Scalar> values = new ArrayList<>();
+        for (Written item : Contents.items(label)) {
+            if (item instanceof Scalar scalar && !scalar.isNull()) {
+                values.add(scalar);
+            } else {
+                String what = item instanceof Tagged tagged ? tagged.tag().toString() : Kinds.one(item);
+                problems.add(Problem.of(
+                                ProblemCode.WORKSPACE_BAD_VALUE,
+                                item.origin(),
+                                Messages.text("Labels.expectedScalar", what))
+                        .withPath(path)
+                        .withHint(Messages.text("Labels.scalarHint")));
+            }
+        }
+        return new Label(values, Contents.isList(label) || tag == Tag.APPEND, tag == Tag.APPEND);
+    }
+
+    /** Merges a node's labels with those of its role. If both have a label, the node's wins, unless it appends. */
     public static Map<String, Label> join(Map<String, Label> ofRole, Map<String, Label> ofNode) {
         if (ofNode.isEmpty()) {
             return ofRole;
         }
         Map<String, Label> joined = new LinkedHashMap<>(ofRole);
-        joined.putAll(ofNode);
+        ofNode.forEach((name, label) -> joined.merge(name, label, Labels::over));
         return joined;
     }
 
-    /** The values without their locations. */
+    private static Label over(Label below, Label above) {
+        List<Scalar> both = new ArrayList<>(below.values());
+        both.addAll(above.values());
+        return above.appends() ? new Label(both, true, false) : above;
+    }
+
+    /** The values without their locations, each once. {@link LabelMap} gives the single values of a list. */
     public static Map<String, String> texts(Map<String, Label> labels) {
         if (labels.isEmpty()) {
             return Map.of();
         }
         Map<String, String> texts = new LinkedHashMap<>();
-        labels.forEach((label, value) -> texts.put(label, value.text()));
-        return texts;
+        Map<String, List<String>> lists = new HashMap<>();
+        labels.forEach((name, label) -> {
+            if (label.list()) {
+                List<String> values =
+                        label.values().stream().map(Scalar::text).distinct().toList();
+                lists.put(name, values);
+                texts.put(name, String.join(",", values));
+            } else if (!label.values().isEmpty()) {
+                texts.put(name, label.values().get(0).text());
+            }
+        });
+        return lists.isEmpty() ? texts : new LabelMap(texts, lists);
     }
 }

@@ -1,9 +1,13 @@
 package dev.suil.internal.workspace;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.data.LabelMap;
 import dev.suil.internal.text.Messages;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -114,6 +118,44 @@ public record LayerPattern(String text, Origin origin, List<String> placeholders
     /** Whether {@code placeholder} is the only placeholder, even if it occurs several times. */
     public boolean hasOnly(String placeholder) {
         return !placeholders.isEmpty() && placeholders.stream().allMatch(placeholder::equals);
+    }
+
+    /** Whether the pattern has placeholders, and all of them are labels. Its layers may list modules. */
+    public boolean hasOnlyLabels() {
+        return !placeholders.isEmpty() && placeholders.stream().allMatch(name -> name.startsWith(LABEL));
+    }
+
+    /**
+     * Returns {@code labels} once for each layer of this pattern, with one value for each label in it. The first label
+     * changes slowest. A label without values is left out.
+     */
+    public List<Map<String, String>> choices(Map<String, String> labels) {
+        List<Map<String, String>> choices = List.of(labels);
+        if (!(labels instanceof LabelMap)) {
+            return choices;
+        }
+        for (String placeholder : new LinkedHashSet<>(placeholders)) {
+            String name = label(placeholder);
+            List<String> values = name == null ? null : LabelMap.list(labels, name);
+            if (name != null && values != null) {
+                choices = choices.stream()
+                        .flatMap(choice -> with(choice, name, values).stream())
+                        .toList();
+            }
+        }
+        return choices;
+    }
+
+    private static List<Map<String, String>> with(Map<String, String> choice, String name, List<String> values) {
+        Map<String, String> without = new HashMap<>(choice);
+        without.remove(name);
+        List<Map<String, String>> all = new ArrayList<>();
+        for (String value : values) {
+            Map<String, String> one = new HashMap<>(without);
+            one.put(name, value);
+            all.add(one);
+        }
+        return all.isEmpty() ? List.of(without) : all;
     }
 
     /** The path of the layer under {@code data/}; null if a value is missing. */

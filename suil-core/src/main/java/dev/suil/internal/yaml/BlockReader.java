@@ -1,27 +1,35 @@
 package dev.suil.internal.yaml;
 
 import dev.suil.data.Origin;
+import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.data.Written;
+import dev.suil.internal.data.Contents;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads simple YAML files several times as fast as the library. This is enough for most files: ASCII, in block style,
- * each scalar on one line, no tags, anchors or escapes. For anything else, including mistakes, it leaves the whole file
- * to {@link TreeBuilder}. Its results must be the same as those of {@link TreeBuilder}.
+ * each scalar on one line, no anchors or escapes, and no tags except {@code !REF}. For anything else, including
+ * mistakes, it leaves the whole file to {@link TreeBuilder}. Its results must be the same as those of
+ * {@link TreeBuilder}.
  */
 final class BlockReader {
 
     private static final int MAX_BYTES = 1 << 20;
     private static final int MAX_DEPTH = 50;
     private static final int MAX_KEY = 1000;
+    private static final byte[] REFERENCE = (ReferenceReader.TAG + " ").getBytes(StandardCharsets.US_ASCII);
 
     private final byte[] text;
     private final String file;
     private final SharedTexts texts;
+    private final boolean references;
     private final FileProblems findings = new FileProblems();
 
     private int at;
@@ -30,19 +38,20 @@ final class BlockReader {
     /** The column of the first character of the line, starting at 0; -1 after the last line. */
     private int indent;
 
-    private BlockReader(byte[] text, String file, SharedTexts texts) {
+    private BlockReader(byte[] text, String file, SharedTexts texts, boolean references) {
+        this.references = references;
         this.text = text;
         this.file = file;
         this.texts = texts;
     }
 
-    /** Reads a file; null if it is not simple enough. */
-    static @Nullable Value read(byte[] text, String file, SharedTexts texts) {
+    /** Reads a file that may have {@code tags}; null if it is not simple enough. */
+    static @Nullable Written read(byte[] text, String file, TagSet tags, SharedTexts texts) {
         if (text.length > MAX_BYTES || !isPrintableAscii(text)) {
             return null;
         }
         try {
-            return new BlockReader(text, file, texts).root();
+            return new BlockReader(text, file, texts, tags.merges()).root();
         } catch (Declined e) {
             return null;
         }
@@ -58,13 +67,13 @@ final class BlockReader {
         }
     }
 
-    private Value root() {
+    private Written root() {
         toContent();
         if (startsDocument()) {
             at += 3;
             nextLine();
         }
-        Value root = node(0);
+        Written root = node(0);
         if (indent >= 0 || !findings.list().isEmpty()) {
             throw Declined.INSTANCE;
         }
@@ -76,17 +85,17 @@ final class BlockReader {
     }
 
     /** Reads the mapping or list that starts here, up to the first line that does not belong to it. */
-    private Value node(int depth) {
+    private Written node(int depth) {
         if (indent < 0 || depth > MAX_DEPTH) {
             throw Declined.INSTANCE;
         }
         return atDash() ? sequence(depth) : mapping(depth);
     }
 
-    private Value sequence(int depth) {
+    private Written sequence(int depth) {
         int column = indent;
         Origin origin = here();
-        List<Value> items = new ArrayList<>();
+        List<Written> items = new ArrayList<>();
         while (indent == column && atDash()) {
             at++;
             Origin afterDash = here();
@@ -105,10 +114,10 @@ final class BlockReader {
                 throw Declined.INSTANCE;
             }
         }
-        return new Sequence(items, origin);
+        return Contents.list(items, origin);
     }
 
-    private Value mapping(int depth) {
+    private Written mapping(int depth) {
         int column = indent;
         Origin origin = here();
         MappingBuilder mapping = new MappingBuilder(findings);
@@ -134,7 +143,7 @@ final class BlockReader {
         if (indent > column) {
             throw Declined.INSTANCE;
         }
-        return (Value) mapping.build(origin);
+        return mapping.build(origin);
     }
 
     /** The index of the colon after the key that starts here; -1 if no key starts here. */
@@ -152,16 +161,34 @@ final class BlockReader {
         return -1;
     }
 
-    private Value scalar() {
+    private Written scalar() {
         byte first = text[at];
         if (first == '"' || first == '\'') {
             return quoted(first);
         } else if (first == '[') {
             return flowList();
+        } else if (first == '!' && references) {
+            return reference();
         } else if (isWordy(first) || (first == '-' || first == '+') && at + 1 < text.length && isWordy(text[at + 1])) {
             return plain();
         }
         throw Declined.INSTANCE;
+    }
+
+    private Reference reference() {
+        Origin origin = here();
+        int quote = at + REFERENCE.length;
+        if (quote >= text.length
+                || !Arrays.equals(text, at, quote, REFERENCE, 0, REFERENCE.length)
+                || (text[quote] != '"' && text[quote] != '\'')) {
+            throw Declined.INSTANCE;
+        }
+        at = quote;
+        Reference read = texts.reference(quoted(text[quote]).text(), origin);
+        if (read == null) {
+            throw Declined.INSTANCE;
+        }
+        return read;
     }
 
     private Scalar plain() {

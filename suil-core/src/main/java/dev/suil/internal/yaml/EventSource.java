@@ -1,6 +1,7 @@
 package dev.suil.internal.yaml;
 
 import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
 import dev.suil.data.Tag;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.SyntaxProblems.Places;
@@ -114,7 +115,13 @@ final class EventSource {
             return null;
         }
         int form = form();
-        return form >= 0 && !forms.isSecret(form) ? Tag.DELETE.toString() : tag;
+        return form >= 0 && forms.isDelete(form) ? Tag.DELETE.toString() : tag;
+    }
+
+    /** Whether the tag that was read last is the first of {@code !replace !REF}. */
+    boolean hidesReference() {
+        int form = form();
+        return form >= 0 && forms.isReplacingReference(form);
     }
 
     /** The index of a hidden form, in chars. */

@@ -1,5 +1,7 @@
 package dev.suil.internal.yaml;
 
+import dev.suil.data.Origin;
+import dev.suil.data.Reference;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,21 @@ public final class SharedTexts {
     private static final int LONGEST = 40;
 
     private final @Nullable String[] texts = new String[PLACES];
+    private final @Nullable Reference[] references = new Reference[PLACES];
+
+    /** Parses a reference, and shares its parts with equal ones; null if it is not valid. */
+    @Nullable
+    Reference reference(String text, Origin origin) {
+        int hash = text.hashCode();
+        int place = (hash ^ hash >>> 12) & PLACES - 1;
+        Reference known = references[place];
+        if (known != null && known.text().equals(text)) {
+            return new Reference(known.text(), known.paths(), known.literals(), origin);
+        }
+        Reference read = ReferenceReader.read(text, origin, problem -> {}); // the other reader reports it
+        references[place] = read;
+        return read;
+    }
 
     /** The string of {@code ascii} from {@code from} up to, but not including, {@code to}. */
     String of(byte[] ascii, int from, int to) {

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Finds tags that the library's scanner rejects: {@code !ENC[...]}, which is not valid YAML, and {@code !delete}
- * directly before a comma or a closing bracket.
+ * Finds tags that the library's scanner rejects: {@code !ENC[...]} and {@code !replace !REF}, which are not valid
+ * YAML, and {@code !delete} directly before a comma or a closing bracket.
  *
  * <p>Before the library reads the text, the rejected part is replaced by spaces of the same length, so that all
  * positions stay correct. The library then sees a tag {@code !ENC} or {@code !delet} without a value. If such a form is
@@ -15,6 +15,7 @@ final class TagForms {
 
     private static final String SECRET = "!ENC[";
     private static final String DELETE = "!delete";
+    private static final String REPLACE = "!replace";
     private static final TagForms NONE = new TagForms("");
 
     private final String text;
@@ -42,6 +43,8 @@ final class TagForms {
                 end = close(text, at + SECRET.length());
             } else if (text.startsWith(DELETE, at) && endsFlowItem(text, at + DELETE.length())) {
                 end = at + DELETE.length() - 1;
+            } else if (text.startsWith(REPLACE + " ", at)) {
+                end = referenceEnd(text, at + REPLACE.length());
             }
             if (end >= 0) {
                 forms = forms == NONE ? new TagForms(text) : forms;
@@ -50,6 +53,17 @@ final class TagForms {
             }
         }
         return forms;
+    }
+
+    /** The index of the last char of the {@code !REF} after the spaces at {@code from}, or -1. */
+    private static int referenceEnd(String text, int from) {
+        int at = from;
+        while (text.startsWith(" ", at)) {
+            at++;
+        }
+        int after = at + ReferenceReader.TAG.length();
+        boolean ends = after < text.length() && Character.isWhitespace(text.charAt(after));
+        return ends && text.startsWith(ReferenceReader.TAG, at) ? after - 1 : -1;
     }
 
     private static boolean endsFlowItem(String text, int at) {
@@ -105,7 +119,9 @@ final class TagForms {
         StringBuilder masked = new StringBuilder(original.length());
         int copied = 0;
         for (int form = hidden.nextSetBit(0); form >= 0; form = hidden.nextSetBit(form + 1)) {
-            int blank = isSecret(form) ? starts[form] + SECRET.length() - 1 : ends[form];
+            int blank = isDelete(form)
+                    ? ends[form]
+                    : starts[form] + (isSecret(form) ? SECRET.length() - 1 : REPLACE.length());
             int end = ends[form] + 1;
             masked.append(original, copied, blank);
             masked.append(" ".repeat(original.codePointCount(blank, end)));
@@ -128,6 +144,15 @@ final class TagForms {
     /** Whether {@code form} is {@code !ENC[...]}. */
     boolean isSecret(int form) {
         return text.startsWith(SECRET, starts[form]);
+    }
+
+    boolean isDelete(int form) {
+        return text.startsWith(DELETE, starts[form]);
+    }
+
+    /** Whether {@code form} is {@code !replace !REF}. */
+    boolean isReplacingReference(int form) {
+        return text.startsWith(REPLACE, starts[form]);
     }
 
     /** The index in chars of the first char of {@code form}. */

@@ -3,11 +3,13 @@ package dev.suil.internal.yaml;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.Origin;
+import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Tag;
 import dev.suil.data.Tagged;
 import dev.suil.data.Written;
+import dev.suil.internal.data.Kinds;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.secret.AgeHeader;
 import dev.suil.internal.text.Messages;
@@ -52,7 +54,10 @@ final class TagReader {
         return tag != null
                 && (tag.equals(ENC)
                         || (known.holdsPlainSecrets() && tag.equals(TagSet.SECRET))
-                        || (known.merges() && (tag.equals(LOOKUP) || Tag.of(tag).isPresent())));
+                        || (known.merges()
+                                && (tag.equals(LOOKUP)
+                                        || tag.equals(ReferenceReader.TAG)
+                                        || Tag.of(tag).isPresent())));
     }
 
     /** Reads the node that {@code event} starts, without its anchor. */
@@ -75,7 +80,11 @@ final class TagReader {
         } else if (known.merges()) {
             Optional<Tag> merge = Tag.of(tag);
             if (merge.isPresent()) {
-                return new Tagged(merge.get(), tree.content(event, place, depth), place);
+                Written value =
+                        events.hidesReference() ? reference(event, place, depth) : tree.content(event, place, depth);
+                return new Tagged(merge.get(), value, place);
+            } else if (tag.equals(ReferenceReader.TAG)) {
+                return reference(event, place, depth);
             } else if (tag.equals(LOOKUP)) {
                 LookupMarker marker = LookupReader.read(tree.content(event, place, depth), place, findings);
                 return marker == null ? tree.placeholder(place) : marker;
@@ -83,6 +92,16 @@ final class TagReader {
         }
         reportUnknown(asWritten(tag), place);
         return tree.content(event, place, depth);
+    }
+
+    private Written reference(NodeEvent event, Origin place, int depth) {
+        Written text = tree.content(event, place, depth);
+        if (!(text instanceof Scalar scalar) || scalar.isNull()) {
+            findings.add(ReferenceReader.bad(place, Messages.text("ReferenceReader.expectedString", Kinds.one(text))));
+            return tree.placeholder(place);
+        }
+        Reference reference = ReferenceReader.read(scalar.text(), place, findings::add);
+        return reference == null ? tree.placeholder(place) : reference;
     }
 
     private Written core(String tag, NodeEvent event, Origin place, int depth) {

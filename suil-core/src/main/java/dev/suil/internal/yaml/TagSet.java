@@ -17,12 +17,12 @@ enum TagSet {
     /** Marks a string that must be encrypted. */
     static final String SECRET = "!SECRET";
 
-    private static final List<String> MERGING = List.of("!replace", "!append", "!merge", "!delete", "!LOOKUP");
+    private static final List<String> MERGING = List.of("!replace", "!append", "!merge", "!delete", "!LOOKUP", "!REF");
     private static final List<String> OF_ANSIBLE = List.of("!vault", "!vault-encrypted", "!unsafe");
     private static final List<String> ANYWHERE =
             List.of("!ENC[...]", "!!str", "!!int", "!!float", "!!bool", "!!null", "!!map", "!!seq");
 
-    /** Whether merge tags and lookups are allowed. */
+    /** Whether merge tags, lookups and references are allowed. */
     boolean merges() {
         return this == LAYER || this == EDITED;
     }

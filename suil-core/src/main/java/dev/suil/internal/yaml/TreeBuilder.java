@@ -2,10 +2,8 @@ package dev.suil.internal.yaml;
 
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
-import dev.suil.data.Sequence;
-import dev.suil.data.Value;
 import dev.suil.data.Written;
-import dev.suil.data.WrittenSequence;
+import dev.suil.internal.data.Contents;
 import dev.suil.internal.data.Kinds;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
@@ -28,9 +26,9 @@ import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 /** Builds a file's data from the YAML library's events. Limits its depth and size. */
 final class TreeBuilder {
 
-    private static final int MAX_DEPTH = 200;
+    private static final int MAX_DEPTH = Contents.MAX_DEPTH;
     /** The maximum expanded size of all aliases in a file, in characters and nodes. This equals the file size limit. */
-    private static final long MAX_ALIASED = 16L * 1024 * 1024;
+    private static final long MAX_ALIASED = Contents.MAX_EXPANDED;
 
     /**
      * The maximum number of values in a file, including aliases. No real file has this many, yet this many still need
@@ -153,22 +151,15 @@ final class TreeBuilder {
 
     private Written sequence(Origin place, int depth) {
         List<Written> items = new ArrayList<>();
-        boolean plain = true;
         int tallest = 0;
         weight++;
         for (Event event = events.next(); event.getEventId() != Event.ID.SequenceEnd; event = events.next()) {
             Written item = node(event, depth);
             items.add(item);
-            plain &= item instanceof Value;
             tallest = Math.max(tallest, height);
         }
         height = tallest + 1;
-        return plain ? new Sequence(values(items), place) : new WrittenSequence(items, place);
-    }
-
-    @SuppressWarnings({"unchecked", "rawtypes"}) // only called if all items are values
-    private static List<Value> values(List<Written> items) {
-        return (List) items;
+        return Contents.list(items, place);
     }
 
     private Written mapping(Origin place, int depth) {

@@ -3,6 +3,7 @@ package dev.suil.internal.yaml;
 import dev.suil.data.Entries;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.Mapping;
+import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
@@ -43,6 +44,8 @@ public final class WrittenText {
             if (!(tagged.value() instanceof Scalar scalar && scalar.isNull())) {
                 add(text.append(' '), tagged.value());
             }
+        } else if (value instanceof Reference reference) {
+            text.append("!REF ").append(YamlScalars.text(reference.text()));
         } else if (value instanceof LookupMarker marker) {
             text.append("!LOOKUP ").append(marker.field());
         } else if (value instanceof Mapping mapping) {

@@ -5,7 +5,6 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Tagged;
-import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
 import dev.suil.internal.data.Kinds;
@@ -102,7 +101,7 @@ public final class YamlReader {
     }
 
     private static ReadFile read(byte[] bytes, String file, TagSet tags, SharedTexts texts) {
-        @Nullable Value simple = BlockReader.read(bytes, file, texts);
+        @Nullable Written simple = BlockReader.read(bytes, file, tags, texts);
         return simple != null ? new ReadFile(simple, List.of()) : read(SourceText.decode(bytes, file), tags);
     }
 
