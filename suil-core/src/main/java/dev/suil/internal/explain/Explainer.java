@@ -1,6 +1,5 @@
 package dev.suil.internal.explain;
 
-import dev.suil.NodeView;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
@@ -50,27 +49,28 @@ public final class Explainer {
     /**
      * Explains the value at {@code path} of a node.
      *
+     * @param references creates the node's references for its merged data
      * @param layers every layer that the node may have, lowest first
      * @param resolved the resolved data of the node, including {@code deployment}
      * @param answers returns the answers of the searched nodes to a lookup; null if lookups are not expanded there
      */
     public static Explanation explain(
-            NodeView node,
+            String node,
+            Function<Entries<Written>, References> references,
             KeyPath path,
             List<ExplainedLayer> layers,
             Mapping resolved,
             @Nullable Function<LookupMarker, List<LookupAnswer>> answers) {
         Trace trace = Trace.of(layers);
         Entries<Written> data = trace.merged() instanceof WrittenMapping all ? all.entries() : Entries.empty();
-        Explainer explainer = new Explainer(answers, new References(data, node.name(), node.role(), node.labels()));
+        Explainer explainer = new Explainer(answers, references.apply(data));
         explainer.referred.add(path);
         Part root = explainer.explain(trace, path, resolved);
         List<Part> followed = new ArrayList<>();
         while (!explainer.pending.isEmpty()) {
             followed.add(explainer.explain(trace, explainer.pending.remove(), resolved));
         }
-        return new Explanation(
-                node.name(), layers.stream().map(ExplainedLayer::lookup).toList(), root, followed);
+        return new Explanation(node, layers.stream().map(ExplainedLayer::lookup).toList(), root, followed);
     }
 
     /** Remembers to explain the values that {@code reference} names, or their parts at {@code inner}. */

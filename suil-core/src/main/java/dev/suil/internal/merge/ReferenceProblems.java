@@ -78,8 +78,9 @@ final class ReferenceProblems {
     /** The same problem, no matter at which of its references the cycle was entered. */
     static Problem cycle(List<Reference> cycle) {
         List<Reference> round = new ArrayList<>(cycle);
-        Comparator<Origin> order =
-                Comparator.comparing(Origin::file).thenComparingInt(Origin::line).thenComparingInt(Origin::column);
+        Comparator<Origin> order = Comparator.comparing((Origin place) -> place.file())
+                .thenComparingInt(Origin::line)
+                .thenComparingInt(Origin::column);
         List<Origin> places = round.stream().map(Reference::origin).toList();
         Collections.rotate(round, -places.indexOf(Collections.min(places, order)));
         String way = round.stream()

@@ -15,6 +15,7 @@ import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.ModuleNames;
 import dev.suil.internal.workspace.Names;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,12 @@ final class NodeLayers {
     }
 
     private void visitShared(NodeFiles node, Visitor visitor) {
+        EachFileOnce once = new EachFileOnce();
+        visitAllShared(node, once);
+        once.replay(visitor);
+    }
+
+    private void visitAllShared(NodeFiles node, Visitor visitor) {
         visitor.layer(common.layer().file(), null, null, common.layer());
         OsFacts os = node.os();
         for (NodeModule module : node.modules()) {
@@ -115,7 +122,10 @@ final class NodeLayers {
             if (os == null) {
                 visitor.withoutOs(name);
             } else {
-                String path = moduleFolder(module.code()) + "/os/" + os.family() + "/" + os.release() + ".yaml";
+                String folder = moduleFolder(module.code()) + "/os/" + os.family() + "/";
+                String exact = folder + os.release() + ".yaml";
+                String major = folder + os.major() + ".yaml";
+                String path = files.ofModule(exact) == null && files.ofModule(major) != null ? major : exact;
                 visitor.layer(path, null, name, files.ofModule(path));
             }
         }
@@ -123,7 +133,13 @@ final class NodeLayers {
     }
 
     private void visitOwn(NodeFiles node, Visitor visitor) {
-        own.forEach(pattern -> visit(pattern, node, visitor));
+        if (own.size() == 1) {
+            visit(own.get(0), node, visitor);
+            return;
+        }
+        EachFileOnce once = new EachFileOnce();
+        own.forEach(pattern -> visit(pattern, node, once));
+        once.replay(visitor);
     }
 
     /** The module lists in the layers of {@code labels}, lowest first. */
@@ -181,7 +197,7 @@ final class NodeLayers {
             visitor.leftOut(pattern, node, module);
             return;
         }
-        String path = "data/" + below;
+        String path = orMajor("data/" + below, pattern, node, module);
         if (common.hierarchy().isOwnFile(pattern)) {
             OwnFile file = files.own(path);
             visitor.layer(path, pattern, module, file == null ? null : file.layer());
@@ -190,6 +206,44 @@ final class NodeLayers {
             visitor.layer(path, pattern, module, file == null ? null : file.layer());
         } else {
             visitor.layer(path, pattern, module, files.site(path));
+        }
+    }
+
+    /** Returns the path for the major version if only that file exists, and no other pattern reads it. */
+    private String orMajor(String path, LayerPattern pattern, NodeFiles node, @Nullable String module) {
+        if (!pattern.has("release") || files.site(path) != null) {
+            return path;
+        }
+        String major = pattern.path(name -> node.value(name.equals("release") ? "major" : name, module));
+        boolean wanted = files.site("data/" + major) != null
+                && common.hierarchy().patterns().stream()
+                        .noneMatch(other -> Objects.equals(major, other.path(name -> node.value(name, module))));
+        return wanted ? "data/" + major : path;
+    }
+
+    /** Records a walk, and repeats it with each file only in its highest place. */
+    private final class EachFileOnce implements Visitor {
+        private final Map<Object, Consumer<Visitor>> steps = new LinkedHashMap<>();
+
+        @Override
+        public void layer(String path, @Nullable LayerPattern pattern, @Nullable String module, @Nullable Layer layer) {
+            Object key = layer == null ? new Object() : files.files().stored(path);
+            steps.remove(key);
+            steps.put(key, visitor -> visitor.layer(path, pattern, module, layer));
+        }
+
+        @Override
+        public void leftOut(LayerPattern pattern, NodeFiles node, @Nullable String module) {
+            steps.put(new Object(), visitor -> visitor.leftOut(pattern, node, module));
+        }
+
+        @Override
+        public void withoutOs(String module) {
+            steps.put(new Object(), visitor -> visitor.withoutOs(module));
+        }
+
+        void replay(Visitor visitor) {
+            steps.values().forEach(step -> step.accept(visitor));
         }
     }
 
@@ -268,7 +322,10 @@ final class NodeLayers {
 
         @Override
         public void layer(String path, @Nullable LayerPattern pattern, @Nullable String module, @Nullable Layer layer) {
-            add(path, pattern, module, layer == null ? State.ABSENT : State.FOUND, layer);
+            String shown = layer == null || (pattern == null && module == null && !path.equals(CommonFile.FILE))
+                    ? path
+                    : files.files().stored(path);
+            add(shown, pattern, module, layer == null ? State.ABSENT : State.FOUND, layer);
         }
 
         @Override

@@ -176,7 +176,7 @@ final class Selection {
             } else {
                 report(Problem.of(
                                 ProblemCode.WORKSPACE_NAME,
-                                Origin.file(data.nodeFile(name)),
+                                Origin.file(data.layers().files().stored(data.nodeFile(name))),
                                 Messages.text("Selection.invalidNodeName", name))
                         .withHint(Messages.text("Selection.nameHint")));
             }

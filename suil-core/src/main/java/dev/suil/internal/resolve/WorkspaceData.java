@@ -14,6 +14,7 @@ import dev.suil.internal.merge.References;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.Layer;
@@ -204,7 +205,7 @@ public final class WorkspaceData {
 
         private static boolean hasCode(WorkspaceFiles files, String folder, boolean top) {
             for (String name : files.names(folder)) {
-                if (name.endsWith(".java") || top && (name.equals("module.yaml") || name.endsWith(".jar"))) {
+                if (name.endsWith(".java") || top && (YamlFiles.asYaml(name).equals("module.yaml") || name.endsWith(".jar"))) {
                     return true;
                 }
                 boolean code = !top || !name.equals("data") && !name.equals("tests");
@@ -344,7 +345,7 @@ public final class WorkspaceData {
                 String systems = "modules/" + module + "/data/os";
                 for (String family : folders.names(systems)) {
                     for (String release : folders.names(systems + "/" + family)) {
-                        add(files.ofModule(systems + "/" + family + "/" + release), found);
+                        add(files.ofModule(systems + "/" + family + "/" + YamlFiles.asYaml(release)), found);
                     }
                 }
             }

@@ -94,7 +94,17 @@ public final class EditorSchemas {
                 }""",
                 Messages.text("EditorSchemas.modules"),
                 Json.object(SchemaParts.modulePattern(), unlessNull(entry)));
-        return SchemaParts.closed(Json.object("modules", modules));
+        ObjectNode repo = SchemaParts.closed(Json.object(
+                "repo",
+                SchemaParts.scalar(),
+                "version",
+                SchemaParts.scalar(),
+                "commit",
+                SchemaParts.scalar(),
+                "modules",
+                SchemaParts.moduleNames(List.of())));
+        repo.set("required", Json.array("repo", "modules"));
+        return SchemaParts.closed(Json.object("modules", modules, "repos", SchemaParts.optionalList(repo)));
     }
 
     private static ObjectNode requires(KnownNames known) {
@@ -103,9 +113,9 @@ public final class EditorSchemas {
                 {
                   'type': ['array', 'object', 'null'],
                   'items': '?',
-                  'properties': {'all': '?'},
+                  'properties': {'all': '?', 'requires': '?'},
                   'additionalProperties': '?'
-                }""", names.get("items"), unlessNull(names), unlessNull(names));
+                }""", names.get("items"), unlessNull(names), unlessNull(names), unlessNull(names));
     }
 
     private static ObjectNode unlessNull(ObjectNode schema) {

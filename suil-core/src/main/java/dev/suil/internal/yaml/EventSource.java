@@ -141,6 +141,14 @@ final class EventSource {
         return new int[] {places.offset(from), places.offset(to)};
     }
 
+    /** The range of a scalar without a tag, after its anchor, as two indexes in chars. */
+    int[] range(ScalarEvent event) {
+        Optional<Mark> start = event.getAnchor().isEmpty() ? event.getStartMark() : scanner.scalarMark();
+        int from = start.map(Mark::getIndex).orElse(0);
+        int to = event.getEndMark().map(Mark::getIndex).orElse(from);
+        return new int[] {places.offset(from), places.offset(to)};
+    }
+
     /** The text from {@code from} to {@code to}, in chars. */
     String text(int from, int to) {
         return places.text(from, to);

@@ -16,6 +16,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.problem.ProblemCode;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.events.Event;
@@ -64,7 +65,11 @@ final class TagReader {
     Written node(NodeEvent event, int depth) {
         String tag = events.tag(event);
         if (tag == null) {
-            return tree.content(event, events.contentPlace(event), depth);
+            Origin start = events.contentPlace(event);
+            Written content = tree.content(event, start, depth);
+            return event instanceof ScalarEvent scalar && !scalar.isPlain() && known != TagSet.ANSIBLE
+                    ? Objects.requireNonNullElse(foldedSecret(scalar, start), content)
+                    : content;
         }
         Origin place = events.tagPlace();
         if (tag.equals(NON_SPECIFIC) || known.marksString(tag)) {
@@ -135,6 +140,27 @@ final class TagReader {
         }
         tree.content(event, place, depth);
         return tree.placeholder(place);
+    }
+
+    /**
+     * Reads a string of several lines that contains only {@code !ENC[...]}; null for any other string. On one line, the
+     * quotes mean that the text itself is wanted.
+     */
+    private @Nullable Secret foldedSecret(ScalarEvent event, Origin place) {
+        String text = event.getValue().strip();
+        if (!text.startsWith(ENC + "[") || !text.endsWith("]")) {
+            return null;
+        }
+        int[] range = events.range(event);
+        String source = events.text(range[0], range[1]).stripTrailing();
+        Secret secret = source.lines().count() == 1
+                ? null
+                : read(text.substring(ENC.length() + 1, text.length() - 1), place, new FileProblems());
+        if (secret != null) {
+            spans.add(new SecretSpan.Encrypted(
+                    place, path(), range[0], range[0] + source.length(), events.inFlow(), secret));
+        }
+        return secret;
     }
 
     private Written plainSecret(NodeEvent event, Origin place, int depth) {

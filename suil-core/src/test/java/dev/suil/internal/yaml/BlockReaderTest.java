@@ -187,7 +187,7 @@ class BlockReaderTest {
         try (Stream<Path> all = Files.walk(files).filter(Files::isRegularFile)) {
             for (Path file : all.toList()) {
                 byte[] bytes = Files.readAllBytes(file);
-                @Nullable Value root = BlockReader.read(bytes, "f", TEXTS);
+                @Nullable Value root = (Value) BlockReader.read(bytes, "f", TagSet.PLAIN, TEXTS);
                 if (root != null) {
                     simple++;
                     ReadFile expected = YamlReader.read(SourceText.decode(bytes, "f"), TagSet.PLAIN);
@@ -200,7 +200,7 @@ class BlockReaderTest {
     }
 
     private static @Nullable Value read(String text) {
-        return BlockReader.read(text.getBytes(StandardCharsets.UTF_8), "f", TEXTS);
+        return (Value) BlockReader.read(text.getBytes(StandardCharsets.UTF_8), "f", TagSet.PLAIN, TEXTS);
     }
 
     private static ReadFile byLibrary(String text) {

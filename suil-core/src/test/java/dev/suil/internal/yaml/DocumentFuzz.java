@@ -1,7 +1,7 @@
 package dev.suil.internal.yaml;
 
 import dev.suil.data.Origin;
-import dev.suil.data.Value;
+import dev.suil.data.Written;
 import dev.suil.fuzz.Fuzzing;
 import dev.suil.problem.Problem;
 import java.io.IOException;
@@ -30,7 +30,7 @@ class DocumentFuzz {
         if (wrong == null) {
             wrong = wrong(YamlReader.readPlain(bytes, "f"), lines);
         }
-        @Nullable Value simple = BlockReader.read(bytes, "f", TEXTS);
+        @Nullable Written simple = BlockReader.read(bytes, "f", TagSet.LAYER, TEXTS);
         if (wrong == null && simple != null) {
             ReadFile full = YamlReader.read(SourceText.decode(bytes, "f"), TagSet.LAYER);
             if (!full.problems().isEmpty() || full.root() == null || !EqualValues.written(simple, full.root())) {

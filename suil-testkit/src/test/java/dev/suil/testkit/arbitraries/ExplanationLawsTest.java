@@ -22,6 +22,7 @@ import dev.suil.internal.lookup.Expansion;
 import dev.suil.internal.lookup.Lookups;
 import dev.suil.internal.lookup.SeenNode;
 import dev.suil.internal.merge.Merged;
+import dev.suil.internal.merge.References;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.yaml.YamlReader;
@@ -29,6 +30,7 @@ import dev.suil.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -127,7 +129,13 @@ final class ExplanationLawsTest {
         Lookups lookups = Lookups.ofWorkspace(() -> List.of(node), field -> false);
         Mapping resolved = (Mapping) new Expansion(lookups, node.name(), new Problems())
                 .expand(new WrittenMapping(merged.data(), Origin.file("")), KeyPath.ROOT);
-        return Explainer.explain("n", APP, layers, resolved, marker -> lookups.answers(marker, node.name()));
+        return Explainer.explain(
+                "n",
+                data -> new References(data, "n", "r", Map.of()),
+                APP,
+                layers,
+                resolved,
+                marker -> lookups.answers(marker, node.name()));
     }
 
     private static Layer layer(String file, String text) {
