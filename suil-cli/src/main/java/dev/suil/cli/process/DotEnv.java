@@ -1,9 +1,8 @@
 package dev.suil.cli.process;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TextFiles;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -31,14 +30,15 @@ final class DotEnv {
     static Map<String, String> read(Path file) {
         try {
             // Other programs use the file too, and may accept lines that suil cannot read.
-            List<String> lines = Files.readAllLines(file).stream()
+            List<String> lines = TextFiles.read(file)
+                    .lines()
                     .map(line -> line.contains("SUIL_") ? line : "")
                     .toList();
             return parse(lines, file.getFileName() + "");
         } catch (NoSuchFileException e) {
             return Map.of();
-        } catch (CharacterCodingException e) {
-            throw CommandException.usage(Messages.text("DotEnv.notUtf8"), Messages.text("DotEnv.encodingHint", file));
+        } catch (TextFiles.NotUtf8Exception e) {
+            throw CommandException.usage(Messages.text("DotEnv.notUtf8"), file + ": " + e.getMessage());
         } catch (IOException e) {
             throw CommandException.usage(
                     Messages.text("DotEnv.unreadable"), Messages.text("DotEnv.unreadableHint", file));
@@ -50,7 +50,7 @@ final class DotEnv {
         int number = 0;
         for (String line : lines) {
             number++;
-            String text = number == 1 && line.startsWith("\uFEFF") ? line.substring(1) : line;
+            String text = number == 1 ? TextFiles.withoutMark(line) : line;
             if (text.isBlank() || text.stripLeading().startsWith("#")) {
                 continue;
             }

@@ -1,8 +1,8 @@
 package dev.suil.cli.process;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TextFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -109,7 +109,9 @@ public final class Settings {
 
     private static String text(Path file) {
         try {
-            return Files.readString(file);
+            return TextFiles.read(file);
+        } catch (TextFiles.NotUtf8Exception e) {
+            throw CommandException.usage(Messages.text("Settings.unreadableKeyFile", file), e.getMessage());
         } catch (IOException e) {
             throw CommandException.usage(
                     Messages.text("Settings.unreadableKeyFile", file), Messages.text("Settings.keyFormatHint"));

@@ -79,7 +79,15 @@ public enum Diffs {
         return (added == 0 ? "" : "+" + added)
                 + (added > 0 && removed > 0 ? " " : "")
                 + (removed == 0 ? "" : "-" + removed)
-                + (added + removed == 1 ? " line" : " lines");
+                + (added + removed == 1 ? " line" : " lines")
+                + note(diff);
+    }
+
+    /** The note about line ends and byte order marks that follows the first range, after a comma; else empty. */
+    private static String note(String diff) {
+        String first = diff.lines().findFirst().orElse("");
+        int end = first.indexOf(" @@ ");
+        return end < 0 ? "" : ", " + first.substring(end + " @@ ".length());
     }
 
     static String painted(String line, Colours colours) {

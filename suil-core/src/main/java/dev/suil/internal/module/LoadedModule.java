@@ -66,6 +66,11 @@ public interface LoadedModule {
         return List.of();
     }
 
+    /** Warnings about the module with one node's configuration, such as a {@code var} that hides data. */
+    default List<Problem> warnings(Mapping configuration) {
+        return List.of();
+    }
+
     /** The key or value of the user that {@code output} quotes; always empty unless this is a ready module. */
     default Optional<UserData.Spot> mentioned(Mapping configuration, String output) {
         return Optional.empty();

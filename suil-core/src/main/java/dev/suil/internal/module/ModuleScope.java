@@ -128,8 +128,7 @@ public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
             Function<Secret, String> reveal) {
         Map<String, @Nullable Object> written = PlainValues.of(configuration, reveal);
         Map<String, @Nullable Object> values = new HashMap<>();
-        KnownKeys.all(schema == null ? written : schema.completed(written))
-                .forEach((name, value) -> values.put(String.valueOf(name), value));
+        KnownKeys.addTo(values, schema == null ? written : schema.completed(written));
         values.keySet().removeAll(RESERVED);
         Map<String, Object> self = new LinkedHashMap<>();
         self.put("name", node.name());

@@ -6,14 +6,17 @@ import com.github.difflib.patch.Chunk;
 import com.github.difflib.patch.InsertDelta;
 import com.github.difflib.patch.Patch;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TextFiles;
 import dev.suil.resource.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the difference between two versions of a file for the user. */
@@ -26,13 +29,15 @@ public final class ContentDiff {
     private static final int SHOWN_LINES = 400;
     private static final int SHOWN_CHARACTERS = 1 << 16;
     private static final int CONTEXT = 3;
+    private static final String MIXED = "mixed";
     private static final String NO_NEWLINE = "\\ No newline at end of file";
 
     private ContentDiff() {}
 
     /**
      * A unified diff without its two header lines. Each line endings with a newline. Long diffs are {@link #cut}. For
-     * binary and very large content, the diff shows only sizes and digests.
+     * binary and very large content, the diff shows only sizes and digests. The first line says if the line ends or the
+     * byte order mark differ.
      *
      * @param from the current content; null if there is no file
      * @param to the desired content
@@ -49,17 +54,55 @@ public final class ContentDiff {
         if (old == null || fresh == null) {
             return Messages.text("ContentDiff.binary", about(from), about(to)) + "\n";
         } else if (old.size() + fresh.size() > COMPARED_LINES || before.length + to.length > COMPARED_BYTES) {
-            return Messages.text("ContentDiff.tooLong", about(from), about(to)) + "\n";
+            String note = invisible(old, fresh);
+            return Messages.text("ContentDiff.tooLong", about(from), about(to)) + (note.isEmpty() ? "" : ";") + note
+                    + "\n";
         }
         List<String> diff = UnifiedDiffUtils.generateUnifiedDiff("", "", old, patch(old, fresh), CONTEXT);
         StringBuilder text = new StringBuilder();
         for (String raw : diff.subList(Math.min(2, diff.size()), diff.size())) {
             // The library starts the range of an empty side at line 1; diff starts it at line 0.
             String line = raw.startsWith("@@ ") ? raw.replace("-1,0 ", "-0,0 ").replace("+1,0 ", "+0,0 ") : raw;
+            line += text.isEmpty() ? invisible(old, fresh) : "";
             // Only a last line without a newline contains "\n" here, see lines(). It is shown as diff shows it.
             text.append(line.replace("\n", "\n" + NO_NEWLINE)).append('\n');
         }
         return text.toString();
+    }
+
+    /** Names the differences that a terminal does not show, after a space; empty if there are none. */
+    private static String invisible(List<String> old, List<String> fresh) {
+        if (old.isEmpty() || fresh.isEmpty()) {
+            return "";
+        }
+        List<String> notes = new ArrayList<>();
+        String before = lineEnds(old);
+        String after = lineEnds(fresh);
+        if (!before.isEmpty() && !after.isEmpty() && !before.equals(after)) {
+            notes.add(Messages.text("ContentDiff.lineEnds", before, after));
+        } else if (before.equals(MIXED) && hasOtherLineEnd(old, fresh)) {
+            notes.add(Messages.text("ContentDiff.someLineEnds"));
+        }
+        boolean marked = fresh.get(0).startsWith(TextFiles.BYTE_ORDER_MARK);
+        if (marked != old.get(0).startsWith(TextFiles.BYTE_ORDER_MARK)) {
+            notes.add(marked ? Messages.text("ContentDiff.markAdded") : Messages.text("ContentDiff.markRemoved"));
+        }
+        return notes.isEmpty() ? "" : " " + String.join("; ", notes);
+    }
+
+    /** {@code LF}, {@code CRLF} or {@link #MIXED}; empty if no line has an end. */
+    private static String lineEnds(List<String> lines) {
+        boolean crlf = lines.stream().anyMatch(line -> line.endsWith("\r"));
+        boolean lf = lines.stream().anyMatch(line -> !line.endsWith("\r") && !line.endsWith("\n"));
+        return crlf && lf ? MIXED : crlf ? "CRLF" : lf ? "LF" : "";
+    }
+
+    private static boolean hasOtherLineEnd(List<String> old, List<String> fresh) {
+        Set<String> added = new HashSet<>(fresh);
+        old.forEach(added::remove);
+        return old.stream()
+                .anyMatch(line ->
+                        added.contains(line.endsWith("\r") ? line.substring(0, line.length() - 1) : line + "\r"));
     }
 
     /** Avoids the library if all lines are new: it would need quadratic time to find that out. */

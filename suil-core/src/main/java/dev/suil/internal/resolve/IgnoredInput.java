@@ -1,5 +1,6 @@
 package dev.suil.internal.resolve;
 
+import dev.suil.Run;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.problem.Problem;
 import java.util.Collection;
@@ -12,6 +13,10 @@ final class IgnoredInput {
 
     IgnoredInput(WorkspaceData data) {
         this.data = data;
+    }
+
+    List<Problem> of(Run run, Collection<LoadedNode> nodes) {
+        return of(nodes);
     }
 
     List<Problem> of(Collection<LoadedNode> nodes) {

@@ -1,5 +1,6 @@
 package dev.suil.internal.secret;
 
+import dev.suil.internal.text.TextFiles;
 import java.util.Base64;
 import java.util.Optional;
 
@@ -16,12 +17,12 @@ public final class EncryptedValue {
         return START + Base64.getEncoder().encodeToString(ciphertext) + END;
     }
 
-    /** Reads {@code !ENC[payload]} or a bare payload, ignoring surrounding whitespace; empty if it is not base64. */
+    /** Reads {@code !ENC[payload]} or a bare payload, which may be folded in its brackets; empty if it is not base64. */
     public static Optional<byte[]> read(String text) {
-        String payload = text.strip();
+        String payload = TextFiles.withoutMark(text).strip();
         if (payload.startsWith(START) && payload.endsWith(END)) {
             payload = payload.substring(START.length(), payload.length() - END.length())
-                    .strip();
+                    .replaceAll("\\s+", "");
         }
         if (payload.isEmpty()) {
             return Optional.empty();

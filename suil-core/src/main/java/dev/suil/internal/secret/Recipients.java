@@ -6,10 +6,10 @@ import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.secret.SecretException.Kind;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TextFiles;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -59,9 +59,12 @@ public final class Recipients {
     public static Optional<Recipients> ofWorkspace(Path workspace) {
         List<String> lines;
         try {
-            lines = Files.readAllLines(workspace.resolve(FILE));
+            lines = TextFiles.read(workspace.resolve(FILE)).lines().toList();
         } catch (NoSuchFileException e) {
             return Optional.empty();
+        } catch (TextFiles.NotUtf8Exception e) {
+            throw new SuilException(List.of(
+                    Problem.of(ProblemCode.WORKSPACE_UNREADABLE, Origin.file(FILE), String.valueOf(e.getMessage()))));
         } catch (IOException e) {
             throw new SuilException(List.of(Problem.of(
                             ProblemCode.WORKSPACE_UNREADABLE, Origin.file(FILE), Messages.text("Recipients.unreadable"))
@@ -137,7 +140,8 @@ public final class Recipients {
         List<String> words = new ArrayList<>();
         text.lines().forEach(line -> {
             int comment = line.indexOf('#');
-            for (String word : (comment < 0 ? line : line.substring(0, comment)).split("[\\s,]+")) {
+            String keys = TextFiles.withoutMark(comment < 0 ? line : line.substring(0, comment));
+            for (String word : keys.split("[\\s,]+")) {
                 if (!word.isEmpty()) {
                     words.add(word);
                 }

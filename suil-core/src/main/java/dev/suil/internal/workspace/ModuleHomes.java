@@ -84,7 +84,8 @@ public record ModuleHomes(
             return ready(name, builtin, problems);
         }
         if (modules.present() && modules.problems().isEmpty()) {
-            Origin place = source == null ? Origin.file(ModulesFile.FILE) : source.place();
+            Origin place =
+                    source == null ? Origin.file(YamlFiles.stored(workspace, ModulesFile.FILE)) : source.place();
             problems.add(missing(name, place, Messages.text("ModuleHomes.missingFolder", name))
                     .withHint(
                             source == null
@@ -179,7 +180,10 @@ public record ModuleHomes(
                             name,
                             git.place(),
                             Messages.text("ModuleHomes.folderNotInRepository", git.version(), git.path()))
-                    .withHint(Suggest.hint(String.valueOf(git.path()), modulesIn(checkout))));
+                    .withHint(
+                            git.otherPath() == null
+                                    ? Suggest.hint(String.valueOf(git.path()), modulesIn(checkout))
+                                    : Messages.text("ModuleHomes.eitherFolderHint", git.path(), git.otherPath())));
         } catch (IOException e) {
             problems.add(missing(name, git.place(), Messages.text("ModuleHomes.unreadableFolder", e.getMessage())));
         }

@@ -30,14 +30,21 @@ public sealed interface ModuleSource {
      * @param url the URL for {@code git clone}
      * @param version a tag, or a full commit id
      * @param path the module's folder in the repository; null for the root folder
+     * @param otherPath the module's folder if the repository has no {@code path}; null if there is only one choice
      * @param commit the commit that the version must resolve to; null if it is not pinned
      */
     record Git(
             String url,
             String version,
             @Nullable String path,
+            @Nullable String otherPath,
             @Nullable String commit,
-            Origin place) implements ModuleSource {
+            Origin place)
+            implements ModuleSource {
+
+        public Git(String url, String version, @Nullable String path, @Nullable String commit, Origin place) {
+            this(url, version, path, null, commit, place);
+        }
 
         /**
          * The file in a checkout that records its commit. This name keeps git from treating the checkout as a
@@ -83,7 +90,9 @@ public sealed interface ModuleSource {
 
         /** The module's folder in {@link #checkout}. */
         public Path folder(Path cache) {
-            return path == null ? checkout(cache) : checkout(cache).resolve(path);
+            Path checkout = checkout(cache);
+            Path folder = path == null ? checkout : checkout.resolve(path);
+            return otherPath == null || Files.isDirectory(folder) ? folder : checkout.resolve(otherPath);
         }
 
         /** Whether {@code text} is a full commit id, with SHA-1 or SHA-256. */

@@ -11,6 +11,7 @@ import dev.suil.internal.data.Truth;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
@@ -41,6 +42,7 @@ public record ModulesFile(
         Map<String, Map<String, ModuleSource.Git>> versions,
         List<Problem> problems) {
 
+    private static final List<String> TOP_KEYS = List.of("modules", RepositoryList.KEY);
     private static final List<String> TRANSPORTS = List.of("https://", "ssh://", "git://", "file://");
     private static final Pattern HOST_AND_PATH =
             Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*@[A-Za-z0-9][A-Za-z0-9.-]*:[^:].*");
@@ -95,27 +97,28 @@ public record ModulesFile(
 
     /** Reads the file in {@code workspace}. */
     public static ModulesFile read(Path workspace) {
-        Path file = workspace.resolve(FILE);
+        String name = YamlFiles.stored(workspace, FILE);
+        Path file = workspace.resolve(name);
         if (!Files.exists(file)) {
             return new ModulesFile(false, Map.of(), Map.of(), List.of());
         }
         try {
-            return of(Files.readAllBytes(file));
+            return of(Files.readAllBytes(file), name);
         } catch (IOException e) {
             Problem unreadable = Problem.of(
                     ProblemCode.WORKSPACE_UNREADABLE,
-                    Origin.file(FILE),
+                    Origin.file(name),
                     Messages.text("ModulesFile.unreadable", e.getMessage()));
             return new ModulesFile(true, Map.of(), Map.of(), List.of(unreadable));
         }
     }
 
     /** Parses the file's content. */
-    static ModulesFile of(byte[] content) {
+    static ModulesFile of(byte[] content, String name) {
         Problems problems = new Problems();
         Map<String, ModuleSource> sources = new LinkedHashMap<>();
         Map<String, Map<String, ModuleSource.Git>> versions = new LinkedHashMap<>();
-        ReadFile read = YamlReader.readPlain(content, FILE);
+        ReadFile read = YamlReader.readPlain(content, name);
         problems.addAll(read.problems());
         if (read.root() instanceof Mapping root) {
             readTop(root, sources, versions, problems);
@@ -148,8 +151,10 @@ public record ModulesFile(
             Problems problems) {
         Entries<Value> entries = root.entries();
         for (int i = 0; i < entries.size(); i++) {
-            if (!entries.key(i).equals("modules")) {
-                problems.add(unknown(entries.keyOrigin(i), KeyPath.of(entries.key(i)), List.of("modules")));
+            if (entries.key(i).equals(RepositoryList.KEY)) {
+                continue; // read last, so that it finds the names that are declared twice
+            } else if (!entries.key(i).equals("modules")) {
+                problems.add(unknown(entries.keyOrigin(i), KeyPath.of(entries.key(i)), TOP_KEYS));
             } else if (entries.value(i) instanceof Mapping modules) {
                 for (int j = 0; j < modules.entries().size(); j++) {
                     readEntry(modules.entries(), j, sources, versions, problems);
@@ -160,6 +165,10 @@ public record ModulesFile(
                         KeyPath.of("modules"),
                         Messages.text("ModulesFile.invalidModules", Kinds.one(entries.value(i)))));
             }
+        }
+        Value repos = entries.get(RepositoryList.KEY);
+        if (repos != null && !isNull(repos)) {
+            new RepositoryList(sources, problems).read(repos);
         }
     }
 
@@ -200,14 +209,14 @@ public record ModulesFile(
         return value instanceof Scalar scalar && scalar.isNull();
     }
 
-    private static Problem unknown(Origin place, KeyPath path, List<String> known) {
+    static Problem unknown(Origin place, KeyPath path, List<String> known) {
         String key = path.segments().get(path.segments().size() - 1);
         return Problem.of(ProblemCode.WORKSPACE_UNKNOWN_KEY, place, Messages.text("ModulesFile.unknownKey", key))
                 .withPath(path)
                 .withHint(Suggest.hint(key, known));
     }
 
-    private static Problem bad(Origin place, @Nullable KeyPath path, String message) {
+    static Problem bad(Origin place, @Nullable KeyPath path, String message) {
         return Problem.of(ProblemCode.MODULE_SOURCE, place, message).withPath(path);
     }
 
@@ -334,7 +343,7 @@ public record ModulesFile(
     }
 
     /** The problem with the value of {@code key}; null if it is valid. */
-    private static @Nullable String wrong(String key, String text) {
+    static @Nullable String wrong(String key, String text) {
         if (text.startsWith("-")) {
             return Messages.text("ModulesFile.leadingDash", key);
         }

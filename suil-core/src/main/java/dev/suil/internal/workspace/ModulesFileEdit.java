@@ -7,6 +7,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -28,13 +29,15 @@ import org.jspecify.annotations.Nullable;
 public final class ModulesFileEdit {
 
     private final String text;
-    private final Mapping modules;
+    private final String name;
+    private final Mapping top;
     /** Sorted by descending offset, so that one replacement does not shift the others. */
     private final TreeMap<Integer, Replacement> replacements = new TreeMap<>(Comparator.reverseOrder());
 
-    private ModulesFileEdit(String text, Mapping modules) {
+    private ModulesFileEdit(String text, String name, Mapping top) {
         this.text = text;
-        this.modules = modules;
+        this.name = name;
+        this.top = top;
     }
 
     /**
@@ -61,23 +64,25 @@ public final class ModulesFileEdit {
         if (moves.isEmpty()) {
             return;
         }
-        Path file = workspace.resolve(ModulesFile.FILE);
+        String name = YamlFiles.stored(workspace, ModulesFile.FILE);
+        Path file = workspace.resolve(name);
         try {
             byte[] before = Files.readAllBytes(file);
-            byte[] after = edit(before, moves);
+            byte[] after = edit(before, name, moves);
             write(file, after);
         } catch (IOException e) {
-            throw failed(Origin.file(ModulesFile.FILE), Messages.text("ModulesFileEdit.cannotEdit", e.getMessage()));
+            throw failed(Origin.file(name), Messages.text("ModulesFileEdit.cannotEdit", e.getMessage()));
         }
     }
 
     /** The content of the file with the new versions. */
-    static byte[] edit(byte[] bytes, Map<String, Move> moves) {
-        Value root = plain(bytes);
-        if (!(root instanceof Mapping top && top.entries().get("modules") instanceof Mapping modules)) {
-            throw failed(Origin.file(ModulesFile.FILE), Messages.text("ModulesFileEdit.noModules"));
+    static byte[] edit(byte[] bytes, String name, Map<String, Move> moves) {
+        if (!(YamlReader.readPlain(bytes, name).root() instanceof Mapping top
+                && (top.entries().get("modules") instanceof Mapping
+                        || top.entries().has(RepositoryList.KEY)))) {
+            throw failed(Origin.file(name), Messages.text("ModulesFileEdit.noModules"));
         }
-        ModulesFileEdit edit = new ModulesFileEdit(new String(bytes, StandardCharsets.UTF_8), modules);
+        ModulesFileEdit edit = new ModulesFileEdit(new String(bytes, StandardCharsets.UTF_8), name, top);
         moves.forEach(edit::add);
         edit.commits.forEach(edit::addCommits);
         byte[] after = edit.replaced().getBytes(StandardCharsets.UTF_8);
@@ -85,15 +90,18 @@ public final class ModulesFileEdit {
         return after;
     }
 
-    private static Value plain(byte[] bytes) {
-        return YamlReader.readPlain(bytes, ModulesFile.FILE).root() instanceof Value value
-                ? value
-                : new Scalar(Scalar.Type.NULL, "", Origin.file(ModulesFile.FILE));
+    /** The mapping that has the version of {@code module}; null if there is none. */
+    private @Nullable Mapping entry(String module) {
+        return top.entries().get("modules") instanceof Mapping modules
+                        && modules.entries().get(module) instanceof Mapping entry
+                ? entry
+                : RepositoryList.entryOf(top.entries().get(RepositoryList.KEY), module);
     }
 
     private void add(String code, Move move) {
         String module = ModulesFile.module(code);
-        if (!(modules.entries().get(module) instanceof Mapping entry)) {
+        Mapping entry = entry(module);
+        if (entry == null) {
             return;
         }
         if (entry.entries().get("version") instanceof Mapping versions) {
@@ -122,14 +130,14 @@ public final class ModulesFileEdit {
             if (entry.entries().get("commit") instanceof Mapping commits) {
                 replace(commits.entries().get(limit), KeyPath.of("modules", module, "commit", limit), move.commit());
             } else if (move.pin()) {
-                commits.computeIfAbsent(module, name -> new LinkedHashMap<>()).put(limit, move.commit());
+                commits.computeIfAbsent(module, key -> new LinkedHashMap<>()).put(limit, move.commit());
             }
         }
     }
 
     /** Adds the new commits of a module whose versions have limits, before the versions. */
     private void addCommits(String module, Map<String, String> added) {
-        Mapping entry = (Mapping) Objects.requireNonNull(modules.entries().get(module));
+        Mapping entry = Objects.requireNonNull(entry(module));
         Mapping versions = (Mapping) Objects.requireNonNull(entry.entries().get("version"));
         String all = versions.entries().keys().stream()
                 .map(limit -> '"' + limit + "\": "
@@ -165,7 +173,7 @@ public final class ModulesFileEdit {
 
     private void replace(@Nullable Value value, KeyPath path, String now) {
         if (!(value instanceof Scalar scalar)) {
-            throw failed(Origin.file(ModulesFile.FILE), Messages.text("ModulesFileEdit.notString", path));
+            throw failed(Origin.file(name), Messages.text("ModulesFileEdit.notString", path));
         }
         int offset = offset(scalar.origin());
         if (offset < text.length() && (text.charAt(offset) == '"' || text.charAt(offset) == '\'')) {
@@ -214,9 +222,9 @@ public final class ModulesFileEdit {
 
     /** Reads the edited file again, and checks that only the new versions and commits are different. */
     private void check(byte[] after, Map<String, Move> moves) {
-        ModulesFile before = ModulesFile.of(text.getBytes(StandardCharsets.UTF_8));
-        if (!summary(ModulesFile.of(after), Map.of()).equals(summary(before, moves))) {
-            throw failed(Origin.file(ModulesFile.FILE), Messages.text("ModulesFileEdit.cannotChangeVersions"));
+        ModulesFile before = ModulesFile.of(text.getBytes(StandardCharsets.UTF_8), name);
+        if (!summary(ModulesFile.of(after, name), Map.of()).equals(summary(before, moves))) {
+            throw failed(Origin.file(name), Messages.text("ModulesFileEdit.cannotChangeVersions"));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.suil.data.Scalar;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.yaml.ReadFile;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +17,17 @@ import org.jspecify.annotations.Nullable;
  * The modules that a module requires: {@code modules/<m>/requires.yaml}.
  *
  * @param lists the module lists, keyed by {@code all}, {@code <family>} or {@code <family>/<release>}, in file order
+ * @param keys the keys as they are written, each with its location
  */
-public record Requires(Map<String, ModuleNames> lists) {
+public record Requires(Map<String, ModuleNames> lists, Map<String, Origin> keys) {
 
     /** The key of the list for every OS. */
     public static final String ALL = "all";
 
-    private static final Requires NOTHING = new Requires(Map.of());
+    /** The Python suil's name for {@link #ALL}. */
+    public static final String ALSO_ALL = "requires";
+
+    private static final Requires NOTHING = new Requires(Map.of(), Map.of());
 
     /** The path of a module's file in the workspace. */
     public static String file(String module) {
@@ -39,17 +44,20 @@ public record Requires(Map<String, ModuleNames> lists) {
     static Requires of(ReadFile read, Problems problems) {
         problems.addAll(read.problems());
         Map<String, ModuleNames> lists = new LinkedHashMap<>();
+        Map<String, Origin> keys = new LinkedHashMap<>();
         if (read.root() instanceof Mapping mapping) {
             Entries<?> entries = mapping.entries();
             for (int i = 0; i < entries.size(); i++) {
-                lists.put(
-                        entries.key(i),
-                        ModuleNames.read(mapping.entries().value(i), KeyPath.of(entries.key(i)), problems));
+                keys.put(entries.key(i), entries.keyOrigin(i));
+                lists.merge(
+                        entries.key(i).equals(ALSO_ALL) ? ALL : entries.key(i),
+                        ModuleNames.read(mapping.entries().value(i), KeyPath.of(entries.key(i)), problems),
+                        (first, second) -> new ModuleNames(ModuleNames.join(List.of(first, second)), false));
             }
         } else if (read.root() != null && !(read.root() instanceof Scalar scalar && scalar.isNull())) {
             lists.put(ALL, ModuleNames.read(read.root(), KeyPath.ROOT, problems));
         }
-        return new Requires(lists);
+        return new Requires(lists, keys);
     }
 
     /** The modules required on {@code os}, each with its location: those for every OS, its family and its release. */

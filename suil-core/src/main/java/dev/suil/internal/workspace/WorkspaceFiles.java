@@ -166,6 +166,11 @@ public final class WorkspaceFiles {
         return !yml.equals(path) && isFile(yml) && !isFile(path) && !sources.has(path) ? yml : path;
     }
 
+    /** Whether the file {@code path}, which was read before, came from a {@code .yml} file. Reads nothing. */
+    public boolean isFromYml(String path) {
+        return fromYml.contains(path);
+    }
+
     /** A warning if a {@code .yml} file is not read, because the {@code .yaml} file {@code path} exists too. */
     public Optional<Problem> hidden(String path) {
         String yml = YamlFiles.asYml(path);
@@ -346,6 +351,10 @@ public final class WorkspaceFiles {
 
     /** The names in a folder, sorted; none if there is no such folder. */
     public List<String> names(String folder) {
+        List<String> known = inputs.folders.get(folder);
+        if (known != null) {
+            return known; // a second listing would hide a change from changed()
+        }
         List<String> names = new ArrayList<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(resolve(folder, checkout(folder)))) {
             for (Path entry : entries) {
@@ -360,8 +369,9 @@ public final class WorkspaceFiles {
             return List.of();
         }
         names.sort(null);
-        inputs.folder(folder, names);
-        return names;
+        List<String> sorted = List.copyOf(names);
+        inputs.folder(folder, sorted);
+        return sorted;
     }
 
     /** The names in a folder, including the layers from other sources, sorted. A {@code .yml} file has both names. */
@@ -456,7 +466,7 @@ public final class WorkspaceFiles {
 
         void tested(String path, boolean result) {
             if (!folders.containsKey(path.substring(0, Math.max(0, path.lastIndexOf('/'))))) {
-                tested.put(path, result);
+                tested.putIfAbsent(path, result);
             }
         }
 

@@ -2,6 +2,7 @@ package dev.suil.internal.yaml;
 
 import dev.suil.data.Origin;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TextFiles;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.nio.ByteBuffer;
@@ -9,7 +10,6 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +24,17 @@ record SourceText(String file, String text, @Nullable Problem flaw) {
     /** The library needs several times the length of a line in memory. */
     private static final int MAX_LINE = 4 * 1024 * 1024;
 
-    private static final char BYTE_ORDER_MARK = '\uFEFF';
     private static final char REPLACEMENT = '\uFFFD';
 
     static SourceText decode(byte[] bytes, String file) {
         if (bytes.length > MAX_BYTES) {
             return tooLarge(file);
+        }
+        if (TextFiles.isUtf16(bytes) && bytes[0] >= 0) { // without a mark, UTF-16 can be valid UTF-8
+            return flawed(
+                    file,
+                    Problem.of(ProblemCode.YAML_ENCODING, new Origin(file, 1, 1), Messages.text("SourceText.notUtf8"))
+                            .withHint(encodingHint(bytes)));
         }
         String text = new String(bytes, StandardCharsets.UTF_8);
         // The replacement character means invalid bytes, unless the author wrote it.
@@ -46,8 +51,8 @@ record SourceText(String file, String text, @Nullable Problem flaw) {
         if (text.length() > MAX_BYTES) {
             return tooLarge(file);
         }
-        String marked = !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
-        int inner = marked.indexOf(BYTE_ORDER_MARK);
+        String marked = TextFiles.withoutMark(text);
+        int inner = marked.indexOf(TextFiles.BYTE_ORDER_MARK);
         if (inner >= 0) {
             Origin place = placeAfter(marked.substring(0, inner), file);
             return flawed(
@@ -117,18 +122,16 @@ record SourceText(String file, String text, @Nullable Problem flaw) {
         }
         int at = in.position();
         String before = new String(bytes, 0, at, StandardCharsets.UTF_8);
-        boolean hasMark = !before.isEmpty() && before.charAt(0) == BYTE_ORDER_MARK;
-        Origin place = placeAfter(hasMark ? before.substring(1) : before, file);
+        Origin place = placeAfter(TextFiles.withoutMark(before), file);
         String message = String.format(Locale.ROOT, Messages.text("SourceText.invalidByte"), bytes[at] & 0xFF);
         return flawed(
                 file, Problem.of(ProblemCode.YAML_ENCODING, place, message).withHint(encodingHint(bytes)));
     }
 
     private static String encodingHint(byte[] bytes) {
-        byte[] start = Arrays.copyOf(bytes, 2);
-        boolean utf16 = (start[0] == (byte) 0xFF && start[1] == (byte) 0xFE)
-                || (start[0] == (byte) 0xFE && start[1] == (byte) 0xFF);
-        return utf16 ? Messages.text("SourceText.utf16Hint") : Messages.text("SourceText.encodingHint");
+        return TextFiles.isUtf16(bytes)
+                ? Messages.text("SourceText.utf16Hint")
+                : Messages.text("SourceText.encodingHint");
     }
 
     private static SourceText tooLarge(String file) {

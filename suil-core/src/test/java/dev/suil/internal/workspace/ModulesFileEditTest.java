@@ -83,7 +83,8 @@ class ModulesFileEditTest {
 
     private static String edited(String text, Map<String, ModulesFileEdit.Move> moves) {
         String url = "git: https://git.example.com/m.git";
-        byte[] edited = ModulesFileEdit.edit(text.replace("git: x", url).getBytes(StandardCharsets.UTF_8), moves);
+        byte[] edited = ModulesFileEdit.edit(
+                text.replace("git: x", url).getBytes(StandardCharsets.UTF_8), ModulesFile.FILE, moves);
         return new String(edited, StandardCharsets.UTF_8).replace(url, "git: x");
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.module.tests;
 
+import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -25,6 +26,9 @@ import dev.suil.internal.plan.Planner;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TemporaryFiles;
+import dev.suil.internal.text.TextFiles;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.yaml.ReadFile;
@@ -112,8 +116,12 @@ public final class ModuleTests {
             return List.of();
         }
         try (Stream<Path> entries = Files.list(folder)) {
-            return entries.filter(file -> file.toString().endsWith(".yaml"))
+            return entries.map(file -> String.valueOf(file.getFileName()))
+                    .filter(name -> YamlFiles.isYaml(name) && !TemporaryFiles.matches(name))
+                    .map(YamlFiles::asYaml)
+                    .distinct()
                     .sorted()
+                    .map(name -> folder.resolve(YamlFiles.stored(folder, name)))
                     .toList();
         }
     }
@@ -125,7 +133,7 @@ public final class ModuleTests {
         if (cases == null) {
             return List.of();
         }
-        Golden golden = Golden.read(Path.of(file.toString().replaceFirst("\\.yaml$", ".golden")));
+        Golden golden = Golden.read(Path.of(file.toString().replaceFirst("\\.ya?ml$", ".golden")));
         Map<String, String> plans = new LinkedHashMap<>();
         List<TestResult> results = new ArrayList<>();
         for (int i = 0; i < cases.size(); i++) {
@@ -231,10 +239,13 @@ public final class ModuleTests {
         for (Path file : files(home.folder().resolve("data"))) {
             merged = merged.over(layer(file, "data/" + file.getFileName()));
         }
-        String os =
-                "data/os/" + test.node().os().family() + "/" + test.node().os().release() + ".yaml";
-        if (Files.isRegularFile(home.folder().resolve(os))) {
-            merged = merged.over(layer(home.folder().resolve(os), os));
+        OsFacts os = test.node().os();
+        for (String release : List.of(os.release(), os.major())) {
+            String path = YamlFiles.stored(home.folder(), "data/os/" + os.family() + "/" + release + YamlFiles.YAML);
+            if (Files.isRegularFile(home.folder().resolve(path))) {
+                merged = merged.over(layer(home.folder().resolve(path), path));
+                break;
+            }
         }
         Entries.Builder<Written> own = new Entries.Builder<>();
         Entries<? extends Written> testConfig = test.config();
@@ -294,7 +305,7 @@ public final class ModuleTests {
             Map<String, String> plans = new LinkedHashMap<>();
             if (Files.isRegularFile(file)) {
                 String name = "";
-                for (String line : Files.readString(file).split("\n", -1)) {
+                for (String line : text(file).split("\n", -1)) {
                     if (line.startsWith(SECTION)) {
                         name = line.substring(SECTION.length());
                         plans.put(name, "");
@@ -305,6 +316,19 @@ public final class ModuleTests {
                 plans.replaceAll((key, text) -> text.stripTrailing() + "\n");
             }
             return new Golden(file, plans);
+        }
+
+        /** Keeps a CR that belongs to a plan, unless the file itself was saved with CRLF. */
+        private static String text(Path file) throws IOException {
+            byte[] bytes = Files.readAllBytes(file);
+            String plain;
+            try {
+                plain = TextFiles.decode(bytes);
+            } catch (TextFiles.NotUtf8Exception e) {
+                throw new IOException(file.getFileName() + ": " + e.getMessage(), e);
+            }
+            String text = TextFiles.withoutMark(new String(bytes, StandardCharsets.UTF_8));
+            return text.startsWith("\r", plain.indexOf('\n')) ? plain : text;
         }
 
         List<String> failures(String name, String came) {

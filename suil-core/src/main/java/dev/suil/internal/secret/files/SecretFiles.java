@@ -5,6 +5,7 @@ import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TemporaryFiles;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -105,9 +106,13 @@ public record SecretFiles(List<SecretFile> files, List<Problem> problems, List<S
             boolean sent = relative.startsWith("modules")
                     && relative.getNameCount() == 3
                     && Set.of("files", "templates").contains(last(relative));
-            return sent || last(relative).startsWith(".") || isNixTree(relative)
+            return sent || isSkipped(last(relative)) || isNixTree(relative)
                     ? FileVisitResult.SKIP_SUBTREE
                     : FileVisitResult.CONTINUE;
+        }
+
+        private static boolean isSkipped(String name) {
+            return name.startsWith(".") || TemporaryFiles.matches(name);
         }
 
         private boolean isNixTree(Path relative) {
@@ -123,7 +128,7 @@ public record SecretFiles(List<SecretFile> files, List<Problem> problems, List<S
             String name = last(relative);
             if (Replacement.isLeftover(name)) {
                 leftovers.add(slashed(relative));
-            } else if (!name.startsWith(".")
+            } else if (!isSkipped(name)
                     && !relative.equals(Path.of(Recipients.FILE))
                     && attributes.isRegularFile()
                     && mayHoldSecrets(relative, name)) {

@@ -27,8 +27,8 @@ public final class AutoUpdate {
 
     /**
      * Updates each tagged module to the tag with the highest semantic version, and updates its pinned commit.
-     * Pre-releases are considered only if the module already uses one. If a repository cannot be read, nothing is
-     * written.
+     * A tag such as {@code nginx-1.2.0} keeps its prefix. Pre-releases are considered only if the module already uses
+     * one. If a repository cannot be read, nothing is written.
      *
      * @param environment the environment variables for git
      * @throws SuilException if {@code modules.yaml} is invalid or cannot be edited
@@ -83,9 +83,10 @@ public final class AutoUpdate {
 
     /** The tag to update to; empty if none is newer than {@code current}. */
     static Optional<String> highest(String current, Remote remote) {
-        Optional<SemanticVersion> now = SemanticVersion.parse(current);
+        String prefix = SemanticVersion.prefix(current);
+        Optional<SemanticVersion> now = SemanticVersion.parse(current.substring(prefix.length()));
         boolean releasesOnly = now.isEmpty() || now.get().isRelease();
-        List<String> tags = SemanticVersion.sorted(remote.tags().keySet()).stream()
+        List<String> tags = SemanticVersion.sorted(remote.tags().keySet(), prefix).stream()
                 .filter(tag -> !releasesOnly
                         || SemanticVersion.parse(tag).orElseThrow().isRelease())
                 .toList();
@@ -95,6 +96,6 @@ public final class AutoUpdate {
         String last = tags.get(tags.size() - 1);
         boolean higher =
                 now.isEmpty() || SemanticVersion.parse(last).orElseThrow().compareTo(now.get()) > 0;
-        return higher ? Optional.of(last) : Optional.empty();
+        return higher ? Optional.of(prefix + last) : Optional.empty();
     }
 }

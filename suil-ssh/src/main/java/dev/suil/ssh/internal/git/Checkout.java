@@ -68,6 +68,8 @@ record Checkout(GitProgram git, Path cache, ModuleSource.Git source) {
         git.run(made, "init", "-q", "--template=", ".");
         git.run(made, "remote", "add", "--", "origin", source.url());
         String commit = ModuleSource.Git.isCommit(source.version()) ? fetchCommit(made) : fetchTag(made);
+        // The user's core.autocrlf would put CRLF into files that go to hosts.
+        git.run(made, "config", "core.autocrlf", "false");
         git.run(made, "-c", "advice.detachedHead=false", "checkout", "-q", "--detach", commit);
         if (Files.exists(made.resolve(".gitmodules"))) {
             fetchSubmodules(made);
@@ -142,10 +144,11 @@ record Checkout(GitProgram git, Path cache, ModuleSource.Git source) {
         if (source.version().matches("[0-9a-f]{7,39}")) {
             return Messages.text("Checkout.useFullCommitId");
         }
-        List<String> versions = SemanticVersion.sorted(remote.tags().keySet());
+        String prefix = SemanticVersion.prefix(source.version());
+        List<String> versions = SemanticVersion.sorted(remote.tags().keySet(), prefix);
         return versions.isEmpty()
                 ? Messages.text("Checkout.noVersionsHint")
-                : Messages.text("Checkout.highest", versions.get(versions.size() - 1));
+                : Messages.text("Checkout.highest", prefix + versions.get(versions.size() - 1));
     }
 
     /** Deletes the {@code .git} folder, and the {@code .git} files of submodules. */

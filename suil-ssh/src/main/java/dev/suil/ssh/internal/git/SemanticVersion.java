@@ -36,6 +36,26 @@ record SemanticVersion(List<String> numbers, List<String> preRelease) implements
         return preRelease.isEmpty();
     }
 
+    /** The text before the version in a tag such as {@code nginx-1.2.0}, with its dash; empty for other tags. */
+    static String prefix(String tag) {
+        if (parse(tag).isEmpty()) {
+            for (int dash = tag.indexOf('-'); dash > 0; dash = tag.indexOf('-', dash + 1)) {
+                if (parse(tag.substring(dash + 1)).isPresent()) {
+                    return tag.substring(0, dash + 1);
+                }
+            }
+        }
+        return "";
+    }
+
+    /** The versions of the tags that start with {@code prefix}, without it, lowest first. */
+    static List<String> sorted(Collection<String> tags, String prefix) {
+        return sorted(tags.stream()
+                .filter(tag -> tag.startsWith(prefix))
+                .map(tag -> tag.substring(prefix.length()))
+                .toList());
+    }
+
     /** The tags that are versions, lowest first. */
     static List<String> sorted(Collection<String> tags) {
         List<String> versions = new ArrayList<>(

@@ -36,7 +36,8 @@ public record WorkspaceCommit(String id, boolean dirty) {
                             "--",
                             "data",
                             "modules",
-                            "modules.yaml"));
+                            "modules.yaml",
+                            "modules.yml"));
         } catch (GitException e) {
             return Optional.empty();
         }

@@ -9,6 +9,7 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.template.PlainValues;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.OsCache;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
@@ -88,7 +89,7 @@ public final class FactsFolder {
     }
 
     private Optional<Mapping> read(String node, String name) {
-        Path file = folder.resolve(node).resolve(name);
+        Path file = folder.resolve(YamlFiles.stored(folder, node + "/" + name));
         try {
             ReadFile read = YamlReader.readPlain(Files.readAllBytes(file), file.toString());
             return read.problems().isEmpty() && read.root() instanceof Mapping mapping
