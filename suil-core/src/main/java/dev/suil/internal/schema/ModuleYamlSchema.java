@@ -32,6 +32,9 @@ final class ModuleYamlSchema {
                     key,
                     switch (key) {
                         case "description" -> Json.object("description", Messages.text("ModuleYamlSchema.description"));
+                        case "templates" ->
+                            Json.object(
+                                    "description", Messages.text("ModuleYamlSchema.templates"), "enum", List.of("jinja"));
                         case "facts" -> Json.of("""
                                     {
                                       'description': '?',

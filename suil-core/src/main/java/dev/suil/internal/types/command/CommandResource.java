@@ -35,9 +35,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name identifies the command
  * @param timeout the time limit; null to use the run's limit
+ * @param irreversible whether services may no longer work with their old files after it
  */
 public record CommandResource(
-        String name, CommandRun run, When when, @Nullable Duration timeout) implements BuiltInResource {
+        String name, CommandRun run, When when, @Nullable Duration timeout, boolean irreversible)
+        implements BuiltInResource {
 
     private static final String QUIET = " </dev/null >/dev/null 2>&1";
 
@@ -94,6 +96,11 @@ public record CommandResource(
             }
             return done;
         }
+    }
+
+    /** A command after which suil may go back. */
+    public CommandResource(String name, CommandRun run, When when, @Nullable Duration timeout) {
+        this(name, run, when, timeout, false);
     }
 
     /** A command without triggers or variables. */
@@ -172,7 +179,8 @@ public record CommandResource(
                 "command",
                 again ? Messages.text("CommandResource.otherTriggers") : Messages.text("CommandResource.notDone"),
                 "done");
-        return new Plan(due ? List.of(change) : List.of(), List.of(operation), predicted, true);
+        Plan plan = new Plan(due ? List.of(change) : List.of(), List.of(operation), predicted, true);
+        return irreversible ? plan.withRisk(Messages.text("CommandResource.irreversible")) : plan;
     }
 
     /** A shell condition: a path has exactly this name, or matches it as a pattern. */

@@ -50,7 +50,12 @@ record CommandType(
         Optional<Bytes> stdin,
 
         @Description("The time limit in seconds. Default: the limit of the run.")
-        Optional<Long> timeout)
+        Optional<Long> timeout,
+
+        @Description("Whether the old version of a service may not work after it, as after a database migration. Then"
+                + " suil does not go back for the services that it notifies; without `notify`, for those of its module."
+                + " Default: no.")
+        Optional<Boolean> irreversible)
         implements ResourceType {
 
     CommandType {
@@ -76,6 +81,7 @@ record CommandType(
                 name.orElseGet(() -> String.join(" ", command.words())),
                 run,
                 when,
-                timeout.map(Duration::ofSeconds).orElse(null)));
+                timeout.map(Duration::ofSeconds).orElse(null),
+                irreversible.orElse(false)));
     }
 }

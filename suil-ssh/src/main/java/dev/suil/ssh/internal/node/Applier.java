@@ -4,17 +4,14 @@ import dev.suil.SuilException;
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
-import dev.suil.resource.Retries;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.TransportException;
@@ -25,15 +22,11 @@ import dev.suil.ssh.internal.remote.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,24 +38,25 @@ final class Applier implements AutoCloseable {
     /** How many operations are in flight at once. One runs while the next is queued on the node, to hide latency. */
     private static final int WINDOW = 2;
 
-    private static final Set<String> ATTRIBUTES = Set.of("mode", "owner", "group");
-
     private final String node;
     private final NodeState state;
     private final RunContext context;
     private final Rebooter rebooter;
     private final Confirmation confirmation;
     private final GoingBack goingBack;
+    private final NodeSteps steps;
+    private final Tasks factory;
     private final OperationLog log;
     private final Set<ResourceId> done = new LinkedHashSet<>();
     private final List<String> handlers = new ArrayList<>();
     private final Set<ResourceId> givenUp = new LinkedHashSet<>();
+    /** The reboots that wait until the ordinary login can confirm the apply. */
+    private final List<Reboot> postponed = new ArrayList<>();
     /** Facts that operations may have changed since they were read. */
     private final Set<Fact<?, ?>> stale = new HashSet<>();
 
     private ApplyChannel channel;
     private @Nullable NodeFailure failure;
-    private int number;
 
     Applier(
             NodeState state,
@@ -76,7 +70,9 @@ final class Applier implements AutoCloseable {
         this.state = state;
         this.context = context;
         this.log = new OperationLog(state, context, safe);
-        this.goingBack = new GoingBack(state, log, context.settings().timeout(), goesBack, done);
+        this.factory = new Tasks(state, context.settings().timeout());
+        this.steps = context.once().of(node);
+        this.goingBack = new GoingBack(state, log, context.settings().timeout(), goesBack, done, steps);
         this.channel = channel;
         this.rebooter = rebooter;
         this.confirmation = confirmation;
@@ -116,6 +112,7 @@ final class Applier implements AutoCloseable {
     void apply(NodePlan plan, SecondLook look) throws TransportException, ApplyRefusedException, NodeFailure {
         confirmation.protect(channel);
         channel.forget(plan.forgotten());
+        steps.starting(channel);
         for (ModulePlan module : plan.modules()) {
             resources(module, look);
             if (!context.interruption().asked() && handlers(module)) {
@@ -125,6 +122,12 @@ final class Applier implements AutoCloseable {
                 throw failure;
             } else if (context.interruption().asked()) {
                 return;
+            }
+        }
+        while (!postponed.isEmpty() && !context.interruption().asked()) {
+            reboot(postponed.remove(0));
+            if (failure != null) {
+                throw failure;
             }
         }
     }
@@ -165,7 +168,9 @@ final class Applier implements AutoCloseable {
                     left.addFirst(again.get(i));
                 }
             } else {
-                Task failed = stream(tasks(module.module(), next), false);
+                steps.sending(next.stream().map(PlannedResource::id).toList(), channel);
+                Task failed = stream(factory.of(module.module(), next), false);
+                steps.passed(done::contains, channel);
                 next.forEach(goingBack::sent);
                 for (PlannedResource resource : next) {
                     if (failure != null && failed != null && failed.resources().contains(resource.id())) {
@@ -208,58 +213,6 @@ final class Applier implements AutoCloseable {
         return !Collections.disjoint(resource.reads(), stale);
     }
 
-    private List<Task> tasks(String module, List<PlannedResource> resources) {
-        List<Task> tasks = new ArrayList<>();
-        Map<ResourceId, List<PlannedResource>> groups = new LinkedHashMap<>();
-        for (PlannedResource resource : resources) {
-            ResourceId leader = resource.with() == null ? resource.id() : resource.with();
-            groups.computeIfAbsent(leader, id -> new ArrayList<>()).add(resource);
-        }
-        for (List<PlannedResource> together : groups.values()) {
-            PlannedResource resource = together.get(0);
-            Request.Kind kind = resource.declared().optional() ? Request.Kind.OPTIONAL : Request.Kind.RESOURCE;
-            List<String> notified = together.stream()
-                    .flatMap(other -> other.notifies().stream())
-                    .map(HandlerRef::toString)
-                    .distinct()
-                    .toList();
-            List<ResourceId> all = together.stream().map(PlannedResource::id).toList();
-            Retries retries = together.stream()
-                    .map(other -> other.declared().retries())
-                    .max(Comparator.comparingInt(Retries::times))
-                    .orElseThrow();
-            String name = resource.id().toString();
-            int last = resource.operations().size() - 1;
-            for (int i = 0; i <= last; i++) {
-                Request request = i == 0
-                        ? request(kind, resource.operations().get(i), notified, List.of(), saving(together))
-                        : request(kind, resource.operations().get(i), List.of(), List.of(), Set.of());
-                tasks.add(new Task(request.number(), module, name, all, i == last, resource.place(), request, retries));
-            }
-        }
-        return tasks;
-    }
-
-    private Set<String> saving(List<PlannedResource> resources) {
-        Set<String> calls = new LinkedHashSet<>();
-        for (PlannedResource resource : resources) {
-            Footprint footprint = resource.declared().resource().footprint();
-            calls.addAll(mayReplaceOriginal(resource) ? Undo.savingOriginals(footprint) : Undo.saving(footprint));
-        }
-        return calls;
-    }
-
-    /** False if the content stays, or holds a secret of an earlier apply, which must not be kept. */
-    private boolean mayReplaceOriginal(PlannedResource resource) {
-        return resource.changes().stream()
-                        .anyMatch(change -> !ATTRIBUTES.contains(change.change().what()))
-                && (state.probe == null
-                        || !state.probe
-                                .memory()
-                                .secrets()
-                                .contains(resource.id().toString()));
-    }
-
     /**
      * Runs the handlers notified by the changed resources. Handlers that do not run because of a failure stay pending
      * for the next apply.
@@ -274,7 +227,7 @@ final class Applier implements AutoCloseable {
             if (handler.handler().name().equals(BuiltInHandlers.REBOOT)) {
                 reboot = handler;
             } else if (Desired.isCheck(state.desired, handler.handler())) {
-                afterReboot.add(task(module, handler));
+                afterReboot.add(factory.of(module, handler));
             } else {
                 due.add(handler);
             }
@@ -290,23 +243,34 @@ final class Applier implements AutoCloseable {
                 run(module, handler);
             }
         }
-        if (reboot != null && failure == null && !context.interruption().asked()) {
-            // Confirm before rebooting. Afterwards, suil has to log in again anyway.
-            confirmation.confirm(channel);
-            goingBack.forget();
-            try {
-                channel = rebooter.reboot(channel, reboot.handler(), module.module(), log.operations());
-            } catch (NodeFailure e) {
-                if (!afterReboot.isEmpty()) {
-                    context.stop(); // the new system may lock suil out of the next host too
-                }
-                throw e;
-            }
-            confirmation.protect(channel);
-            handlers.add(reboot.handler().toString());
+        if (reboot == null || failure != null || context.interruption().asked()) {
+            stream(afterReboot, false);
+        } else if (confirmation.isTooEarly(channel)) {
+            postponed.add(new Reboot(module.module(), reboot.handler(), afterReboot));
+            context.listener().on(new RunEvent.Notice(node, Messages.text("Applier.rebootWaits")));
+        } else {
+            reboot(new Reboot(module.module(), reboot.handler(), afterReboot));
         }
-        stream(afterReboot, false);
         return !due.isEmpty() || reboot != null;
+    }
+
+    private record Reboot(String module, HandlerRef handler, List<Task> checks) {}
+
+    private void reboot(Reboot reboot) throws TransportException, ApplyRefusedException, NodeFailure {
+        // Confirm before rebooting. Afterwards, suil has to log in again anyway.
+        confirmation.confirm(channel);
+        goingBack.forget();
+        try {
+            channel = rebooter.reboot(channel, reboot.handler(), reboot.module(), log.operations());
+        } catch (NodeFailure e) {
+            if (!reboot.checks().isEmpty()) {
+                context.stop(); // the new system may lock suil out of the next host too
+            }
+            throw e;
+        }
+        confirmation.protect(channel);
+        handlers.add(reboot.handler().toString());
+        stream(reboot.checks(), false);
     }
 
     /** Runs one handler. The next one waits for it, because going back can make that one unnecessary. */
@@ -314,39 +278,13 @@ final class Applier implements AutoCloseable {
         @Nullable NodeFailure before = failure;
         failure = null;
         goingBack.sent(handler);
-        stream(List.of(task(module, handler)), true);
+        stream(List.of(factory.of(module, handler)), true);
         if (failure != null) {
             NodeFailure rejected = goingBack.afterHandler(handler, failure, channel);
             failure = before == null ? rejected : rejected.equals(failure) ? before : before.and(rejected);
         } else {
             failure = before;
         }
-    }
-
-    private Task task(ModulePlan module, PlannedHandler handler) {
-        String name = handler.handler().name();
-        List<String> completed = Stream.concat(
-                        Stream.of(handler), module.handlers().stream().filter(handler::covers))
-                .map(other -> other.handler().toString())
-                .distinct()
-                .toList();
-        Set<String> saves = saving(handler.handler());
-        Request request = request(Request.Kind.HANDLER, handler.operation(), List.of(), completed, saves);
-        return new Task(request.number(), module.module(), "handler " + name, List.of(), true, null, request);
-    }
-
-    private Set<String> saving(HandlerRef handler) {
-        if (Desired.isCheck(state.desired, handler)) {
-            return Set.of();
-        }
-        return Desired.owner(state.desired, handler)
-                .map(owner -> Undo.savingInsteadOfHandler(owner.footprint()))
-                .orElseGet(() -> Undo.savingHandler(BuiltInHandlers.service(handler.name())));
-    }
-
-    private Request request(
-            Request.Kind kind, Operation operation, List<String> notified, List<String> completed, Set<String> saves) {
-        return new Request(number++, kind, operation, context.settings().timeout(), notified, completed, saves);
     }
 
     /** Runs tasks, and returns the one that failed the apply; null if none did. */

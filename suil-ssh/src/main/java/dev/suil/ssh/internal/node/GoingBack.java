@@ -42,6 +42,7 @@ final class GoingBack {
     private final OperationLog log;
     private final Duration timeout;
     private final boolean enabled;
+    private final NodeSteps steps;
 
     /** The resources that count as changed. Those that are restored are removed. */
     private final Set<ResourceId> done;
@@ -51,12 +52,19 @@ final class GoingBack {
     /** The reloads and restarts so far. */
     private final Map<HandlerRef, PlannedHandler> ran = new LinkedHashMap<>();
 
-    GoingBack(NodeState state, OperationLog log, Duration timeout, boolean enabled, Set<ResourceId> done) {
+    GoingBack(
+            NodeState state,
+            OperationLog log,
+            Duration timeout,
+            boolean enabled,
+            Set<ResourceId> done,
+            NodeSteps steps) {
         this.state = state;
         this.log = log;
         this.timeout = timeout;
         this.enabled = enabled;
         this.done = done;
+        this.steps = steps;
     }
 
     void sent(PlannedResource resource) {
@@ -109,6 +117,13 @@ final class GoingBack {
         if (!enabled || rejected.isEmpty()) {
             return cause;
         }
+        for (StepItem step : steps.open()) {
+            if (rejected.stream().anyMatch(resource -> dependsOn(resource, step))) {
+                return cause.and(new NodeFailure(
+                        Messages.text("GoingBack.irreversible", step.id()),
+                        Messages.text("GoingBack.irreversibleHint")));
+            }
+        }
         WentBack report = new WentBack(withLog);
         try {
             restore(rejecting, rejected, report, channel);
@@ -116,6 +131,21 @@ final class GoingBack {
             report.failed(String.valueOf(NodeFailure.of(e).getMessage()));
         }
         return cause.and(report.failure(List.copyOf(done), cause.hint()));
+    }
+
+    /**
+     * Whether the old version of a resource may not work after an irreversible command. The command speaks for the
+     * handlers that it notifies. Without any, it speaks for its module and those that require it.
+     */
+    private boolean dependsOn(PlannedResource resource, StepItem step) {
+        List<HandlerRef> notified = step.declared().notifies().stream()
+                .map(name -> new HandlerRef(step.module(), name))
+                .toList();
+        if (notified.isEmpty() || step.declared().notifies().stream().anyMatch(name -> name.contains("/"))) {
+            Set<String> modules = NodeApply.requiring(state.node, Set.of(step.module()));
+            return resource.notifies().stream().anyMatch(handler -> modules.contains(handler.module()));
+        }
+        return notifiesAny(resource, notified);
     }
 
     private void restore(

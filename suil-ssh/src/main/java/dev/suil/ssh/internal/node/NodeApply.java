@@ -91,6 +91,21 @@ final class NodeApply {
      */
     NodeResult apply(NodePlan plan, Set<String> changedCode, Declaring declaring)
             throws NodeFailure, TransportException {
+        NodeSteps steps = context.once().of(state.node.name());
+        try {
+            NodeResult result =
+                    rounds(plan, changedCode, () -> steps.settle(context, state.node, declaring.now(), factReader));
+            if (result != NodeResult.INTERRUPTED) {
+                steps.finished(applier.givenUp(), applier.channel());
+            }
+            return result;
+        } finally {
+            steps.abandon(applier.channel());
+        }
+    }
+
+    private NodeResult rounds(NodePlan plan, Set<String> changedCode, Declaring declaring)
+            throws NodeFailure, TransportException {
         List<Desired> desired = state.desired;
         NodePlan due = plan;
         while (!due.isEmpty()) {

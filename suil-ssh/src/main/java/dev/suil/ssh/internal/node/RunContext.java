@@ -32,7 +32,8 @@ public record RunContext(
         NodeLinks links,
         RunListener listener,
         Interruption interruption,
-        AtomicBoolean stopped) {
+        AtomicBoolean stopped,
+        OnceBoard once) {
 
     /** The workspace's cache of facts. */
     public FactsFolder facts() {
@@ -79,12 +80,14 @@ public record RunContext(
 
     /** Returns a copy with a different listener. */
     RunContext with(RunListener other) {
-        return new RunContext(source, settings, factsOnly, directory, declarer, links, other, interruption, stopped);
+        return new RunContext(
+                source, settings, factsOnly, directory, declarer, links, other, interruption, stopped, once);
     }
 
     /** Returns a copy for the nodes as they were resolved with their actual OS. */
     public RunContext resolved(Directory known) {
-        return new RunContext(source, settings, factsOnly, known, declarer, links, listener, interruption, stopped);
+        return new RunContext(
+                source, settings, factsOnly, known, declarer, links, listener, interruption, stopped, once);
     }
 
     /** Waits during an apply, and returns false if the run is interrupted. A silent channel would start the undo. */

@@ -61,6 +61,18 @@ final class CheckedData {
         return declarer;
     }
 
+    /** Returns the declarer after loading the modules of {@code node}, which need not be in the run. */
+    synchronized Declarer declarer(Node node) {
+        List<String> missing = node.modules().stream()
+                .map(Node.NodeModule::code)
+                .filter(code -> !modules.containsKey(code))
+                .toList();
+        if (!missing.isEmpty()) {
+            modules.putAll(inputs.load(missing));
+        }
+        return declarer;
+    }
+
     /**
      * Resolves and checks the run's nodes.
      *

@@ -19,6 +19,7 @@ import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.node.HostLock;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeLink;
@@ -161,7 +162,8 @@ public final class EachHost {
                             which == null || which.equals(handler.toString()) || which.equals(handler.name()))
                     .toList();
             if (!drop.isEmpty() && !settings.dryRun()) {
-                try (ApplyChannel channel = ApplyChannel.open(link.connection(), link.elevation(), operator.holder())) {
+                try (ApplyChannel channel = HostLock.take(
+                        link, operator, interruption, text -> listener.on(new RunEvent.Notice(host, text)))) {
                     channel.forget(drop);
                 }
             }
@@ -222,6 +224,7 @@ public final class EachHost {
         @Nullable NodeFailure failure = null;
         try (link) {
             link.open(inputs.deployment(node));
+            link.notice().ifPresent(text -> listener.on(safe.all(new RunEvent.Notice(node.name(), text))));
             visit.host(node.name(), link, safe);
         } catch (NodeFailure | TransportException | ApplyRefusedException | RuntimeException | Error e) {
             failure = NodeFailure.of(e);

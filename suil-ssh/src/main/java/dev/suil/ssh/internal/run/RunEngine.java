@@ -21,6 +21,7 @@ import dev.suil.ssh.internal.node.HostLock;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.node.NodeLinks;
 import dev.suil.ssh.internal.node.NodeRun;
+import dev.suil.ssh.internal.node.OnceBoard;
 import dev.suil.ssh.internal.node.Operator;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.RunSource;
@@ -104,7 +105,8 @@ public final class RunEngine {
                     new NodeLinks(transport, interruption, identities, settings.sudoPassword(), inputs::deployment),
                     listener,
                     interruption,
-                    new AtomicBoolean());
+                    new AtomicBoolean(),
+                    new OnceBoard(new WorkspaceRoles(inputs, run, data), run.shard() != null));
             connected(context, data, log, preparers);
         } catch (SuilException e) {
             data.report(e.problems());
@@ -190,13 +192,18 @@ public final class RunEngine {
         boolean limited = context.applies() && !settings.keepGoing();
         AtomicInteger failures = new AtomicInteger();
         Fleet.each(phase.nodes(), phase.parallel(), Integer.MAX_VALUE, name -> {
-            if (context.isStopped()) {
-                return false;
+            NodeResult result;
+            try {
+                if (context.isStopped()) {
+                    return false;
+                }
+                result = context.directory()
+                        .node(name)
+                        .map(node -> new NodeRun(context, prepared.take(name), commandHosts, node).run(log.folder()))
+                        .orElse(NodeResult.FAILED);
+            } finally {
+                context.once().ended(name);
             }
-            NodeResult result = context.directory()
-                    .node(name)
-                    .map(node -> new NodeRun(context, prepared.take(name), commandHosts, node).run(log.folder()))
-                    .orElse(NodeResult.FAILED);
             log.ended(name, result);
             if (result == NodeResult.FAILED && failures.incrementAndGet() > phase.maxFailures() && limited) {
                 context.stop();

@@ -1,0 +1,153 @@
+package dev.suil.ssh.internal.node;
+
+import dev.suil.Node;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.types.base.RunAs;
+import dev.suil.internal.types.command.CommandResource;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@code once} item or an irreversible command, as one node declares it. It has digests in place of secrets.
+ *
+ * @param alone whether its place in the module declares nothing else
+ * @param key its name in {@link HostSteps}
+ * @param version changes when the item has to be done again
+ */
+record StepItem(
+        String node, String role, String module, DeclaredResource declared, boolean alone, String key, String version) {
+
+    /** The steps of the modules that the run applies. */
+    static List<StepItem> of(Node node, List<Desired> desired) {
+        List<StepItem> steps = new ArrayList<>();
+        for (Desired module : desired) {
+            for (Desired.Item item : module.touched() ? module.resources() : List.<Desired.Item>of()) {
+                if (isStep(item.declared())) {
+                    steps.add(of(node, module, item.declared()));
+                }
+            }
+        }
+        return steps;
+    }
+
+    private static StepItem of(Node node, Desired module, DeclaredResource declared) {
+        Resource resource = declared.resource() instanceof RunElsewhere other ? other.resource() : declared.resource();
+        boolean alone = declared.place() != null
+                && module.resources().stream()
+                                .filter(item -> declared.place().equals(item.declared().place()))
+                                .count()
+                        == 1;
+        // The conditions of a command say if it is done. Its variables, such as a new password, do not.
+        Object content = command(resource).<Object>map(CommandResource::when).orElse(resource);
+        String key = digest(List.of(node.role(), module.module(), resource.id().toString()));
+        return new StepItem(
+                node.name(), node.role(), module.module(), declared.with(resource), alone, key, digest(content));
+    }
+
+    static boolean isStep(DeclaredResource declared) {
+        return declared.once() || isIrreversible(declared.resource());
+    }
+
+    private static boolean isIrreversible(Resource resource) {
+        return command(resource).filter(CommandResource::irreversible).isPresent();
+    }
+
+    private static Optional<CommandResource> command(Resource resource) {
+        Resource plain = resource instanceof RunAs as ? as.resource() : resource;
+        return plain instanceof CommandResource command ? Optional.of(command) : Optional.empty();
+    }
+
+    ResourceId id() {
+        return declared.resource().id();
+    }
+
+    boolean once() {
+        return declared.once();
+    }
+
+    boolean irreversible() {
+        return isIrreversible(declared.resource());
+    }
+
+    /**
+     * Whether {@code other} is this item on another node. Values of a node may make the two differ, even in name. Only
+     * other triggers make it another job, such as the migration of another version.
+     */
+    boolean isSame(StepItem other) {
+        boolean samePlace =
+                alone && other.alone && Objects.equals(declared.place(), other.declared.place());
+        return once()
+                && other.once()
+                && role.equals(other.role)
+                && module.equals(other.module)
+                && (samePlace || isAlike(id().toString(), other.id().toString(), other))
+                && isAlike(triggers(), other.triggers(), other);
+    }
+
+    private boolean isAlike(String own, String theirs, StepItem other) {
+        return own.equals(theirs) || own.replace(node, other.node).equals(theirs);
+    }
+
+    private String triggers() {
+        return command(declared.resource())
+                .map(command -> command.when().triggers())
+                .map(triggers -> new String(triggers.toArray(), StandardCharsets.UTF_8))
+                .orElse("");
+    }
+
+    /** A digest that is the same in every process, which the text of a record is not. */
+    private static String digest(@Nullable Object value) {
+        String text;
+        if (value instanceof Bytes bytes) {
+            text = bytes.sha256();
+        } else if (value instanceof byte[] bytes) {
+            text = Bytes.of(bytes).sha256();
+        } else if (value instanceof Optional<?> optional) {
+            text = digest(optional.orElse(null));
+        } else if (value instanceof Map<?, ?> map) {
+            text = digest(map.entrySet());
+        } else if (value instanceof Map.Entry<?, ?> entry) {
+            text = digest(entry.getKey()) + digest(entry.getValue());
+        } else if (value instanceof Collection<?> all) {
+            Stream<String> parts = all.stream().map(StepItem::digest);
+            text = String.join(" ", (all instanceof Set ? parts.sorted() : parts).toList());
+        } else if (value instanceof Record record) {
+            text = digest(components(record));
+        } else {
+            // The default text of an object ends with a number that differs in each process.
+            text = value instanceof String string ? string : withoutIdentity(value);
+        }
+        return Bytes.of(text).sha256().substring(0, 32);
+    }
+
+    private static String withoutIdentity(@Nullable Object value) {
+        return String.valueOf(value).replaceFirst("(\\$\\$Lambda.*|@[0-9a-f]+)$", "");
+    }
+
+    private static List<@Nullable Object> components(Record record) {
+        List<@Nullable Object> values = new ArrayList<>();
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            Method accessor = component.getAccessor();
+            try {
+                values.add(accessor.trySetAccessible() ? accessor.invoke(record) : record.toString());
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+        return values;
+    }
+}
