@@ -157,7 +157,7 @@ public final class LayeredWorkspace {
                     phases,
                     ordered,
                     nodes.searched(),
-                    new RunWarnings(data).of(nodes.touched(), overrides),
+                    new RunWarnings(data).of(run, nodes.touched(), overrides),
                     reported.list(),
                     new RunData(data, rules, overrides, nodes.lookups()));
             return new Resolved(directory, nodes, overrides);

@@ -15,6 +15,7 @@ import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.ModuleNames;
 import dev.suil.internal.workspace.Names;
+import dev.suil.internal.workspace.NearNames;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -90,7 +91,8 @@ final class NodeLoader {
                             Messages.text("NodeLoader.missingRoleFile", role.text()))
                     .withNode(name)
                     .withOther(role.origin())
-                    .withHint(Suggest.hint(role.text(), data.roles())));
+                    .withHint(NearNames.hint(layers.files(), data.roleFile(role.text()))
+                            .orElseGet(() -> Suggest.hint(role.text(), data.roles()))));
             return broken(name, role.text(), problems);
         }
         problems.addAll(roleFile.problems());

@@ -184,6 +184,16 @@ public final class ResolvedRun implements Directory {
         return new ResolvedRun(run, these, nodes, seen, warnings, problems, data);
     }
 
+    /** The workspace that the run was resolved from; null if the run was built by hand. */
+    public @Nullable WorkspaceData workspace() {
+        return data == null ? null : data.data();
+    }
+
+    /** Returns a copy with other warnings. */
+    public ResolvedRun withWarnings(List<Problem> others) {
+        return new ResolvedRun(run, phases, nodes, seen, others, problems, data);
+    }
+
     /** Returns a copy with each phase's parallelism set to {@code nodes}. */
     public ResolvedRun inParallel(int nodes) {
         List<Phase> these = phases.stream()

@@ -1,6 +1,7 @@
 package dev.suil.internal.resolve;
 
 import dev.suil.Node;
+import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.Written;
 import dev.suil.internal.problem.ProblemCollector;
@@ -41,7 +42,7 @@ final class RunWarnings {
         this.used = new Lazy<>(this::readUsed);
     }
 
-    List<Problem> of(Collection<LoadedNode> nodes, List<Layer> overrides) {
+    List<Problem> of(Run run, Collection<LoadedNode> nodes, List<Layer> overrides) {
         ProblemCollector warnings = new ProblemCollector();
         warnings.addAll(modules.homes().warnings());
         warnings.addAll(common.hierarchy().warnings());
@@ -49,7 +50,7 @@ final class RunWarnings {
             node.merged().warnings().forEach(warning -> warnings.addAll(List.of(warning.withNode(node.name()))));
             keys(node, warnings);
         }
-        warnings.addAll(ignored.of(nodes));
+        warnings.addAll(ignored.of(run, nodes));
         if (!overrides.isEmpty()) {
             warnings.addAll(new OverrideWarnings(nodeLayers, nodes)
                     .find(overrides, key -> used.get().has(key)));

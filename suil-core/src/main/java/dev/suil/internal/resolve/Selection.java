@@ -10,6 +10,7 @@ import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Limit;
 import dev.suil.internal.workspace.Names;
+import dev.suil.internal.workspace.NearNames;
 import dev.suil.internal.workspace.OsCache;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -93,10 +95,14 @@ final class Selection {
                     Messages.text("Selection.unknownNode", name),
                     data.roles().contains(name)
                             ? Messages.text("Selection.isRole", name)
-                            : Suggest.hint(name, namesLeniently()));
+                            : nearFile(data.nodeFile(name)).orElseGet(() -> Suggest.hint(name, namesLeniently())));
             return List.of();
         }
         return List.of(loader.load(name));
+    }
+
+    private Optional<String> nearFile(String path) {
+        return NearNames.hint(data.layers().files(), path);
     }
 
     private List<LoadedNode> ofRole(String role, List<LoadedNode> all) {
@@ -110,7 +116,7 @@ final class Selection {
                         Messages.text("Selection.unknownRole", role),
                         namesLeniently().contains(role)
                                 ? Messages.text("Selection.isNode", role)
-                                : Suggest.hint(role, data.roles()));
+                                : nearFile(data.roleFile(role)).orElseGet(() -> Suggest.hint(role, data.roles())));
             } else if (ofRole.isEmpty()) {
                 reportNothing(
                         Messages.text("Selection.unusedRole", role), Messages.text("Selection.unusedRoleHint", role));
