@@ -10,6 +10,7 @@ import dev.suil.cli.process.PrivateFile;
 import dev.suil.cli.render.RunText;
 import dev.suil.data.Origin;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TextFiles;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -75,8 +76,10 @@ final class EditCommand implements Subcommand {
         String text = file.text();
         while (true) {
             editor.edit(copy.path());
-            String now = withoutHead(new String(copy.read(), StandardCharsets.UTF_8));
+            byte[] saved = copy.read();
+            String now = withoutHead(TextFiles.withoutMark(new String(saved, StandardCharsets.UTF_8)));
             try {
+                TextFiles.decode(saved); // another encoding would change the secrets
                 return file.save(now);
             } catch (IOException e) {
                 copy.keep();

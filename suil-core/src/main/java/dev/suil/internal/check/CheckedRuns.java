@@ -15,6 +15,7 @@ import dev.suil.internal.problem.Problems;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.internal.workspace.ModuleHomes;
+import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks runs that are only displayed, without loading Java module code. suil caches a successful check, and checks the
+ * Checks runs that are only displayed, without loading Java module code. suil caches a check without findings, and checks the
  * run again only after its data, the modules or suil itself have changed, because loading the modules takes longer than
  * everything else.
  */
@@ -50,12 +51,13 @@ public final class CheckedRuns {
         if (state.isPresent() && state.equals(read(known))) {
             return directory;
         }
-        Directory checked =
-                ModuleChecks.load(workspace, directory.nodes(), false).check(directory);
-        if (state.isPresent() && checked.problems().isEmpty()) {
+        ModuleChecks modules = ModuleChecks.load(workspace, directory.nodes(), false);
+        Directory checked = modules.check(directory);
+        List<Problem> warnings = modules.warnings(checked);
+        if (state.isPresent() && checked.problems().isEmpty() && warnings.isEmpty()) {
             write(homes.cache(), known, state.get());
         }
-        return checked;
+        return RunChecks.with(checked, warnings);
     }
 
     /** The name of the cache file: one for each run, however often its data changes. */

@@ -20,7 +20,10 @@ import dev.suil.internal.problem.Problems;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.types.base.HostFacts;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.file.GivenContent;
 import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import dev.suil.resource.NodeContext;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,7 +34,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks each node's modules without a host: whether they load, their configuration, and what they declare. */
@@ -49,6 +54,8 @@ public final class ModuleChecks {
     private final List<Problem> problems;
     private final Set<String> broken;
     private final boolean complete;
+    /** The warnings about scripts, by node. {@link #check} finds them. */
+    private final Map<String, Set<Problem>> scripts = new ConcurrentSkipListMap<>();
 
     private ModuleChecks(LayeredWorkspace workspace, ModuleLoader.Loaded loaded) {
         this.workspace = workspace;
@@ -91,6 +98,29 @@ public final class ModuleChecks {
                 .sorted(Comparator.comparing(LoadedModule::name))
                 .flatMap(module -> module.warnings().stream())
                 .toList();
+    }
+
+    /** The warnings that concern the nodes of {@code directory}. Call {@link #check} first. */
+    List<Problem> warnings(Directory directory) {
+        ProblemCollector all = new ProblemCollector();
+        all.addAll(RunChecks.warnings(directory, node -> code(node).stream()
+                .flatMap(code -> Stream.ofNullable(modules.get(code)))
+                .toList()));
+        scripts.values().forEach(ofNode -> all.addAll(List.copyOf(ofNode)));
+        return all.list();
+    }
+
+    private void checkScripts(Desired module, String node) {
+        for (Desired.Item item : module.resources()) {
+            if (item.declared().resource() instanceof FileResource file && file.wanted() instanceof GivenContent given) {
+                given.scriptWarning().ifPresent(text -> scripts.computeIfAbsent(node, name -> new LinkedHashSet<>())
+                        .add(Problem.of(
+                                        ProblemCode.MODULE_RESOURCE,
+                                        item.declared().place(),
+                                        item.id() + ": " + text)
+                                .withNode(node)));
+            }
+        }
     }
 
     /** The modules that have code, including those with problems. */
@@ -166,13 +196,15 @@ public final class ModuleChecks {
     }
 
     /** @param desired receives what the module declares */
-    private static List<Problem> problems(
+    private List<Problem> problems(
             LoadedModule module, Mapping configuration, NodeContext context, List<Desired> desired) {
         try {
             if (!module.probes(configuration, context).isEmpty()) {
                 return module.check(configuration);
             }
-            desired.add(desired(module, configuration, context));
+            Desired declared = desired(module, configuration, context);
+            checkScripts(declared, context.name());
+            desired.add(declared);
             return List.of();
         } catch (SuilException e) {
             return e.problems();

@@ -54,6 +54,7 @@ public final class WholeWorkspace {
         }
         warnings.addAll(directory.warnings());
         warnings.addAll(modules.warnings());
+        warnings.addAll(modules.warnings(directory));
         return new Checked(
                 directory.nodes().size(),
                 modules.withCode().size(),

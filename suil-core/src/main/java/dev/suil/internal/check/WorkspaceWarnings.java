@@ -5,7 +5,10 @@ import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Written;
+import dev.suil.internal.data.LabelMap;
+import dev.suil.internal.problem.ProblemCollector;
 import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.resolve.IgnoredInput;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.LoadedNode;
 import dev.suil.internal.resolve.OwnFile;
@@ -23,6 +26,7 @@ import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +41,7 @@ final class WorkspaceWarnings {
     private final LayeredWorkspace workspace;
     private final WorkspaceData data;
     private final Map<LoadedNode, List<Layer>> layers;
+    private final IgnoredInput ignored;
     private final Set<String> modules = new TreeSet<>();
     private final List<Problem> warnings = new ArrayList<>();
 
@@ -45,6 +50,7 @@ final class WorkspaceWarnings {
         this.workspace = workspace;
         this.data = workspace.data();
         this.layers = workspace.layers();
+        this.ignored = new IgnoredInput(data);
         layers.keySet().forEach(node -> node.modules().forEach(module -> modules.add(module.name())));
     }
 
@@ -65,7 +71,35 @@ final class WorkspaceWarnings {
         unusedRoles();
         reversedHierarchy();
         warnings.addAll(new MergeWarnings(files, data.common(), data.layers()).of(layers));
-        return warnings;
+        return withIgnored(nix);
+    }
+
+    /** Adds what {@link IgnoredInput} finds. It knows more about a cause, so it replaces a warning at the same place. */
+    private List<Problem> withIgnored(boolean nix) {
+        Map<Object, Problem> all = new LinkedHashMap<>();
+        for (int i = 0; i < warnings.size(); i++) {
+            all.put(all.containsKey(subject(warnings.get(i))) ? i : subject(warnings.get(i)), warnings.get(i));
+        }
+        ProblemCollector more = new ProblemCollector();
+        more.addAll(ignored.everywhere(layers.keySet()));
+        for (Problem warning : more.list()) {
+            if (!nix || warning.code() != ProblemCode.WORKSPACE_UNUSED_KEY || isInRequires(warning)) {
+                all.put(subject(warning), warning);
+            }
+        }
+        return List.copyOf(all.values());
+    }
+
+    private static boolean isInRequires(Problem warning) {
+        Origin place = warning.place();
+        return place != null && YamlFiles.asYaml(place.file()).endsWith("/requires.yaml");
+    }
+
+    private static List<Object> subject(Problem warning) {
+        Origin place = warning.place();
+        return List.of(
+                warning.code(),
+                place == null || warning.code() == ProblemCode.MODULE_DATA_ONLY ? warning.message() : place);
     }
 
     private void dataOnly(Set<String> withCode) {
@@ -74,7 +108,7 @@ final class WorkspaceWarnings {
             node.modules().forEach(module -> first.merge(module.name(), node.name(), WorkspaceWarnings::least));
         }
         first.forEach((module, node) -> {
-            if (!withCode.contains(module)) {
+            if (!withCode.contains(module) && ignored.python(module).isEmpty()) {
                 Optional<String> near = Suggest.nearest(module, withCode);
                 warnings.add(Problem.of(
                                 ProblemCode.MODULE_DATA_ONLY,
@@ -149,7 +183,9 @@ final class WorkspaceWarnings {
         layers.values().forEach(all -> all.forEach(layer -> reached.add(layer.file())));
         for (String file : files.all()) {
             String path = "data/" + file;
-            if (reached.contains(path) || YamlFiles.asYaml(path).equals(CommonFile.FILE)) {
+            if (reached.contains(path)
+                    || reached.contains(YamlFiles.asYaml(path))
+                    || YamlFiles.asYaml(path).equals(CommonFile.FILE)) {
                 continue;
             }
             List<Problem> reasons = new ArrayList<>();
@@ -163,18 +199,7 @@ final class WorkspaceWarnings {
                 }
             }
             if (!possible) {
-                warnings.add(
-                        reasons.isEmpty()
-                                ? Problem.of(
-                                                ProblemCode.WORKSPACE_UNUSED_FILE,
-                                                Origin.file(path),
-                                                Messages.text("WorkspaceWarnings.unmatchedFile"))
-                                        .withOther(data.common()
-                                                .hierarchy()
-                                                .nodes()
-                                                .origin())
-                                        .withHint(Messages.text("WorkspaceWarnings.unmatchedFileHint"))
-                                : reasons.get(0));
+                warnings.add(reasons.isEmpty() ? ignored.unmatched(path) : reasons.get(0));
             }
         }
     }
@@ -197,10 +222,7 @@ final class WorkspaceWarnings {
                 }
                 default -> {
                     if (label != null) {
-                        layers.keySet()
-                                .forEach(node -> Optional.ofNullable(
-                                                node.labels().get(label))
-                                        .ifPresent(known::add));
+                        layers.keySet().forEach(node -> known.addAll(LabelMap.values(node.labels(), label)));
                     }
                 }
             }
@@ -240,7 +262,7 @@ final class WorkspaceWarnings {
             if (!used.contains(role)) {
                 warnings.add(Problem.of(
                                 ProblemCode.WORKSPACE_UNUSED_ROLE,
-                                Origin.file(data.roleFile(role)),
+                                Origin.file(data.layers().files().stored(data.roleFile(role))),
                                 Messages.text("Selection.unusedRole", role))
                         .withHint(Messages.text("WorkspaceWarnings.unusedRoleHint", role)));
             }

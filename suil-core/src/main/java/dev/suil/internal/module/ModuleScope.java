@@ -6,6 +6,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.data.Written;
 import dev.suil.internal.data.Contents;
+import dev.suil.internal.data.LabelMap;
 import dev.suil.internal.module.config.ConfigSchema;
 import dev.suil.internal.template.KnownKeys;
 import dev.suil.internal.template.PlainValues;
@@ -133,7 +134,7 @@ public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
         Map<String, Object> self = new LinkedHashMap<>();
         self.put("name", node.name());
         self.put("role", node.role());
-        self.put("labels", node.labels());
+        self.put("labels", LabelMap.written(node.labels()));
         values.put("node", self);
         values.put("os", node.os().asMap());
         values.put("host", node.host());

@@ -1,25 +1,58 @@
 package dev.suil.internal.resolve;
 
 import dev.suil.Run;
-import dev.suil.internal.workspace.CommonFile;
+import dev.suil.internal.workspace.OsCache;
 import dev.suil.problem.Problem;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
-/** Finds the files and keys that seem to be meant for the nodes of a run, but have no effect. */
-final class IgnoredInput {
+/** Finds the files, modules and keys that seem to be meant for the nodes of a run, but have no effect. */
+public final class IgnoredInput {
+
+    /** A larger run does not look into the facts folder of each node. */
+    private static final int MOST_FACTS_FOLDERS = 300;
 
     private final WorkspaceData data;
 
-    IgnoredInput(WorkspaceData data) {
+    public IgnoredInput(WorkspaceData data) {
         this.data = data;
     }
 
     List<Problem> of(Run run, Collection<LoadedNode> nodes) {
-        return of(nodes);
+        return nodes.isEmpty() ? List.of() : find(run, nodes, false);
     }
 
-    List<Problem> of(Collection<LoadedNode> nodes) {
-        return data.layers().files().hidden(CommonFile.FILE).stream().toList();
+    /** Also finds what concerns no node. {@code nodes} are all nodes of the workspace. */
+    public List<Problem> everywhere(Collection<LoadedNode> nodes) {
+        return find(Run.all(), nodes, true);
+    }
+
+    /** The warning for the file {@code path}, which no pattern matches. */
+    public Problem unmatched(String path) {
+        return IgnoredFiles.unmatched(path, data.common().hierarchy());
+    }
+
+    /** The problem with the module {@code code} if its only code is Python; otherwise empty. */
+    public Optional<Problem> python(String code) {
+        return IgnoredModules.python(data, code);
+    }
+
+    private List<Problem> find(Run run, Collection<LoadedNode> nodes, boolean everything) {
+        RunValues values = new RunValues(nodes, data.common().hierarchy().patterns(), everything);
+        IgnoredFiles files = new IgnoredFiles(data, run, values, everything);
+        List<Problem> warnings = new ArrayList<>(files.warnings());
+        if (everything || nodes.size() <= MOST_FACTS_FOLDERS) {
+            nodes.stream()
+                    .filter(node -> !node.provisional())
+                    .forEach(node -> data.layers()
+                            .files()
+                            .hidden(OsCache.file(node.name()))
+                            .ifPresent(warnings::add));
+        }
+        warnings.addAll(new IgnoredModules(data, values, everything).of(nodes));
+        warnings.addAll(new IgnoredKeys(data, run, nodes, files.shared()).find());
+        return warnings;
     }
 }

@@ -90,7 +90,8 @@ public final class DataFiles {
         return values;
     }
 
-    private static Pattern regex(LayerPattern pattern) {
+    /** Matches the paths of a pattern, with a group for each placeholder. */
+    public static Pattern regex(LayerPattern pattern) {
         StringBuilder regex = new StringBuilder();
         int at = 0;
         String text = pattern.text();

@@ -1,6 +1,7 @@
 package dev.suil.internal.workspace;
 
 import dev.suil.internal.data.Glob;
+import dev.suil.internal.data.LabelMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,8 @@ public record Limit(
 
     /** Whether the pattern matches the node. This ignores {@link #excludes}. */
     public boolean matches(String node, Map<String, String> labels) {
-        return label == null ? names.matches(node) : value.equals(labels.get(label));
+        return label == null
+                ? names.matches(node)
+                : LabelMap.values(labels, label).contains(value);
     }
 }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -144,6 +145,16 @@ public final class OsRelease {
             }
         }
         return id == null ? UNKNOWN : id;
+    }
+
+    /** The family of a known distribution or family, in any case. */
+    public static Optional<String> family(String id) {
+        return Optional.ofNullable(FAMILIES.get(lower(id)));
+    }
+
+    /** The families that have known distributions, sorted. */
+    public static List<String> knownFamilies() {
+        return FAMILIES.values().stream().distinct().sorted().toList();
     }
 
     private static Map<String, String> families() {

@@ -27,6 +27,16 @@ final class ContentDiffTest {
     }
 
     @Test
+    void namesLineEndsAndMarksThatDiffer() {
+        assertThat(diff("a\n", "a\r\n")).startsWith("@@ -1,1 +1,1 @@ line ends differ: LF before, CRLF now\n");
+        assertThat(diff("a\r\nb\n", "a\nb\r\n")).contains("some line ends differ");
+        assertThat(diff("a\n", "\uFEFFa\n")).contains("a byte order mark is added");
+        assertThat(diff("\uFEFFa\r\n", "a\n")).contains("CRLF before, LF now; the byte order mark is removed");
+        assertThat(diff("a\n".repeat(5000), "a\r\n".repeat(5000))).contains("line ends differ");
+        assertThat(diff("a\r\n", "b\r\n")).startsWith("@@ -1,1 +1,1 @@\n");
+    }
+
+    @Test
     void equalContentHasNoDiff() {
         assertThat(diff("a\n", "a\n")).isEmpty();
     }

@@ -7,6 +7,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
+import dev.suil.data.Reference;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
@@ -14,6 +15,7 @@ import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
 import dev.suil.internal.data.Contents;
 import dev.suil.internal.merge.Merged;
+import dev.suil.internal.merge.References;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.module.tests.ModuleTests.Outcome;
@@ -52,6 +54,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -256,7 +259,14 @@ public final class ModuleTests {
         own.add(module.name(), test.place(), new WrittenMapping(config.build(), test.place()));
         merged = merged.over(new Layer(test.place().file(), own.build(), List.of()));
         found.addAll(merged.problems());
-        Written value = merged.data().get(module.name());
+        NodeContext node = test.node();
+        References references = new References(merged.data(), node.name(), node.role(), node.labels());
+        Written value = Objects.requireNonNullElse(references.resolve(), merged.data())
+                .get(module.name());
+        references.broken().stream()
+                .map(References.Broken::problem)
+                .filter(problem -> KeyPath.of(module.name()).isPrefixOf(Objects.requireNonNull(problem.path())))
+                .forEach(found::add);
         return value != null && plain(value, found) instanceof Mapping mapping
                 ? mapping
                 : new Mapping(Entries.empty(), test.place());
@@ -275,6 +285,8 @@ public final class ModuleTests {
     private static Value plain(Written value, Problems found) {
         if (value instanceof Value plain) {
             return plain;
+        } else if (value instanceof Reference) {
+            return new Sequence(List.of(), value.origin()); // it is broken, and was reported
         } else if (value instanceof LookupMarker) {
             found.add(TestCase.bad(value.origin(), KeyPath.ROOT, Messages.text("ModuleTests.lookupInTest"))
                     .withHint(Messages.text("ModuleTests.lookupHint")));

@@ -7,6 +7,7 @@ import dev.suil.data.Tagged;
 import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
 import dev.suil.data.WrittenSequence;
+import dev.suil.internal.text.TextFiles;
 import dev.suil.internal.yaml.ReadSecrets;
 import dev.suil.internal.yaml.SecretSpan;
 import dev.suil.internal.yaml.YamlReader;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** A file as it was read, with its secrets. */
 public final class SecretFile {
 
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
+    private static final String BYTE_ORDER_MARK = TextFiles.BYTE_ORDER_MARK;
 
     private final String name;
     private final Path path;

@@ -1,0 +1,80 @@
+package dev.suil.internal.check;
+
+import dev.suil.Directory;
+import dev.suil.Node;
+import dev.suil.Node.NodeModule;
+import dev.suil.SuilException;
+import dev.suil.internal.host.Declarer;
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.problem.ProblemCollector;
+import dev.suil.internal.resolve.IgnoredInput;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.resolve.WorkspaceData;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The checks of a run that depend on the code of its modules, and find what would have no effect. */
+public final class RunChecks {
+
+    private RunChecks() {}
+
+    /**
+     * Returns the run with the warnings of the modules that it applies.
+     *
+     * @throws SuilException if one of them is written in Python
+     */
+    public static Directory forApply(Directory directory, Declarer declarer) {
+        WorkspaceData data = ResolvedRun.of(directory).workspace();
+        if (data != null) {
+            IgnoredInput ignored = new IgnoredInput(data);
+            Map<String, Optional<Problem>> known = new HashMap<>();
+            ProblemCollector python = new ProblemCollector();
+            for (Node node : directory.nodes()) {
+                for (NodeModule module : node.modules()) {
+                    known.computeIfAbsent(module.code(), ignored::python)
+                            .filter(problem -> declarer.isTouched(module.name()))
+                            .ifPresent(problem -> python.addAll(List.of(problem.withNode(node.name()))));
+                }
+            }
+            SuilException.throwIfAny(python.list());
+        }
+        return with(directory, warnings(directory, declarer::touched));
+    }
+
+    /** The warnings of each node's modules. Those about an upgrade are left out: they depend on the host. */
+    static List<Problem> warnings(Directory directory, Function<Node, List<LoadedModule>> modules) {
+        ProblemCollector warnings = new ProblemCollector();
+        Set<String> seen = new HashSet<>();
+        for (Node node : directory.nodes()) {
+            for (LoadedModule module : modules.apply(node)) {
+                if (seen.add(module.name() + module.digest())) {
+                    warnings.addAll(module.warnings().stream()
+                            .filter(warning -> warning.code() != ProblemCode.MODULE_UPGRADE)
+                            .toList());
+                }
+                node.config(module.name())
+                        .ifPresent(configuration -> warnings.addAll(module.warnings(configuration).stream()
+                                .map(warning -> warning.withNode(node.name()))
+                                .toList()));
+            }
+        }
+        return warnings.list();
+    }
+
+    static Directory with(Directory directory, List<Problem> more) {
+        if (more.isEmpty()) {
+            return directory;
+        }
+        ProblemCollector all = new ProblemCollector();
+        all.addAll(directory.warnings());
+        all.addAll(more);
+        return ResolvedRun.of(directory).withWarnings(all.list());
+    }
+}

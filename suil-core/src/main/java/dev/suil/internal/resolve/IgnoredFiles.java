@@ -1,0 +1,265 @@
+package dev.suil.internal.resolve;
+
+import dev.suil.Run;
+import dev.suil.data.Entries;
+import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
+import dev.suil.data.Written;
+import dev.suil.internal.data.Contents;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.YamlFiles;
+import dev.suil.internal.workspace.CommonFile;
+import dev.suil.internal.workspace.DataFiles;
+import dev.suil.internal.workspace.Hierarchy;
+import dev.suil.internal.workspace.LayerPattern;
+import dev.suil.internal.workspace.NearNames;
+import dev.suil.internal.workspace.WorkspaceFiles;
+import dev.suil.internal.yaml.ReadFile;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the files under {@code data/} that seem to be meant for a run, but are not read. A run of one node does not list
+ * the folder of the node files, which may be large.
+ */
+final class IgnoredFiles {
+
+    /** Stops endless recursion through a link to a parent folder. */
+    private static final int DEEPEST = 20;
+
+    private static final String DATA = "data/";
+
+    private final WorkspaceData data;
+    private final WorkspaceFiles files;
+    private final Hierarchy hierarchy;
+    private final Run run;
+    private final RunValues values;
+    private final boolean everything;
+    private final Map<LayerPattern, Pattern> regexes = new LinkedHashMap<>();
+    private final List<Problem> warnings = new ArrayList<>();
+    private final List<String> shared = new ArrayList<>();
+
+    /** A pattern, and the value of each of its placeholders in a path. */
+    private record Match(LayerPattern pattern, Map<String, String> values) {}
+
+    /** @param everything whether to report the files that concern no node too */
+    IgnoredFiles(WorkspaceData data, Run run, RunValues values, boolean everything) {
+        this.data = data;
+        this.files = data.layers().files();
+        this.hierarchy = data.common().hierarchy();
+        this.run = run;
+        this.values = values;
+        this.everything = everything;
+        hierarchy.patterns().forEach(pattern -> regexes.put(pattern, DataFiles.regex(pattern)));
+        walk("data", 0);
+        if (run.kind() == Run.Kind.NODE && values.has("node", run.name())) {
+            files.hidden(data.nodeFile(run.name())).ifPresent(warnings::add);
+        }
+    }
+
+    List<Problem> warnings() {
+        return warnings;
+    }
+
+    /** The paths of the layers that belong to no single node. */
+    List<String> shared() {
+        return shared;
+    }
+
+    private void walk(String folder, int depth) {
+        List<LayerPattern> inside = hierarchy.patterns().stream()
+                .filter(pattern -> (DATA + pattern.text()).startsWith(folder + "/"))
+                .toList();
+        boolean ofOtherNodes = run.kind() == Run.Kind.NODE
+                && !inside.isEmpty()
+                && inside.stream().allMatch(pattern -> startsWithNode(pattern, folder));
+        if (ofOtherNodes && inside.equals(List.of(hierarchy.nodes()))) {
+            return;
+        }
+        for (String name : files.names(folder)) {
+            String path = folder + "/" + name;
+            if (name.startsWith(".")
+                    || ofOtherNodes
+                            && !name.regionMatches(
+                                    true, 0, run.name(), 0, run.name().length())
+                    || isUsualNodeFile(folder, name)) {
+                continue;
+            }
+            if (NearNames.isLayer(name) || !files.isFolder(path)) {
+                check(path, name);
+            } else if (depth < DEEPEST) {
+                walk(path, depth + 1);
+            }
+        }
+    }
+
+    private static boolean startsWithNode(LayerPattern pattern, String folder) {
+        return (DATA + pattern.text()).startsWith(folder + "/{node}");
+    }
+
+    /** Saves matching the patterns for most files of a large run. */
+    private boolean isUsualNodeFile(String folder, String name) {
+        return name.endsWith(YamlFiles.YAML)
+                && values.has("node", name.substring(0, name.length() - YamlFiles.YAML.length()))
+                && hierarchy.nodes().text().equals("nodes/{node}.yaml")
+                && folder.equals("data/nodes");
+    }
+
+    private void check(String path, String name) {
+        List<Match> direct = matches(path);
+        if (!direct.isEmpty() || path.equals(CommonFile.FILE)) {
+            checkValues(path, path, direct);
+            return;
+        }
+        Optional<String> near = NearNames.meant(name);
+        String meantName = near.orElse(name + YamlFiles.YAML);
+        String meant = path.substring(0, path.length() - name.length()) + meantName;
+        List<Match> matches = matches(meant);
+        boolean common = meant.equals(CommonFile.FILE);
+        if (!NearNames.isLayer(name)) {
+            boolean isNear = near.isPresent() ? common || !matches.isEmpty() || everything : isBare(name, matches);
+            if (isNear && (everything || !NearNames.isPutAside(name) && (common || concerns(path, matches)))) {
+                warnings.add(wrongEnding(path, meantName));
+            }
+        } else if (common || !matches.isEmpty()) {
+            checkValues(path, meant, matches);
+            if (name.endsWith(YamlFiles.YML) && (everything || common || concerns(path, matches))) {
+                files.hidden(meant).ifPresent(warnings::add);
+            }
+        } else if (YamlFiles.isYaml(name) && namesRun(meant)) {
+            warnings.add(unmatched(path, hierarchy));
+        }
+    }
+
+    private static boolean isBare(String name, List<Match> matches) {
+        return !matches.isEmpty() && !NearNames.isDocument(name);
+    }
+
+    static Problem wrongEnding(String path, String meantName) {
+        return Problem.of(ProblemCode.WORKSPACE_UNUSED_FILE, Origin.file(path), Messages.text("IgnoredFiles.ending"))
+                .withHint(Messages.text("IgnoredFiles.endingHint", meantName));
+    }
+
+    static Problem unmatched(String path, Hierarchy hierarchy) {
+        return Problem.of(
+                        ProblemCode.WORKSPACE_UNUSED_FILE,
+                        Origin.file(path),
+                        Messages.text("WorkspaceWarnings.unmatchedFile"))
+                .withOther(hierarchy.nodes().origin())
+                .withHint(Messages.text("WorkspaceWarnings.unmatchedFileHint"));
+    }
+
+    static Problem wrongValue(String path, String placeholder, String written, String meant) {
+        return Problem.of(
+                        ProblemCode.WORKSPACE_UNUSED_FILE,
+                        Origin.file(path),
+                        Messages.text("IgnoredFiles.value", placeholder, meant, written))
+                .withHint(
+                        placeholder.equals("family") && !written.equalsIgnoreCase(meant)
+                                ? Messages.text("IgnoredFiles.familyHint", meant)
+                                : Messages.text("IgnoredFiles.valueHint", meant));
+    }
+
+    /** Whether a part of the path is the name of something in the run. */
+    private boolean namesRun(String path) {
+        String below = path.substring(DATA.length(), path.length() - YamlFiles.YAML.length());
+        return Stream.of(below.split("/", -1)).anyMatch(values::mentions)
+                || run.kind() == Run.Kind.ALL && RunValues.lower(path).startsWith(hierarchy.nodesFolder() + "/");
+    }
+
+    private List<Match> matches(String path) {
+        List<Match> matches = new ArrayList<>();
+        regexes.forEach((pattern, regex) -> {
+            Matcher matcher = regex.matcher(path).region(DATA.length(), path.length());
+            if (matcher.matches()) {
+                Map<String, String> found = new LinkedHashMap<>();
+                for (int i = 0; i < pattern.placeholders().size(); i++) {
+                    found.put(pattern.placeholders().get(i), matcher.group(i + 1));
+                }
+                matches.add(new Match(pattern, found));
+            }
+        });
+        return matches;
+    }
+
+    /** Whether a node of the run would read the file if it had the right name, or the file would add a node. */
+    private boolean concerns(String path, List<Match> matches) {
+        return matches.stream()
+                .anyMatch(match -> isOfRun(match) || match.pattern().equals(hierarchy.nodes()) && joinsRun(path));
+    }
+
+    private boolean isOfRun(Match match) {
+        return match.values().entrySet().stream()
+                .allMatch(value -> values.mayHave(value.getKey(), values.meant(value.getKey(), value.getValue())));
+    }
+
+    private boolean joinsRun(String nodeFile) {
+        return run.kind() == Run.Kind.ALL
+                || run.kind() == Run.Kind.ROLE
+                        && entries(nodeFile).get("role") instanceof Scalar role
+                        && role.text().equals(run.name());
+    }
+
+    private Entries<? extends Written> entries(String path) {
+        ReadFile read = files.file(path);
+        Entries<? extends Written> entries = read == null ? null : Contents.entries(read.root());
+        return entries == null ? Entries.<Written>empty() : entries;
+    }
+
+    /** Warns if the file can only be matched with a value that is almost one of the run's. */
+    private void checkValues(String path, String layer, List<Match> matches) {
+        if (!matches.isEmpty() && matches.stream().noneMatch(match -> match.pattern().has("node"))) {
+            shared.add(layer);
+        }
+        Problem first = null;
+        for (Match match : matches) {
+            Problem miss = hierarchy.isOwnFile(match.pattern()) ? null : miss(path, layer, match);
+            if (miss == null) {
+                return;
+            }
+            first = first == null ? miss : first;
+        }
+        if (first != null) {
+            warnings.add(first);
+        }
+    }
+
+    private @Nullable Problem miss(String path, String layer, Match match) {
+        Problem miss = null;
+        for (Map.Entry<String, String> value : match.values().entrySet()) {
+            String placeholder = value.getKey();
+            String written = value.getValue();
+            String meant = placeholder.equals("module") ? module(layer, written) : values.meant(placeholder, written);
+            if (!values.mayHave(placeholder, meant)) {
+                return null;
+            } else if (miss == null && !meant.equals(written)) {
+                miss = wrongValue(path, placeholder, written, meant);
+            }
+        }
+        return miss;
+    }
+
+    /** The module that a file for the module {@code written} is meant for. Its keys show that. */
+    private String module(String layer, String written) {
+        if (values.has("module", written) || data.modules().has(written)) {
+            return written;
+        }
+        OwnFile file = data.layers().own(layer);
+        List<String> keys = file == null ? List.of() : file.layer().data().keys();
+        return keys.contains(written)
+                ? values.meant("module", written)
+                : keys.stream()
+                        .filter(key -> values.has("module", key))
+                        .findFirst()
+                        .orElse(values.meant("module", written));
+    }
+}

@@ -1,0 +1,214 @@
+package dev.suil.internal.resolve;
+
+import dev.suil.Node.NodeModule;
+import dev.suil.OsFacts;
+import dev.suil.Run;
+import dev.suil.data.Entries;
+import dev.suil.data.KeyPath;
+import dev.suil.data.Origin;
+import dev.suil.data.Written;
+import dev.suil.internal.explain.Explainer.ExplainedLayer;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.workspace.CommonFile;
+import dev.suil.internal.workspace.Layer;
+import dev.suil.internal.workspace.Names;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the top-level keys in the data of a run that nothing reads: settings for a module that the node does not have,
+ * and keys that belong to no module. Looks at other nodes only if it has found such a key.
+ */
+final class IgnoredKeys {
+
+    /** A run of one node reads the other nodes only up to this number. Above it, it leaves doubtful keys to others. */
+    private static final int MOST_OTHER_NODES = 300;
+
+    private final WorkspaceData data;
+    private final Run run;
+    private final Collection<LoadedNode> nodes;
+    private final Lazy<UsedKeys> readByShared;
+    private final Lazy<Others> others;
+    private final Lazy<Boolean> nix;
+    private final Map<String, Boolean> read = new HashMap<>();
+    private final Set<Kind> seen = new HashSet<>();
+    private final List<Problem> warnings = new ArrayList<>();
+
+    private record Kind(String key, String role, @Nullable OsFacts os, List<NodeModule> modules) {}
+
+    /**
+     * What the nodes of the workspace have and read.
+     *
+     * @param complete whether all nodes were read, and not only those of the run
+     * @param modules the modules that any node of a role has or may have, by role
+     */
+    private record Others(boolean complete, UsedKeys read, Map<String, Set<String>> modules) {}
+
+    /** @param shared the paths of the layers that belong to no single node */
+    IgnoredKeys(WorkspaceData data, Run run, Collection<LoadedNode> nodes, List<String> shared) {
+        this.data = data;
+        this.run = run;
+        this.nodes = nodes;
+        this.readByShared = new Lazy<>(() -> readByShared(shared));
+        this.others = new Lazy<>(this::readOthers);
+        this.nix = new Lazy<>(this::goesToNix);
+    }
+
+    List<Problem> find() {
+        List<NodeModule> last = List.of();
+        List<String> modules = List.of();
+        for (LoadedNode node : nodes) {
+            if (!last.equals(node.modules())) {
+                last = node.modules();
+                modules = last.stream().map(NodeModule::name).toList();
+            }
+            Entries<Written> keys = node.data();
+            for (int i = 0; i < keys.size(); i++) {
+                String key = keys.key(i);
+                if (!modules.contains(key) && !Names.RESERVED.contains(key) && !isRead(key)) {
+                    check(node, key, modules);
+                }
+            }
+        }
+        return warnings;
+    }
+
+    private boolean isRead(String key) {
+        return read.computeIfAbsent(
+                key,
+                unknown -> nix.get()
+                        || readByShared.get().has(key)
+                        || others.get().read().has(key));
+    }
+
+    private void check(LoadedNode node, String key, List<String> modules) {
+        boolean module = data.modules().has(key)
+                || others.get().modules().values().stream().anyMatch(names -> names.contains(key));
+        if (mayHave(node).contains(key)
+                || !module && UsedKeys.meant(key, modules).isPresent()) {
+            return; // RunWarnings reports a misspelt key
+        }
+        OwnFile own = data.layers().own(data.nodeFile(node.name()));
+        if (own != null && own.layer().data().has(key)) {
+            report(node, key, own.layer(), module, null);
+        }
+        if (!seen.add(new Kind(key, node.role(), node.os(), node.modules()))) {
+            return;
+        }
+        for (ExplainedLayer found : data.nodeLayers().explain(node.files(), List.of())) {
+            Layer layer = found.layer();
+            if (layer == null || !layer.data().has(key) || layer.file().equals(data.nodeFile(node.name()))) {
+                continue;
+            }
+            String owner = found.lookup().module();
+            if (!module && owner != null && !layer.data().has(owner)) {
+                report(node, key, layer, false, owner);
+            } else if (others.get().complete() && (!module || isUselessInRole(node, key, layer))) {
+                report(node, key, layer, module, null);
+            }
+        }
+    }
+
+    /** Other shared layers may have settings for every node that has the module. */
+    private boolean isUselessInRole(LoadedNode node, String module, Layer layer) {
+        return layer.file().equals(data.roleFile(node.role()))
+                && !others.get().modules().getOrDefault(node.role(), Set.of()).contains(module);
+    }
+
+    /** @param owner the module whose data file does not have its key; null for any other file */
+    private void report(LoadedNode node, String key, Layer layer, boolean module, @Nullable String owner) {
+        Origin place = layer.data().keyOrigin(layer.data().indexOf(key));
+        if (UsedKeys.isForOthers(place)) {
+            return;
+        }
+        Problem unused = UsedKeys.unused(key, place, Optional.empty());
+        if (module) {
+            warnings.add(Problem.of(ProblemCode.WORKSPACE_UNUSED_KEY, place, Messages.text("IgnoredKeys.lacks", key))
+                    .withNode(node.name())
+                    .withPath(KeyPath.of(key))
+                    .withHint(unused.hint()));
+        } else {
+            warnings.add(owner == null ? unused : unused.withHint(Messages.text("IgnoredKeys.belowModule", owner, key)));
+        }
+    }
+
+    /** The node's modules. While its OS is unknown, also those that they require on any OS. */
+    private Set<String> mayHave(LoadedNode node) {
+        List<String> ahead =
+                new ArrayList<>(node.modules().stream().map(NodeModule::name).toList());
+        Set<String> names = new HashSet<>(ahead);
+        while (node.provisional() && !ahead.isEmpty()) {
+            data.layers().requires(ahead.remove(0)).value().anywhere().keySet().stream()
+                    .filter(names::add)
+                    .forEach(ahead::add);
+        }
+        return names;
+    }
+
+    private UsedKeys readByShared(List<String> shared) {
+        LayerFiles files = data.layers();
+        List<Layer> layers = new ArrayList<>(List.of(data.common().layer()));
+        Stream.concat(shared.stream(), data.roles().stream().map(data::roleFile))
+                .flatMap(path -> Stream.ofNullable(files.own(path)))
+                .forEach(file -> layers.add(file.layer()));
+        data.modules().names().stream()
+                .flatMap(module -> files.moduleData(module).stream())
+                .flatMap(path -> Stream.ofNullable(files.ofModule(path)))
+                .forEach(layers::add);
+        return new UsedKeys(data.common(), List.of(), layers);
+    }
+
+    private Others readOthers() {
+        boolean complete = run.kind() != Run.Kind.NODE
+                || data.layers()
+                                .files()
+                                .layerNames(data.common().hierarchy().nodesFolder())
+                                .size()
+                        <= MOST_OTHER_NODES;
+        Map<String, LoadedNode> all = new HashMap<>();
+        nodes.forEach(node -> all.put(node.name(), node));
+        Map<String, Set<String>> modules = new HashMap<>();
+        Set<Kind> kinds = new HashSet<>();
+        List<Layer> layers = new ArrayList<>();
+        boolean moreOwnLayers = data.common().hierarchy().patterns().stream()
+                        .filter(pattern -> pattern.has("node"))
+                        .count()
+                > 1;
+        try (Cancellation cancellation = new Cancellation()) {
+            NodeLoader loader = new NodeLoader(data, Map.of(), List.of(), cancellation);
+            if (complete) {
+                data.nodeNames().stream().filter(Names::isNode).forEach(name -> all.computeIfAbsent(name, loader::load));
+            }
+        }
+        for (LoadedNode node : all.values()) {
+            if (kinds.add(new Kind("", node.role(), node.os(), node.modules())) || moreOwnLayers) {
+                modules.computeIfAbsent(node.role(), role -> new HashSet<>()).addAll(mayHave(node));
+                layers.addAll(node.role().isEmpty() ? List.of() : data.nodeLayers().found(node.files()));
+            }
+            Stream.ofNullable(data.layers().own(data.nodeFile(node.name()))).forEach(own -> layers.add(own.layer()));
+        }
+        return new Others(
+                complete,
+                new UsedKeys(data.common(), List.of(), layers.stream().distinct().toList()),
+                modules);
+    }
+
+    /** Nix gets all of the data, so it may read any key. */
+    private boolean goesToNix() {
+        return data.common().exports().values().stream()
+                        .anyMatch(export -> CommonFile.nixFile(export).isPresent())
+                || data.modules().names().stream()
+                        .flatMap(module -> data.layers().files().names("modules/" + module).stream())
+                        .anyMatch(name -> name.endsWith(".nix"));
+    }
+}
