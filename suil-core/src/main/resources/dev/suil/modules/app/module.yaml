@@ -1,7 +1,14 @@
-description: Applications as services, with a health check and the last three releases
+description: Applications as services, with migrations, workers, timers, a health check and the last three releases
 vars:
   names: "{% for app in apps %}{% if not app.value.absent %}{{ app.key }} {% endif %}{% endfor %}"
   ports: '{% include "health-ports" %}'
+  units: '{% include "unit-names" %}'
+facts:
+  dropped:
+    command: |
+      apps={{ apps | keys | join(" ") | sh }} present={{ names | trim | sh }} units={{ units | split | join(" ") | sh }}
+      {% include "dropped-units.sh" %}
+    output: lines
 resources:
   - when: names
     risk: these accounts become those of applications, with another home and without a login
@@ -19,6 +26,11 @@ resources:
   - each: apps
     when: item.absent
     service: "{{ key }}"
+    running: no
+    enabled: no
+  - each: facts.dropped
+    when: item contains " first"
+    service: "{{ item | split | first }}"
     running: no
     enabled: no
 
@@ -53,19 +65,49 @@ resources:
         strip: "{{ item.strip }}"
         mode: "0755"
 
-      - notify: restart {{ key }}
-        resources:
-          - link: "/opt/{{ key }}/current"
-            target: "releases/{{ item.version }}"
-            notify: remove old releases
-          - file: "/etc/{{ key }}.env"
-            template: environment
-            owner: root
-            group: root
-            mode: "0600"
-          - file: "/etc/systemd/system/{{ key }}.service"
-            template: unit.service
-            mode: "0644"
+      # Nothing that a running process uses has changed yet.
+      - each: item.before_switch
+        command: '{% include "run-step.sh" %}'
+        name: "{{ outer.key }}: {{ key }}"
+        environment: {NAME: "{{ outer.key }}.{{ key }}", UNIT: '{% include "step.service" %}'}
+        stdin: '{% set item = outer.item %}{% include "environment" %}'
+        only_if: test "$(readlink /opt/{{ outer.key }}/current)" != releases/{{ outer.item.version }}
+        triggers: ["{{ outer.item.version }}", "{{ item.command }}"]
+        once: "{{ item.once }}"
+        irreversible: "{{ not item.reversible }}"
+        affects: "{{ outer.key }}"
+        timeout: "{{ item.timeout + 120 }}"
+
+  # The processes of an application restart together, the main one first, and go back together.
+  - each: apps
+    when: not item.absent
+    notify: &restart
+      - restart {{ key }}
+      - '{{ item.processes | keys | lines("restart " ~ key ~ "-{value}") | split("\n") }}'
+    resources:
+      - file: "/etc/{{ key }}.env"
+        template: environment
+        owner: root
+        group: root
+        mode: "0600"
+      - file: "/etc/systemd/system/{{ key }}.service"
+        template: unit.service
+        mode: "0644"
+      - each: item.processes
+        file: "/etc/systemd/system/{{ outer.key }}-{{ key }}.service"
+        template: process.service
+        mode: "0644"
+  # Handlers run in the order in which they are first named, so old releases stay until all restarts are over.
+  - each: apps
+    when: not item.absent
+    notify: *restart
+    resources:
+      - link: "/opt/{{ key }}/current"
+        target: "releases/{{ item.version }}"
+        notify: remove old releases
+  - each: apps
+    when: not item.absent
+    resources:
       - service: "{{ key }}"
         running: yes
         enabled: yes
@@ -75,6 +117,38 @@ resources:
           contains "%" or (item.command | trim | replace("\\\n", "")) contains "\n")
         message: systemd replaces % and the letter after it, and reads only the first line; write %% for %, on one line
         optional: yes
+
+  # Nothing else starts before the release has passed its checks.
+  - run_handlers: yes
+  - each: facts.dropped
+    resources:
+      - service: "{{ item | split | first }}"
+        running: no
+        enabled: no
+        when: not (item contains " first")
+      - file: "/etc/systemd/system/{{ item | split | first }}"
+        absent: yes
+        notify: read the unit files
+  - each: apps
+    when: not item.absent
+    resources:
+      - each: item.processes
+        service: "{{ outer.key }}-{{ key }}"
+        running: yes
+        enabled: yes
+      - each: item.timers
+        resources:
+          - file: "/etc/systemd/system/{{ outer.key }}-{{ key }}.service"
+            template: job.service
+            mode: "0644"
+            notify: read the unit files
+          - file: "/etc/systemd/system/{{ outer.key }}-{{ key }}.timer"
+            template: job.timer
+            mode: "0644"
+            notify: restart {{ outer.key }}-{{ key }}.timer
+          - service: "{{ outer.key }}-{{ key }}.timer"
+            running: yes
+            enabled: yes
 
   - when: ports is not empty
     assert: the applications listen on their ports
@@ -92,10 +166,9 @@ resources:
         recurse: yes
 
 handlers:
+  read the unit files:
+    command: systemctl daemon-reload
   remove old releases:
     command: |
-      for app in {{ apps | keys | sh }}; do
-        cd "/opt/$app/releases" 2>/dev/null || continue
-        touch "$(readlink -f ../current)"
-        ls -t | tail -n +4 | xargs -r rm -rf
-      done
+      apps={{ apps | keys | join(" ") | sh }}
+      {% include "old-releases.sh" %}

@@ -13,6 +13,7 @@ properties:
     additionalProperties:
       type: object
       additionalProperties: false
+      dependentRequired: {health_text: [health]}
       if: {required: [absent], properties: {absent: {const: true}}}
       else:
         required: [version, command]
@@ -57,13 +58,86 @@ properties:
           description: >-
             A web address that answers when the application works. If a new version does not answer, the run fails. On this
             host, only an answer of the application's own processes counts, directly or through a proxy.
-          type: string
-          pattern: "^https?://[^\\s%$\"']+$"
+          $ref: "#/$defs/address"
+        health_text:
+          description: Text that the answer of `health` must contain. `{version}` stands for the version.
+          $ref: "#/$defs/text"
         timeout: {description: How many seconds to wait for `health` to answer., type: integer, minimum: 1, default: 60}
         settings:
           description: "More lines for the section `[Service]`, such as `MemoryMax: 1G`."
           $ref: "#/$defs/settings"
           default: {}
+        before_switch:
+          description: >-
+            Steps by name, such as a database migration. They run in order, when a new version is unpacked and the old one
+            still runs, with the user, variables and limits of the application. If one fails, the old version stays.
+          $ref: "#/$defs/named"
+          default: {}
+          additionalProperties:
+            type: object
+            additionalProperties: false
+            required: [command]
+            properties:
+              command: {description: The command. It runs in the folder of the new release., $ref: "#/$defs/command"}
+              once: {description: Run it on one host of the role. The others wait for it., type: boolean, default: no}
+              reversible:
+                description: >-
+                  Whether the old version still works after this step. Only then does suil go back to it if the new one
+                  fails.
+                type: boolean
+                default: no
+              timeout: {description: How many seconds it may take., type: integer, minimum: 1, default: 600}
+        processes:
+          description: >-
+            More services from the same release, by name. `worker` of `shop` is the service `shop-worker`. They restart after
+            the main one has passed its check. A process that leaves the data is stopped and removed.
+          $ref: "#/$defs/named"
+          default: {}
+          additionalProperties:
+            type: object
+            additionalProperties: false
+            required: [command]
+            dependentRequired: {health_text: [health]}
+            properties:
+              command: {description: The command., $ref: "#/$defs/command"}
+              health:
+                description: As for the application. Without it, the process must last for `grace` seconds.
+                $ref: "#/$defs/address"
+              health_text: {description: As for the application., $ref: "#/$defs/text"}
+              timeout: {description: How many seconds to wait for `health` to answer., type: integer, minimum: 1, default: 60}
+              grace:
+                description: "Without `health`: how many seconds the process must run to count as started."
+                type: integer
+                minimum: 1
+                default: 3
+              settings:
+                description: >-
+                  More lines for `[Service]`. It also gets the application's, except those about starting and stopping, such
+                  as `Type` and `ExecStartPre`.
+                $ref: "#/$defs/settings"
+                default: {}
+        timers:
+          description: >-
+            Commands that run at set times in the current release, on every host, by name. `report` of `shop` is
+            `shop-report.timer`. A timer that leaves the data is removed.
+          $ref: "#/$defs/named"
+          default: {}
+          additionalProperties:
+            type: object
+            additionalProperties: false
+            required: [command, schedule]
+            properties:
+              command: {description: The command., $ref: "#/$defs/command"}
+              schedule:
+                description: "When it runs, as in systemd's `OnCalendar`: `daily`, `Mon 04:30`, or `*:0/15` for every 15 minutes."
+                type: string
+                pattern: "^[A-Za-z0-9*@][A-Za-z0-9 ,.:*/~+_-]*$"
+              settings: {description: As for a process., $ref: "#/$defs/settings", default: {}}
         absent: {description: Remove the application. Its user and `/var/lib/app/NAME` stay., type: boolean, default: no}
 $defs:
+  named: {type: object, propertyNames: {pattern: "^[a-z][a-z0-9-]{0,30}$"}}
+  address: {type: string, pattern: "^https?://[^\\s%$\"']+$"}
+  text: {type: string, pattern: "^[^\\n]+$"}
+  # One line, with %% for %.
+  command: {type: string, pattern: "^(?=\\S)([^%\\n]|%[%StCLhd])+\\n?$"}
   settings: {type: object, additionalProperties: {type: [string, number, boolean, array]}}

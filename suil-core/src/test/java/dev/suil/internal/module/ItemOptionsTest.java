@@ -37,6 +37,20 @@ class ItemOptionsTest {
     }
 
     @Test
+    void innerEachSeesTheEntryOfTheOuterOneUnlessTheModuleHasThatName() {
+        Workspace nested = module("""
+                resources:
+                  - each: {a: {parts: [1, 2]}}
+                    resources: [{thing: "{{ outer.key }}{{ item }}", each: item.parts}]
+                """);
+
+        assertThat(nested.things("m", "{}")).extracting(Thing::name).containsExactly("a1", "a2");
+        assertThat(nested.things("m", "outer: {key: own}"))
+                .extracting(Thing::name)
+                .containsExactly("own1", "own2");
+    }
+
+    @Test
     void itemsTakeTheOptionsOfTheirGroupUnlessTheySetThem() {
         List<DeclaredResource> declared = module("""
                         resources:

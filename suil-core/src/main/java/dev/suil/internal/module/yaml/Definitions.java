@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -32,10 +33,34 @@ record Definitions(
         List<ModuleVariable> vars,
         @Nullable Map<String, @Nullable Object> assumed) {
 
+    /** In an {@code each} inside another: {@code outer.item} and {@code outer.key} of that other one. */
+    private static final String OUTER = "outer";
+
     /** The names that items can use outside an {@code each}. */
     VariableNames names(Mapping configuration) {
         return withoutVars(configuration)
-                .with(vars.stream().map(ModuleVariable::name).toList());
+                .with(vars.stream().map(ModuleVariable::name).toList())
+                .with(hasOwnOuter(configuration) ? List.of() : List.of(OUTER));
+    }
+
+    /** Adds the entry of an enclosing {@code each}, unless the module has its own variable of that name. */
+    Variables withOuter(Mapping configuration, Variables variables, Map<String, Variables.Found> entry) {
+        if (entry.isEmpty() || hasOwnOuter(configuration)) {
+            return variables;
+        }
+        Map<String, @Nullable Object> open = new LinkedHashMap<>();
+        Map<String, @Nullable Object> revealed = new LinkedHashMap<>();
+        for (String name : ModuleScope.OF_EACH) {
+            Variables.Found found = Objects.requireNonNull(entry.get(name));
+            open.put(name, found.open());
+            revealed.put(name, found.revealed());
+        }
+        return variables.with(Map.of(OUTER, new Variables.Found(open, revealed)));
+    }
+
+    private boolean hasOwnOuter(Mapping configuration) {
+        return configuration.entries().has(OUTER)
+                || vars.stream().anyMatch(one -> one.name().equals(OUTER));
     }
 
     private VariableNames withoutVars(Mapping configuration) {

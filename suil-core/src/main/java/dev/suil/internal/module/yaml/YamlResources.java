@@ -69,30 +69,42 @@ record YamlResources(
      *
      * @param fields by name
      * @param data what the item is about, in a ready module
+     * @param entry {@code item} and {@code key} of the nearest {@code each}; empty outside any
      */
     record Inherited(
             Map<String, Value> fields,
             List<String> notifies,
             Optional<String> as,
             boolean optional,
-            Optional<UserData> data) {
-        static final Inherited NOTHING = new Inherited(Map.of(), List.of(), Optional.empty(), false, Optional.empty());
+            Optional<UserData> data,
+            Map<String, Variables.Found> entry) {
+        static final Inherited NOTHING =
+                new Inherited(Map.of(), List.of(), Optional.empty(), false, Optional.empty(), Map.of());
 
         Inherited about(Optional<UserData> other) {
-            return new Inherited(fields, notifies, as, optional, other);
+            return new Inherited(fields, notifies, as, optional, other, entry);
+        }
+
+        Inherited in(Round round) {
+            return new Inherited(fields, notifies, as, optional, data, round.entry());
         }
     }
 
     /** One repetition of an item. {@code key} is null without {@code each}. */
-    private record Round(Variables variables, @Nullable Object key) {}
+    private record Round(Variables variables, @Nullable Object key, Map<String, Variables.Found> entry) {}
 
     /** Renders {@code template} for each item that uses it. */
     List<Rendering> render(String template, List<YamlItem> items, Variables variables) {
+        return render(template, items, new Round(variables, null, Map.of()));
+    }
+
+    private List<Rendering> render(String template, List<YamlItem> items, Round outside) {
         List<Rendering> renderings = new ArrayList<>();
         for (YamlItem item : items) {
-            rounds(item.common(), variables).stream().map(Round::variables).forEach(inside -> {
+            rounds(item.common(), outside.variables(), outside.entry()).forEach(round -> {
+                Variables inside = round.variables();
                 if (item instanceof YamlItem.Group group) {
-                    renderings.addAll(render(template, group.items(), inside));
+                    renderings.addAll(render(template, group.items(), round));
                 } else if (item instanceof YamlItem.Typed typed && uses(typed, template, inside)) {
                     String names = typed.names()
                             .render(inside, problems)
@@ -118,33 +130,33 @@ record YamlResources(
     void declare(YamlItem item, Variables variables, Inherited inherited, List<DeclaredResource> resources) {
         YamlItem.@Nullable Each each = item.common().each();
         Optional<KeyPath> path = each == null ? Optional.empty() : each.path();
-        for (Round round : rounds(item.common(), variables)) {
+        for (Round round : rounds(item.common(), variables, inherited.entry())) {
             if (inherited.data().isEmpty() || path.isEmpty()) {
-                declareRound(item, round.variables(), inherited, resources);
+                declareRound(item, round.variables(), inherited.in(round), resources);
                 continue;
             }
             UserData entry = inherited.data().get().entry(path.get(), round.key());
             Problems own = new Problems();
             new YamlResources(folder, templates, notifications, configuration, definitions, node, own)
-                    .declareRound(item, round.variables(), inherited.about(Optional.of(entry)), resources);
+                    .declareRound(item, round.variables(), inherited.in(round).about(Optional.of(entry)), resources);
             own.list().forEach(problem -> problems.add(entry.moved(problem)));
         }
     }
 
     /** The variables for each time that an item is declared; none if its condition is false. */
-    private List<Round> rounds(YamlItem.Common common, Variables variables) {
+    private List<Round> rounds(YamlItem.Common common, Variables variables, Map<String, Variables.Found> outer) {
         try {
             if (!common.asksOfEach() && !wanted(common, variables)) {
                 return List.of();
             } else if (common.each() == null) {
-                return List.of(new Round(variables, null));
+                return List.of(new Round(variables, null, outer));
             }
             List<Round> rounds = new ArrayList<>();
             for (Map<String, Variables.Found> one : each(common.each(), variables)) {
-                Variables inside = variables.with(one);
+                Variables inside = definitions.withOuter(configuration, variables, outer).with(one);
                 if (!common.asksOfEach() || wanted(common, inside)) {
                     rounds.add(new Round(
-                            inside, Objects.requireNonNull(one.get("key")).open()));
+                            inside, Objects.requireNonNull(one.get("key")).open(), one));
                 }
             }
             return rounds;
@@ -212,7 +224,7 @@ record YamlResources(
             Map<String, Value> fields = new LinkedHashMap<>(inherited.fields());
             fields.putAll(fields(group.fields(), variables));
             if (problems.list().size() == before) {
-                Inherited all = new Inherited(fields, notifies, as, optional, inherited.data());
+                Inherited all = new Inherited(fields, notifies, as, optional, inherited.data(), inherited.entry());
                 group.items().forEach(one -> declare(one, variables, all, resources));
             }
             return;

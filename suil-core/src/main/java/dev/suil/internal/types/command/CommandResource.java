@@ -35,10 +35,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name identifies the command
  * @param timeout the time limit; null to use the run's limit
- * @param irreversible whether services may no longer work with their old files after it
+ * @param irreversible null if suil may go back after it
  */
 public record CommandResource(
-        String name, CommandRun run, When when, @Nullable Duration timeout, boolean irreversible)
+        String name,
+        CommandRun run,
+        When when,
+        @Nullable Duration timeout,
+        @Nullable Irreversible irreversible)
         implements BuiltInResource {
 
     private static final String QUIET = " </dev/null >/dev/null 2>&1";
@@ -98,9 +102,22 @@ public record CommandResource(
         }
     }
 
+    /**
+     * Says that services may no longer work with their old files after the command.
+     *
+     * @param services their names without {@code .service}; empty for all of the module and of those that require it
+     */
+    public record Irreversible(List<String> services) {
+        public Irreversible {
+            services = services.stream()
+                    .map(name -> name.replaceFirst("\\.service$", ""))
+                    .toList();
+        }
+    }
+
     /** A command after which suil may go back. */
     public CommandResource(String name, CommandRun run, When when, @Nullable Duration timeout) {
-        this(name, run, when, timeout, false);
+        this(name, run, when, timeout, null);
     }
 
     /** A command without triggers or variables. */
@@ -180,7 +197,7 @@ public record CommandResource(
                 again ? Messages.text("CommandResource.otherTriggers") : Messages.text("CommandResource.notDone"),
                 "done");
         Plan plan = new Plan(due ? List.of(change) : List.of(), List.of(operation), predicted, true);
-        return irreversible ? plan.withRisk(Messages.text("CommandResource.irreversible")) : plan;
+        return irreversible != null ? plan.withRisk(Messages.text("CommandResource.irreversible")) : plan;
     }
 
     /** A shell condition: a path has exactly this name, or matches it as a pattern. */

@@ -53,14 +53,20 @@ record CommandType(
         Optional<Long> timeout,
 
         @Description("Whether the old version of a service may not work after it, as after a database migration. Then"
-                + " suil does not go back for the services that it notifies; without `notify`, for those of its module."
-                + " Default: no.")
-        Optional<Boolean> irreversible)
+                + " suil does not go back if the service fails. Default: no.")
+        Optional<Boolean> irreversible,
+
+        @Description("The services that `irreversible` is about. Default: all of this module, and of the modules that"
+                + " require it.")
+        Optional<List<String>> affects)
         implements ResourceType {
 
     CommandType {
         if (timeout.orElse(1L) < 1) {
             throw new BadResource(Messages.text("CommandType.invalidTimeout"));
+        }
+        if (affects.isPresent() && irreversible.isEmpty()) {
+            throw new BadResource(Messages.text("CommandType.affectsAlone"));
         }
     }
 
@@ -82,6 +88,6 @@ record CommandType(
                 run,
                 when,
                 timeout.map(Duration::ofSeconds).orElse(null),
-                irreversible.orElse(false)));
+                irreversible.orElse(false) ? new CommandResource.Irreversible(affects.orElse(List.of())) : null));
     }
 }

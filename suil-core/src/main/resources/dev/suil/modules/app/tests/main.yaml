@@ -57,3 +57,24 @@ an application is removed:
       /opt/shop: {type: directory}
     service.systemd:
       shop.service: {load: loaded, active: active, sub: running, file: enabled}
+
+a migration, a worker and a timer:
+  config:
+    apps:
+      shop:
+        version: v2
+        url: file:///srv/shop-{version}.tar.gz
+        command: bin/shop
+        health: http://localhost:8080/health
+        health_text: version {version}
+        settings: {ExecStartPre: /bin/true, MemoryMax: 1G}
+        before_switch: {migrate: {command: bin/migrate --all, once: yes}}
+        processes: {worker: {command: bin/worker}}
+        timers: {report: {command: bin/report, schedule: daily}}
+
+a command that systemd would change is refused:
+  config:
+    apps:
+      shop: {version: v1, repository: "file:///srv/shop", command: bin/shop, timers: {report: {command: date +%F, schedule: daily}}}
+  want:
+    problems: [app.apps.shop.timers.report.command]

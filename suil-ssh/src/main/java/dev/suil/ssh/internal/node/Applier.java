@@ -239,7 +239,7 @@ final class Applier implements AutoCloseable {
                     .toList());
         }
         for (PlannedHandler handler : due) {
-            if (handler.isDue(done)) {
+            if (handler.isDue(done) && !goingBack.isHeldBack(handler)) {
                 run(module, handler);
             }
         }

@@ -52,6 +52,9 @@ final class GoingBack {
     /** The reloads and restarts so far. */
     private final Map<HandlerRef, PlannedHandler> ran = new LinkedHashMap<>();
 
+    /** The reloads and restarts that failed, and whose files were not restored. */
+    private final Set<HandlerRef> rejectedBy = new HashSet<>();
+
     GoingBack(
             NodeState state,
             OperationLog log,
@@ -87,7 +90,28 @@ final class GoingBack {
     NodeFailure afterHandler(PlannedHandler handler, NodeFailure cause, ApplyChannel channel) {
         // suil's own handlers print the log when they fail.
         boolean printedLog = service(handler.handler()).findAny().isPresent();
-        return back(handler.handler()::equals, !printedLog, cause, channel);
+        NodeFailure failure = back(handler.handler()::equals, !printedLog, cause, channel);
+        boolean restored = !handler.notifiedBy().isEmpty() && !handler.isDue(done);
+        if (ran.containsKey(handler.handler()) && !restored) {
+            rejectedBy.add(handler.handler());
+        }
+        return failure;
+    }
+
+    /** Whether a handler would only spread a change that a service has rejected, and that is still in place. */
+    boolean isHeldBack(PlannedHandler handler) {
+        List<PlannedResource> reasons = changed()
+                .filter(resource -> handler.notifiedBy().contains(resource.id()))
+                .toList();
+        if (!reasons.isEmpty()) {
+            return reasons.stream().allMatch(resource -> !Collections.disjoint(resource.notifies(), rejectedBy));
+        }
+        // It is pending from an earlier apply, whose changes are not known.
+        return state.desired.stream()
+                .flatMap(module -> module.resources().stream().map(item -> item.declared().notifies().stream()
+                        .map(name -> new HandlerRef(module.module(), name))
+                        .toList()))
+                .anyMatch(both -> both.contains(handler.handler()) && !Collections.disjoint(both, rejectedBy));
     }
 
     /** A check speaks for the services that its module notified, and those of the modules that it requires. */
@@ -133,19 +157,13 @@ final class GoingBack {
         return cause.and(report.failure(List.copyOf(done), cause.hint()));
     }
 
-    /**
-     * Whether the old version of a resource may not work after an irreversible command. The command speaks for the
-     * handlers that it notifies. Without any, it speaks for its module and those that require it.
-     */
+    /** Whether the old version of a resource may not work after an irreversible command. */
     private boolean dependsOn(PlannedResource resource, StepItem step) {
-        List<HandlerRef> notified = step.declared().notifies().stream()
-                .map(name -> new HandlerRef(step.module(), name))
-                .toList();
-        if (notified.isEmpty() || step.declared().notifies().stream().anyMatch(name -> name.contains("/"))) {
-            Set<String> modules = NodeApply.requiring(state.node, Set.of(step.module()));
-            return resource.notifies().stream().anyMatch(handler -> modules.contains(handler.module()));
-        }
-        return notifiesAny(resource, notified);
+        Set<String> modules = NodeApply.requiring(state.node, Set.of(step.module()));
+        return resource.notifies().stream()
+                .anyMatch(handler -> step.affects().isEmpty()
+                        ? modules.contains(handler.module())
+                        : units(handler).anyMatch(step.affects()::contains));
     }
 
     private void restore(
@@ -161,10 +179,14 @@ final class GoingBack {
         List<PlannedResource> gone = changed()
                 .filter(resource -> files(resource).stream().anyMatch(claim -> paths.contains(claim.name())))
                 .toList();
+        // Other services may have been started for these files, such as a new worker.
+        Stream<HandlerRef> started = ran.keySet().stream()
+                .filter(name -> rejecting.contains(name)
+                        || gone.stream().anyMatch(resource -> notifiesAny(resource, List.of(name))));
         String calls = Undo.goingBack(
                 files,
                 new LinkedHashSet<>(rejecting.stream().flatMap(this::units).toList()),
-                new LinkedHashSet<>(rejecting.stream().flatMap(this::service).toList()));
+                new LinkedHashSet<>(started.flatMap(this::service).toList()));
         Operation restore = ApplyChannel.goingBack(Messages.text("GoingBack.restore"), calls);
         if (!run(rejecting.get(0), restore, List.of(), report::restored, report, channel)) {
             return;

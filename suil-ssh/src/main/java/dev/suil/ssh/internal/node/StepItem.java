@@ -63,7 +63,7 @@ record StepItem(
     }
 
     private static boolean isIrreversible(Resource resource) {
-        return command(resource).filter(CommandResource::irreversible).isPresent();
+        return command(resource).map(CommandResource::irreversible).isPresent();
     }
 
     private static Optional<CommandResource> command(Resource resource) {
@@ -81,6 +81,14 @@ record StepItem(
 
     boolean irreversible() {
         return isIrreversible(declared.resource());
+    }
+
+    /** The services that an irreversible command names. */
+    List<String> affects() {
+        return command(declared.resource())
+                .map(CommandResource::irreversible)
+                .map(CommandResource.Irreversible::services)
+                .orElse(List.of());
     }
 
     /**
