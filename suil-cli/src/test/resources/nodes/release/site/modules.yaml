@@ -1,0 +1,3 @@
+modules:
+  app: {builtin: true}
+  haproxy: {builtin: true}
