@@ -13,8 +13,8 @@ import dev.suil.cli.render.Columns;
 import dev.suil.cli.render.RunText;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TextFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -94,7 +94,7 @@ final class ImportAnsible {
         for (String name : invocation.options(PASSWORD)) {
             try {
                 passwords.add(
-                        Files.readString(FileArguments.path(invocation, name)).strip());
+                        TextFiles.read(FileArguments.path(invocation, name)).strip());
             } catch (IOException e) {
                 throw FileArguments.unreadable(name, e);
             }

@@ -10,8 +10,8 @@ import dev.suil.internal.problem.Problems;
 import dev.suil.internal.problem.Rejections;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
-import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.ModulesFile;
 import dev.suil.internal.workspace.Names;
@@ -88,7 +88,7 @@ public final class Importer {
     public ImportedInventory ansible(
             Path inventory, Optional<Path> playbooks, Map<String, List<String>> labels, List<String> vaultPasswords)
             throws IOException {
-        boolean fresh = !Files.isRegularFile(workspace.resolve(CommonFile.FILE));
+        boolean fresh = !YamlFiles.exists(workspace, CommonFile.FILE);
         if (fresh) {
             NewWorkspace.refuseWorkspace(workspace);
         }
@@ -98,8 +98,11 @@ public final class Importer {
         if (!Files.exists(inventory)) {
             throw Rejections.usage(Messages.text("Importer.noSuchPath", name), null);
         }
+        List<String> hierarchy = fresh ? List.of() : hierarchy();
+        // Older releases imported groups into the label 'group'.
+        String rest = hierarchy.contains("groups/{label.group}.yaml") ? "group" : "groups";
         AnsibleImport.Result result = AnsibleImport.read(new AnsibleImport.Source(
-                workspace, fresh, inventory, playbooks, labels, new Vault(vaultPasswords, recipients)));
+                workspace, fresh, inventory, playbooks, labels, rest, new Vault(vaultPasswords, recipients)));
         if (result.roles().isEmpty()) {
             throw Rejections.failed(Messages.text("Importer.noHosts", name), Messages.text("Importer.inventoryHint"));
         }
@@ -118,9 +121,13 @@ public final class Importer {
         } else {
             requirePatterns(result.patterns());
             // Keep an existing module with this name instead of creating an empty one.
-            files.keySet().removeIf(file -> file.startsWith("modules/") && Files.exists(workspace.resolve(file)));
+            files.keySet().removeIf(file -> file.startsWith("modules/") && YamlFiles.exists(workspace, file));
         }
-        List<String> existing = NewFiles.existing(workspace, files.keySet());
+        List<String> existing = NewFiles.existing(
+                workspace,
+                files.keySet().stream()
+                        .map(file -> YamlFiles.stored(workspace, file))
+                        .toList());
         if (!existing.isEmpty()) {
             throw Rejections.failed(
                     Messages.text("Importer.filesExist", String.join(", ", existing)),
@@ -134,17 +141,24 @@ public final class Importer {
                 .toList();
     }
 
-    /** Checks that the workspace's hierarchy lists the new layers in the right order. The import does not change it. */
-    private void requirePatterns(List<String> patterns) {
+    /** The patterns in the workspace's hierarchy. */
+    private List<String> hierarchy() {
         Problems problems = new Problems();
         // The hierarchy needs no module, and so no cache folder.
         ModuleHomes modules =
                 new ModuleHomes(workspace, workspace, new ModulesFile(false, Map.of(), Map.of(), List.of()));
         CommonFile common = CommonFile.read(new WorkspaceFiles(modules, List.of()), problems);
         SuilException.throwIfAny(problems.list());
+        return Objects.requireNonNull(common).hierarchy().patterns().stream()
+                .map(pattern -> YamlFiles.asYaml(pattern.text()))
+                .toList();
+    }
+
+    /** Checks that the workspace's hierarchy lists the new layers in the right order. The import does not change it. */
+    private void requirePatterns(List<String> patterns) {
         int at = 0;
-        for (LayerPattern pattern : Objects.requireNonNull(common).hierarchy().patterns()) {
-            at += at < patterns.size() && pattern.text().equals(patterns.get(at)) ? 1 : 0;
+        for (String pattern : hierarchy()) {
+            at += at < patterns.size() && pattern.equals(patterns.get(at)) ? 1 : 0;
         }
         if (at < patterns.size()) {
             throw Rejections.failed(

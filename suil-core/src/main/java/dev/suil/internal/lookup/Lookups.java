@@ -89,9 +89,11 @@ public final class Lookups {
     /** Whether a node may have a value in an OS layer that is left out because its OS is unknown. */
     boolean mayBeInOsLayer(LookupMarker marker, String asking) {
         Glob names = Glob.of(marker.nodes());
-        return osLayers.test(marker.field())
-                && seen.get().stream()
-                        .anyMatch(node -> node.provisional() && skipped(node, marker, names, asking) == null);
+        boolean inLayer = osLayers.test(marker.field());
+        return seen.get().stream()
+                .anyMatch(node -> node.provisional()
+                        && skipped(node, marker, names, asking) == null
+                        && (inLayer || node.waitsForOs(marker.field())));
     }
 
     /** The nodes that are searched. */
@@ -197,6 +199,7 @@ public final class Lookups {
                         && skipped(node, marker, names, asking) == null
                         && (!LookupResult.on(node, marker).values().isEmpty()
                                 || !node.problems(marker.field()).isEmpty()
+                                || node.waitsForOs(marker.field())
                                 || node.provisional() && osLayers.test(marker.field())))
                 .map(SeenNode::name)
                 .toList();

@@ -20,6 +20,11 @@ public interface SeenNode {
     /** Whether its OS is unknown, so that its data lacks the OS layers. */
     boolean provisional();
 
+    /** Whether a reference at {@code field} needs a value that the node may have once its OS is known. */
+    default boolean waitsForOs(KeyPath field) {
+        return false;
+    }
+
     /** The problems that may affect the value at {@code field}. */
     List<Problem> problems(KeyPath field);
 }

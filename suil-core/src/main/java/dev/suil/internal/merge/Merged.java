@@ -119,7 +119,7 @@ public final class Merged {
                     found.add(PlainSecrets.notDecrypted(scalar, new KeyPath(path)));
                 }
             } else if (value instanceof Reference reference) {
-                if (reference.paths().isEmpty() && reference.text().contains("{{")) {
+                if (reference.paths().isEmpty() && reference.text().contains("{{ ")) {
                     found.add(Problem.of(
                                     ProblemCode.WORKSPACE_TEMPLATE,
                                     reference.origin(),

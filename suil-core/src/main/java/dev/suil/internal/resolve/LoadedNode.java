@@ -86,6 +86,11 @@ public final class LoadedNode implements SeenNode {
         return resolved().untilOs().contains(problem);
     }
 
+    @Override
+    public boolean waitsForOs(KeyPath field) {
+        return resolved().untilOs().stream().anyMatch(problem -> concerns(problem, field));
+    }
+
     private Resolved resolved() {
         Resolved known = resolved;
         if (known == null) {

@@ -63,7 +63,7 @@ public final class YamlScalars {
                         && point != 0x2029);
     }
 
-    private static String quoted(String text) {
+    static String quoted(String text) {
         StringBuilder out = new StringBuilder("\"");
         text.codePoints().forEach(point -> {
             switch (point) {

@@ -2,6 +2,7 @@ package dev.suil.internal.yaml;
 
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
+import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
@@ -113,6 +114,9 @@ public final class YamlWriter {
             return value.toString();
         } else if (value instanceof Secret secret) {
             return secret.digest();
+        } else if (value instanceof Reference reference) {
+            String text = blocks ? YamlScalars.of(reference.text(), indent) : YamlScalars.text(reference.text());
+            return ReferenceReader.TAG + " " + (text.equals(reference.text()) ? YamlScalars.quoted(text) : text);
         } else if (value instanceof AsWritten written) {
             return written.text();
         } else if (value instanceof Scalar scalar && scalar.type() != Scalar.Type.TEXT) {

@@ -11,7 +11,7 @@ final class EqualValues {
 
     private EqualValues() {}
 
-    static boolean written(Value a, Written b) {
+    static boolean written(Written a, Written b) {
         if (!a.origin().equals(b.origin())) {
             return false;
         } else if (a instanceof Mapping mapping && b instanceof Mapping other) {

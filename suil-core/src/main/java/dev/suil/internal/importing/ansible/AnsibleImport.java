@@ -5,6 +5,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
+import dev.suil.data.Written;
 import dev.suil.internal.importing.ansible.Inventory.Group;
 import dev.suil.internal.importing.ansible.Inventory.Host;
 import dev.suil.internal.text.Messages;
@@ -15,16 +16,17 @@ import dev.suil.internal.yaml.YamlScalars;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,6 +50,7 @@ public final class AnsibleImport {
      * @param inventory a file, or a folder of inventory files
      * @param playbooks the playbook folder; empty to search for it
      * @param labels the group names that the user chose for each label or for {@code role}
+     * @param rest the label for all other groups
      * @param vault decrypts the values that Ansible Vault encrypted
      */
     public record Source(
@@ -56,6 +59,7 @@ public final class AnsibleImport {
             Path inventory,
             Optional<Path> playbooks,
             Map<String, List<String>> labels,
+            String rest,
             Vault vault) {}
 
     /**
@@ -77,6 +81,8 @@ public final class AnsibleImport {
 
     private final Source source;
     private final SourceFiles files;
+    private final Project project;
+    private final Configuration configuration;
     private final Inventory inventory;
     private final VariableFiles variables;
     private final RolesAndLabels groups;
@@ -86,20 +92,21 @@ public final class AnsibleImport {
     private final Map<Group, LayerDraft> byGroup = new LinkedHashMap<>();
     private final Map<String, LayerDraft> byRole = new TreeMap<>();
     private final Map<Host, LayerDraft> byHost = new LinkedHashMap<>();
+    private final Map<String, HostValues> values = new LinkedHashMap<>();
 
     private AnsibleImport(Source source) {
         this.source = source;
         Path folder = Files.isDirectory(source.inventory())
                 ? source.inventory()
                 : Optional.ofNullable(source.inventory().getParent()).orElse(source.inventory());
-        Playbooks playbooks = source.playbooks().map(Playbooks::in).orElseGet(() -> Playbooks.near(folder));
-        Set<Path> folders = new LinkedHashSet<>(List.of(folder));
-        source.playbooks().or(playbooks::folder).ifPresent(folders::add);
         this.files = new SourceFiles(source.workspace(), source.vault());
-        this.inventory = InventoryReader.read(source.inventory(), files);
-        this.variables = new VariableFiles(List.copyOf(folders), files);
-        this.groups = new RolesAndLabels(inventory, playbooks.groups(), source.labels());
         this.data = new VariableData(source.vault());
+        this.project = new Project(folder, source.playbooks(), source.workspace(), files);
+        this.configuration = project.configuration();
+        this.inventory =
+                InventoryReader.read(source.inventory(), files, configuration, file -> note(Note.Kind.SKIPPED, file));
+        this.variables = new VariableFiles(project.variableFolders(), files, configuration);
+        this.groups = new RolesAndLabels(inventory, project.played(), source.labels(), source.rest());
         String file = "data/modules/" + MODULE + ".yaml";
         this.all = new LayerDraft(file, source.fresh() ? CommonFile.FILE : file);
     }
@@ -117,38 +124,64 @@ public final class AnsibleImport {
     }
 
     private Result result() {
-        all.values().putAll(data.of(own(inventory.all()), all, null));
+        Map<Host, String> names = names();
+        names.forEach((host, node) -> {
+            List<String> own = Inventory.groupsOf(host).stream().map(Group::name).toList();
+            HostValues.Owner owner = new HostValues.Owner(host.name(), node, own);
+            values.put(host.name(), new HostValues(owner, effective(host), files::isUnsafe, values::get));
+        });
+        Map<String, Value> defaults = configuration.variables(source.workspace());
+        if (!names.isEmpty()) {
+            all.values().putAll(data.ofGroup(defaults, values(inventory.hosts()), all));
+            all.values().putAll(data.ofGroup(own(inventory.all()), values(inventory.hosts()), all));
+        }
         for (String kind : groups.kinds()) {
             for (Group group : groups.groups(kind)) {
                 LayerDraft layer = kind.equals(RolesAndLabels.ROLE)
                         ? role(name(group))
                         : new LayerDraft("data/groups/" + name(group) + ".yaml");
-                layer.values().putAll(data.of(own(group), layer, null));
+                layer.values().putAll(data.ofGroup(own(group), values(groups.members(group)), layer));
                 byGroup.put(group, layer);
             }
         }
-        Set<String> names = new LinkedHashSet<>();
-        for (Host host : inventory.hosts()) {
-            String name = name(host.name(), host.place(), Names::isNode, "-");
-            while (!names.add(name)) {
-                name += "-2";
-            }
-            byHost.put(host, node(host, name));
-        }
+        names.forEach((host, name) -> byHost.put(host, node(host, name, defaults)));
         shareValues();
+        writeLabels();
         byHost.forEach((host, layer) -> {
-            Map<KeyPath, Value> below = new HashMap<>();
+            Map<KeyPath, Written> below = new HashMap<>();
             layers(host).forEach(lower -> lower.tag(below));
             layer.tag(below);
         });
-        noteUnused();
+        notePassedOver();
         return written();
+    }
+
+    /** The names of the nodes. */
+    private Map<Host, String> names() {
+        Map<Host, String> names = new LinkedHashMap<>();
+        Set<String> taken = new HashSet<>();
+        for (Host host : inventory.hosts()) {
+            String name = name(host.name(), host.place(), Names::isNode, "-");
+            while (!taken.add(name)) {
+                name += "-2";
+            }
+            names.put(host, name);
+        }
+        return names;
+    }
+
+    private List<HostValues> values(Collection<Host> hosts) {
+        return hosts.stream().map(this::values).toList();
+    }
+
+    private HostValues values(Host host) {
+        return Objects.requireNonNull(values.get(host.name()));
     }
 
     /** Returns a group's variables from all sources. Later sources win. */
     private Map<String, Value> own(Group group) {
         Map<String, Value> own = new LinkedHashMap<>(group.variables());
-        variables.of(VariableFiles.GROUPS, group.name()).forEach(own::putAll);
+        variables.of(VariableFiles.GROUPS, group.name()).forEach(more -> configuration.override(own, more));
         return own;
     }
 
@@ -161,16 +194,17 @@ public final class AnsibleImport {
         Stream<LayerDraft> ofGroups = groups.kinds().stream()
                 .flatMap(kind -> kind.equals(RolesAndLabels.ROLE)
                         ? Stream.of(role(name(groups.role(host))))
-                        : groups.group(kind, host).stream().map(group -> Objects.requireNonNull(byGroup.get(group))));
+                        : groups.groups(kind, host).stream()
+                                .map(group -> Objects.requireNonNull(byGroup.get(group))));
         return Stream.concat(Stream.of(all), ofGroups).toList();
     }
 
-    /** Builds a host's node file: its role, its labels, and the values that differ from those of its groups. */
-    private LayerDraft node(Host host, String name) {
+    /** Builds a host's node file: its role, and the values that differ from those of its groups. */
+    private LayerDraft node(Host host, String name, Map<String, Value> defaults) {
         LayerDraft layer = new LayerDraft("data/nodes/" + name + ".yaml");
-        Map<KeyPath, Optional<Value>> inherited = new HashMap<>();
+        Map<KeyPath, Optional<Written>> inherited = new HashMap<>();
         layers(host).forEach(lower -> inherited.putAll(lower.values()));
-        Map<KeyPath, Optional<Value>> wanted = data.of(effective(host), layer, host);
+        Map<KeyPath, Optional<Written>> wanted = data.of(values(host), defaults, layer);
         if (!name.equals(host.name())) {
             wanted.putIfAbsent(
                     KeyPath.of(DEPLOYMENT, DeploymentKey.SSH_HOST.key()),
@@ -186,9 +220,7 @@ public final class AnsibleImport {
                 layer.values().put(path, Optional.empty());
             }
         });
-        Group role = groups.role(host);
-        layer.head().add("role: " + name(role));
-        layer.head().addAll(labels(kind -> groups.group(kind, host).filter(group -> !role.isWithin(group))));
+        layer.head().add("role: " + name(groups.role(host)));
         return layer;
     }
 
@@ -196,40 +228,58 @@ public final class AnsibleImport {
     private Map<String, Value> effective(Host host) {
         List<Group> ordered = Inventory.groupsOf(host);
         Map<String, Value> effective = new LinkedHashMap<>(inventory.all().variables());
-        ordered.forEach(group -> effective.putAll(group.variables()));
-        variables.of(VariableFiles.GROUPS, Inventory.ALL).forEach(effective::putAll);
+        Consumer<Map<String, Value>> add = more -> configuration.override(effective, more);
+        ordered.forEach(group -> add.accept(group.variables()));
+        variables.of(VariableFiles.GROUPS, Inventory.ALL).forEach(add);
         List<List<Map<String, Value>>> ofGroups = ordered.stream()
                 .map(group -> variables.of(VariableFiles.GROUPS, group.name()))
                 .toList();
         List<Map<String, Value>> ofHost = variables.of(VariableFiles.HOSTS, host.name());
         for (int i = 0; i < ofHost.size(); i++) {
             for (List<Map<String, Value>> ofGroup : ofGroups) {
-                effective.putAll(ofGroup.get(i));
+                add.accept(ofGroup.get(i));
             }
         }
-        effective.putAll(host.variables());
-        ofHost.forEach(effective::putAll);
+        add.accept(host.variables());
+        ofHost.forEach(add);
         return effective;
     }
 
-    /** Returns the line that sets the labels, or an empty list if there are none. */
-    private List<String> labels(Function<String, Optional<Group>> ofKind) {
-        String labels = groups.kinds().stream()
-                .filter(kind -> !kind.equals(RolesAndLabels.ROLE))
-                .sorted()
-                .flatMap(kind -> ofKind.apply(kind).stream().map(group -> kind + ": " + YamlScalars.text(name(group))))
-                .collect(Collectors.joining(", "));
-        return labels.isEmpty() ? List.of() : List.of("labels: {" + labels + "}");
+    /** Writes each label into the node's file, or into the role's if the role is a subgroup of all its values. */
+    private void writeLabels() {
+        Map<String, Boolean> lists = new TreeMap<>();
+        labels().keySet().forEach(kind -> lists.put(kind, groups.isList(kind)));
+        hostsByRole().forEach((name, members) -> {
+            Map<LayerDraft, List<String>> lines = new LinkedHashMap<>();
+            lists.forEach((kind, list) -> {
+                boolean shared = members.stream()
+                        .allMatch(host -> groups.groups(kind, host).equals(groups.groups(kind, members.get(0)))
+                                && groups.groups(kind, host).stream().allMatch(groups.role(host)::isWithin));
+                for (Host host : shared ? members.subList(0, 1) : members) {
+                    String text = groups.groups(kind, host).stream()
+                            .map(group -> YamlScalars.text(name(group)))
+                            .collect(Collectors.joining(", "));
+                    if (!text.isEmpty()) {
+                        lines.computeIfAbsent(shared ? role(name) : draft(host), layer -> new ArrayList<>())
+                                .add(kind + ": " + (list ? "[" + text + "]" : text));
+                    }
+                }
+            });
+            lines.forEach((layer, labels) -> layer.head().add("labels: {" + String.join(", ", labels) + "}"));
+        });
+    }
+
+    private Map<String, List<Host>> hostsByRole() {
+        return byHost.keySet().stream()
+                .collect(Collectors.groupingBy(host -> name(groups.role(host)), TreeMap::new, Collectors.toList()));
     }
 
     /** Moves values from nodes to their role if all of the role's nodes get them from the same Ansible definition. */
     private void shareValues() {
-        Map<String, List<Host>> hosts = byHost.keySet().stream()
-                .collect(Collectors.groupingBy(host -> name(groups.role(host)), TreeMap::new, Collectors.toList()));
-        hosts.forEach((role, members) -> {
+        hostsByRole().forEach((role, members) -> {
             LayerDraft first = draft(members.get(0));
             for (KeyPath path : List.copyOf(first.values().keySet())) {
-                Optional<Value> value = Objects.requireNonNull(first.values().get(path));
+                Optional<Written> value = Objects.requireNonNull(first.values().get(path));
                 if (members.size() > 1
                         && value.isPresent()
                         && members.stream()
@@ -248,7 +298,7 @@ public final class AnsibleImport {
     }
 
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-    private static boolean hasSame(Value value, @Nullable Optional<Value> other) {
+    private static boolean hasSame(Written value, @Nullable Optional<Written> other) {
         return other != null
                 && other.isPresent()
                 && other.get().equals(value)
@@ -275,14 +325,26 @@ public final class AnsibleImport {
         return other.isEmpty() ? "unnamed" : other;
     }
 
-    private void noteUnused() {
+    private void notePassedOver() {
         for (Group group : inventory.groups()) {
             if (!groups.groups().contains(group) && !own(group).isEmpty()) {
                 data.note(Note.Kind.UNUSED, group.place(), KeyPath.of(group.name()), "");
+            } else if (groups.isPartialRole(group)) {
+                data.note(Note.Kind.PARTIAL_ROLE, group.place(), KeyPath.of(group.name()), role(name(group)).file());
             }
         }
-        variables.unused().forEach(place -> data.note(Note.Kind.UNUSED, place, KeyPath.ROOT, ""));
-        files.locked().forEach(place -> data.note(Note.Kind.VAULT, place, KeyPath.ROOT, ""));
+        variables.unused().forEach(place -> note(Note.Kind.UNUSED, place));
+        variables.skipped().forEach(place -> note(Note.Kind.SKIPPED, place));
+        files.locked().forEach(place -> note(Note.Kind.VAULT, place));
+        files.hiddenTemplates().forEach(place -> note(Note.Kind.EXPRESSION, place));
+        project.passedOver().forEach(folder -> note(Note.Kind.FOLDER, Origin.file(files.shown(folder))));
+        project.playSettings().forEach(one -> data.note(Note.Kind.PLAY, one.place(), KeyPath.of(one.key()), ""));
+        configuration.notFollowed(
+                source.inventory(), (place, setting) -> data.note(Note.Kind.CONFIGURATION, place, setting, ""));
+    }
+
+    private void note(Note.Kind kind, Origin place) {
+        data.note(kind, place, KeyPath.ROOT, "");
     }
 
     private Result written() {
@@ -298,10 +360,7 @@ public final class AnsibleImport {
         }
         byHost.keySet().stream().map(groups::role).distinct().forEach(role -> {
             LayerDraft layer = role(name(role));
-            layer.head().add(module ? "modules: [" + MODULE + "]" : "modules: []");
-            layer.head()
-                    .addAll(labels(kind ->
-                            groups.groups(kind).stream().filter(role::isWithin).findFirst()));
+            layer.head().add(0, module ? "modules: [" + MODULE + "]" : "modules: []");
             texts.put(layer.file(), layer.text());
         });
         texts.put(all.file(), source.fresh() ? all.text(MODULE) : all.text());

@@ -27,6 +27,13 @@ record ConnectionSettings(Map<DeploymentKey, Value> keys, boolean complete) {
             "ansible_(\\w+_interpreter|(ssh_)?pipelining|ssh_(control_path|control_path_dir|executable|transfer_method)"
                     + "|s(cp|ftp)_.*|shell_(type|executable)|remote_tmp|group_priority)");
 
+    /** The other variables of Ansible's connection and become plugins. Users' variables have the same prefix. */
+    private static final Pattern OTHER = Pattern.compile("ansible_(connection|host_key_checking|network_os|su|sudo"
+            + "|ssh_(args|common_args|extra_args|host_key_checking|use_tty|pkcs11_provider|private_key(_passphrase)?)"
+            + "|(become|sudo|su|doas|runas|pbrun)_(method|exe|flags|user|pass|password)"
+            + "|(winrm|psrp|paramiko|libssh|httpapi|netconf|network_cli|aws_ssm)_\\w+"
+            + "|(docker|podman|kubectl)_(host|user|extra_args|pod|container|namespace|context))");
+
     private static final Map<String, Set<String>> USUAL = Map.of(
             "ansible_connection", Set.of("ssh", "smart", "paramiko", "paramiko_ssh"),
             "ansible_become_method", Set.of("sudo", "doas", "ansible.builtin.sudo", "community.general.doas"));
@@ -55,7 +62,15 @@ record ConnectionSettings(Map<DeploymentKey, Value> keys, boolean complete) {
 
     private static final Pattern JUMP = Pattern.compile("ssh (?:-p ([0-9]+) )?([\\w.@-]+) ");
 
-    /** The settings for a variable whose name starts with {@code ansible_}. */
+    /** Whether {@code name} is a variable with which Ansible connects. */
+    static boolean isSetting(String name) {
+        return name.startsWith("ansible_")
+                && (DeploymentKey.ofAnsible(name).isPresent()
+                        || NEEDLESS.matcher(name).matches()
+                        || OTHER.matcher(name).matches());
+    }
+
+    /** The settings for a {@linkplain #isSetting connection variable}. */
     static ConnectionSettings of(String name, Value value) {
         DeploymentKey same = DeploymentKey.ofAnsible(name).orElse(null);
         String text = value.toString();

@@ -6,15 +6,17 @@ import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Reads inventory sources: an INI or YAML file, or a folder of such files. */
 final class InventoryReader {
 
-    /** The file suffixes that Ansible ignores in a folder. */
-    private static final Pattern IGNORED =
-            Pattern.compile(".*(\\.(pyc|pyo|swp|bak|rpm|md|txt|rst|orig|ini|cfg|retry)|~)");
+    /** The files that Ansible ignores in a folder by default. Older versions also ignore {@code .ini}. */
+    private static final Pattern IGNORED = Pattern.compile(".*\\.(swp|bak|txt|orig|cfg)|vars_plugins");
 
     private static final Pattern YAML = Pattern.compile(".*\\.(ya?ml|json)");
     private static final Pattern LOOKS_LIKE_YAML = Pattern.compile("---.*|\\{.*|[\\w.-]+:\\s*(#.*)?");
@@ -23,24 +25,43 @@ final class InventoryReader {
     private final Inventory inventory = new Inventory();
     private final SourceFiles files;
 
-    private InventoryReader(SourceFiles files) {
+    private final Predicate<String> ignored;
+    private final List<Origin> skipped = new ArrayList<>();
+
+    private InventoryReader(SourceFiles files, Predicate<String> ignored) {
         this.files = files;
+        this.ignored = ignored;
     }
 
-    static Inventory read(Path path, SourceFiles files) {
-        InventoryReader reader = new InventoryReader(files);
+    /** @param passedOver receives the files in a folder that are not read */
+    static Inventory read(Path path, SourceFiles files, Configuration configuration, Consumer<Origin> passedOver) {
+        InventoryReader reader = new InventoryReader(files, configuration::ignores);
         reader.add(path);
+        if (reader.inventory.hosts().isEmpty() && files.problems().isEmpty()) {
+            // The user names the file to Ansible, and its folder to suil.
+            reader = new InventoryReader(files, name -> false);
+            reader.add(path);
+        }
+        reader.skipped.forEach(passedOver);
         reader.inventory.complete();
         return reader.inventory;
     }
 
     private void add(Path path) {
         if (Files.isDirectory(path)) {
-            files.list(path).stream()
-                    .filter(entry -> !IGNORED.matcher(SourceFiles.name(entry)).matches())
-                    .filter(entry ->
-                            !List.of(VariableFiles.GROUPS, VariableFiles.HOSTS).contains(SourceFiles.name(entry)))
-                    .forEach(this::add);
+            for (Path entry : files.list(path)) {
+                String name = SourceFiles.name(entry);
+                if (name.equals(VariableFiles.GROUPS)
+                        || name.equals(VariableFiles.HOSTS)
+                        || SourceFiles.isDocument(entry)) {
+                    continue;
+                }
+                if (IGNORED.matcher(name).matches() || ignored.test(name)) {
+                    skipped.add(Origin.file(files.shown(entry)));
+                } else {
+                    add(entry);
+                }
+            }
         } else {
             files.text(path).ifPresent(text -> add(path, text));
         }

@@ -8,6 +8,8 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Tag;
 import dev.suil.data.Value;
+import dev.suil.data.Written;
+import dev.suil.internal.data.Contents;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.YamlScalars;
@@ -45,7 +47,7 @@ final class LayerDraft {
     private final String file;
     private final String connectionFile;
     private final List<String> head = new ArrayList<>();
-    private final Map<KeyPath, Optional<Value>> values = new LinkedHashMap<>();
+    private final Map<KeyPath, Optional<Written>> values = new LinkedHashMap<>();
     private final Map<KeyPath, Tag> tags = new HashMap<>();
 
     LayerDraft(String file) {
@@ -73,7 +75,7 @@ final class LayerDraft {
         return head;
     }
 
-    Map<KeyPath, Optional<Value>> values() {
+    Map<KeyPath, Optional<Written>> values() {
         return values;
     }
 
@@ -82,9 +84,9 @@ final class LayerDraft {
      *
      * @param below the values that one node has so far; this layer's values are added to it
      */
-    void tag(Map<KeyPath, Value> below) {
+    void tag(Map<KeyPath, Written> below) {
         values.forEach((path, value) -> {
-            @Nullable Value lower = below.get(path);
+            @Nullable Written lower = below.get(path);
             if (value.isEmpty()) {
                 if (lower != null) {
                     tags.put(path, Tag.DELETE);
@@ -100,24 +102,25 @@ final class LayerDraft {
     }
 
     /** Whether merging {@code above} over {@code below} gives {@code above}. */
-    private static boolean replaces(Value above, Value below) {
-        if (below instanceof Mapping lower) {
-            if (!(above instanceof Mapping higher)) {
+    private static boolean replaces(Written above, Written below) {
+        Entries<? extends Written> entries = Contents.entries(below);
+        Entries<? extends Written> higher = Contents.entries(above);
+        if (entries != null) {
+            if (higher == null) {
                 return false;
             }
-            Entries<Value> entries = lower.entries();
             for (int i = 0; i < entries.size(); i++) {
-                @Nullable Value own = higher.entries().get(entries.key(i));
+                @Nullable Written own = higher.get(entries.key(i));
                 if (own == null || !replaces(own, entries.value(i))) {
                     return false;
                 }
             }
             return true;
-        } else if (below instanceof Sequence lower) {
-            return above instanceof Sequence && lower.items().isEmpty();
+        } else if (Contents.isList(below)) {
+            return Contents.isList(above) && Contents.items(below).isEmpty();
         }
         boolean nothing = below instanceof Scalar scalar && scalar.isNull();
-        return nothing || !(above instanceof Mapping || above instanceof Sequence);
+        return nothing || (higher == null && !Contents.isList(above));
     }
 
     /** Whether this layer has a value under {@code key}, such as {@code vars}. */
@@ -158,7 +161,7 @@ final class LayerDraft {
         return entries.isEmpty() ? "" : fits ? line : key + ":\n" + String.join("", entries);
     }
 
-    private static String entry(String name, Optional<Value> value, Optional<Tag> tag) {
+    private static String entry(String name, Optional<Written> value, Optional<Tag> tag) {
         String start = "  " + YamlScalars.text(name) + ":";
         if (value.isEmpty()) {
             return start + " " + Tag.DELETE + "\n";
@@ -172,20 +175,22 @@ final class LayerDraft {
      *
      * @param inline whether a short list or mapping may be on one line
      */
-    private static Object plain(Value value, boolean inline) {
+    private static Object plain(Written value, boolean inline) {
         Optional<String> line = inline ? line(value) : Optional.empty();
+        Entries<? extends Written> mapping = Contents.entries(value);
         if (line.isPresent()) {
             return new YamlWriter.AsWritten(line.get());
-        } else if (value instanceof Mapping mapping) {
+        } else if (mapping != null) {
             Map<String, Object> entries = new LinkedHashMap<>();
-            for (int i = 0; i < mapping.entries().size(); i++) {
-                entries.put(mapping.entries().key(i), plain(mapping.entries().value(i), true));
+            for (int i = 0; i < mapping.size(); i++) {
+                entries.put(mapping.key(i), plain(mapping.value(i), true));
             }
             return entries;
-        } else if (value instanceof Sequence list) {
+        } else if (Contents.isList(value)) {
+            List<? extends Written> items = Contents.items(value);
             // Use the same style for all items in a list.
-            boolean all = list.items().stream().allMatch(item -> line(item).isPresent());
-            return list.items().stream().map(item -> plain(item, all)).toList();
+            boolean all = items.stream().allMatch(item -> line(item).isPresent());
+            return items.stream().map(item -> plain(item, all)).toList();
         } else if (value instanceof Secret secret && secret.parts().get(0) instanceof Secret.Ciphertext ciphertext) {
             return new YamlWriter.AsWritten(EncryptedValue.write(ciphertext.bytes()));
         }
@@ -193,7 +198,7 @@ final class LayerDraft {
     }
 
     /** Renders a short list or mapping of simple values on one line. */
-    private static Optional<String> line(Value value) {
+    private static Optional<String> line(Written value) {
         List<String> parts = new ArrayList<>();
         if (value instanceof Sequence list) {
             list.items().forEach(item -> parts.add(word(item)));

@@ -15,13 +15,22 @@ public record Note(Kind kind, Origin place, KeyPath path, String file) {
 
     /** The kind of difference. */
     public enum Kind {
+        SKIPPED(Messages.text("Note.skipped"), Messages.text("Note.skippedHint")),
+        FOLDER(Messages.text("Note.folders"), Messages.text("Note.foldersHint")),
         VAULT(Messages.text("Note.vault"), Messages.text("Note.vaultHint")),
         PASSWORD(Messages.text("Note.passwords"), Messages.text("Note.passwordsHint")),
         CONNECTION(Messages.text("Note.unknownSettings"), Messages.text("Note.unknownSettingsHint")),
         CONNECTION_EXPRESSION(Messages.text("Note.dynamicSettings"), Messages.text("Note.dynamicSettingsHint")),
+        CONFIGURATION(Messages.text("Note.configuration"), Messages.text("Note.configurationHint")),
+        PLAY(Messages.text("Note.plays"), Messages.text("Note.playsHint")),
         EXPRESSION(Messages.text("Note.expressions"), Messages.text("Note.expressionsHint")),
+        UNDEFINED(Messages.text("Note.undefined"), Messages.text("Note.undefinedHint")),
+        DEPENDENT(Messages.text("Note.dependent"), Messages.text("Note.dependentHint")),
+        EVALUATED(Messages.text("Note.evaluated"), Messages.text("Note.evaluatedHint")),
+        TYPE(Messages.text("Note.types"), Messages.text("Note.typesHint")),
         NUMBER(Messages.text("Note.numbers"), Messages.text("Note.numbersHint")),
         NAME(Messages.text("Note.renamed"), Messages.text("Note.renamedHint")),
+        PARTIAL_ROLE(Messages.text("Note.partialRoles"), Messages.text("Note.partialRolesHint")),
         UNUSED(Messages.text("Note.unused"), Messages.text("Note.unusedHint"));
 
         private final String message;

@@ -2,82 +2,95 @@ package dev.suil.internal.importing.ansible;
 
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.data.Written;
+import dev.suil.internal.data.Contents;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The playbooks that use an inventory.
+ * The playbooks in one folder.
  *
- * @param folder their folder, which can have variables too; empty if there is none
+ * @param found whether the folder has any
  * @param groups the names after {@code hosts:} in their plays
+ * @param settings the variables and logins that plays set: each file of variables is listed once
  */
-record Playbooks(Optional<Path> folder, Set<String> groups) {
+record Playbooks(Path folder, boolean found, Set<String> groups, Map<String, Setting> settings) {
 
-    private static final int HIGHEST = 3;
+    /** The keys of a play that set variables or the login. */
+    private static final List<String> KEYS = List.of("vars", "vars_prompt", "remote_user", "port", "connection");
 
-    /** The playbooks in {@code folder}. */
-    static Playbooks in(Path folder) {
-        Set<String> groups = new TreeSet<>();
+    /** A key of a play, or a file in its {@code vars_files}. */
+    record Setting(Origin place, String key) {}
+
+    static Playbooks in(Path folder, SourceFiles files) {
+        Playbooks read = new Playbooks(folder, true, new TreeSet<>(), new LinkedHashMap<>());
         boolean found = false;
-        try (Stream<Path> entries = Files.list(folder)) {
-            for (Path file : entries.filter(entry -> entry.toString().matches(".*\\.ya?ml"))
-                    .sorted()
-                    .toList()) {
-                found |= Files.isRegularFile(file) && addPlays(file, groups);
-            }
+        for (Path file : Project.entries(folder)) {
+            found |= YamlFiles.isYaml(SourceFiles.name(file)) && Files.isRegularFile(file) && read.add(file, files);
+        }
+        return new Playbooks(folder, found, read.groups, read.settings);
+    }
+
+    /** Adds the plays in {@code file}. Returns whether it is a playbook. */
+    private boolean add(Path file, SourceFiles files) {
+        Written root;
+        try {
+            root = YamlReader.readAnsible(Files.readAllBytes(file), files.shown(file))
+                    .root();
         } catch (IOException e) {
-            found = false; // an unreadable folder is treated as having no playbooks
+            return false; // an unreadable file is not known to be a playbook
         }
-        return new Playbooks(found ? Optional.of(folder) : Optional.empty(), groups);
-    }
-
-    /** The playbooks nearest to an inventory: in {@code folder} or in a parent folder, up to the project root. */
-    static Playbooks near(Path folder) {
-        @Nullable Path next = folder;
-        for (int i = 0; i < HIGHEST && next != null; i++) {
-            Playbooks found = in(next);
-            if (found.folder.isPresent()) {
-                return found;
-            }
-            next = Files.exists(next.resolve(".git")) || Files.exists(next.resolve("ansible.cfg"))
-                    ? null
-                    : next.getParent();
-        }
-        return new Playbooks(Optional.empty(), Set.of());
-    }
-
-    /** Adds the groups targeted by the plays in {@code file}. Returns whether it is a playbook. */
-    private static boolean addPlays(Path file, Set<String> groups) throws IOException {
         boolean plays = false;
-        if (YamlReader.readAnsible(Files.readAllBytes(file), file.toString()).root() instanceof Sequence list) {
-            for (Value item : list.items()) {
-                if (item instanceof Mapping play) {
-                    Entries<Value> entries = play.entries();
-                    plays |= entries.has("hosts")
-                            || entries.has("import_playbook")
-                            || entries.has("ansible.builtin.import_playbook");
-                    @Nullable Value hosts = entries.get("hosts");
-                    List<Value> names = hosts instanceof Sequence several
-                            ? several.items()
-                            : Stream.ofNullable(hosts).toList();
-                    // 'web:!old' and 'web:&prod' both target web.
-                    names.stream()
-                            .flatMap(name -> Stream.of(name.toString().split("[\\s,:]+")))
-                            .filter(name -> !name.startsWith("!") && !name.startsWith("&"))
-                            .forEach(groups::add);
-                }
+        for (Value item : root instanceof Sequence list ? list.items() : List.<Value>of()) {
+            if (item instanceof Mapping play) {
+                Entries<Value> entries = play.entries();
+                plays |= entries.has("hosts")
+                        || entries.has("import_playbook")
+                        || entries.has("ansible.builtin.import_playbook");
+                add(entries);
             }
         }
         return plays;
+    }
+
+    private void add(Entries<Value> play) {
+        // 'web:!old' and 'web:&prod' both target web.
+        List<String> names = items(play.get("hosts"))
+                .flatMap(name -> Stream.of(name.split("[\\s,:]+")))
+                .filter(name -> !name.startsWith("!") && !name.startsWith("&"))
+                .toList();
+        groups.addAll(names);
+        if (names.isEmpty() || names.equals(List.of("localhost"))) {
+            return;
+        }
+        for (String key : KEYS) {
+            if (play.has(key)) {
+                Origin place = play.keyOrigin(play.indexOf(key));
+                settings.put(place.toString(), new Setting(place, key));
+            }
+        }
+        Value list = play.get("vars_files");
+        for (Written file : list == null ? List.<Written>of() : Contents.items(list)) {
+            settings.putIfAbsent(file.toString(), new Setting(file.origin(), "vars_files"));
+        }
+    }
+
+    private static Stream<String> items(@Nullable Value value) {
+        return Stream.ofNullable(value)
+                .flatMap(one -> Contents.items(one).stream())
+                .map(Object::toString);
     }
 }

@@ -12,18 +12,18 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Maps inventory groups to roles and labels. A host can be in many groups, but has one role. So groups are sorted into
- * kinds, with no host in two groups of the same kind. The groups of one kind become roles. Each other kind becomes a
- * label, with its groups as values.
+ * Maps inventory groups to roles and labels. A host can be in many groups, but has one role. So only groups that share
+ * no host become roles. The others become values of labels. A kind is {@code role} or the name of a label.
  *
  * <p>The first choice for roles is groups that plays target, then the innermost groups, then those listed first in the
  * inventory.
@@ -52,15 +52,17 @@ final class RolesAndLabels {
 
     private final Map<Group, Set<Host>> members = new LinkedHashMap<>();
     private final Map<String, List<Group>> kinds = new LinkedHashMap<>();
-    /** The kinds that suil fills itself. The others have only the groups that the user named. */
-    private final Set<String> open = new LinkedHashSet<>(Set.of(ROLE));
+    private final String rest;
+    private final Map<Host, Group> roles = new HashMap<>();
 
     /**
      * @param played the names of groups that plays target
      * @param wanted the names of groups that the user chose, by kind
-     * @throws SuilException if {@code wanted} has a group that does not exist, or two that share a host
+     * @param rest the label for all other groups
+     * @throws SuilException if {@code wanted} has a group that does not exist, or two roles that share a host
      */
-    RolesAndLabels(Inventory inventory, Set<String> played, Map<String, List<String>> wanted) {
+    RolesAndLabels(Inventory inventory, Set<String> played, Map<String, List<String>> wanted, String rest) {
+        this.rest = rest;
         for (Host host : inventory.hosts()) {
             Inventory.groupsOf(host)
                     .forEach(group -> members.computeIfAbsent(group, key -> new LinkedHashSet<>())
@@ -71,7 +73,7 @@ final class RolesAndLabels {
         kinds.put(ROLE, new ArrayList<>());
         wanted.forEach((kind, names) -> names.forEach(name -> left.remove(want(kind, name, left))));
         for (Group group : List.copyOf(left)) {
-            if (ENVIRONMENTS.contains(group.name()) && !wanted.containsKey(ENVIRONMENT) && fits(ENVIRONMENT, group)) {
+            if (ENVIRONMENTS.contains(group.name()) && !wanted.containsKey(ENVIRONMENT) ) {
                 add(ENVIRONMENT, group);
                 left.remove(group);
             }
@@ -79,13 +81,9 @@ final class RolesAndLabels {
         left.sort(Comparator.comparing((Group group) -> !played.contains(group.name()))
                 .thenComparing(Group::depth, Comparator.reverseOrder()));
         for (Group group : left) {
-            String kind = ROLE;
-            for (int i = 1; !open.contains(kind) && kinds.containsKey(kind) || !fits(kind, group); i++) {
-                kind = i == 1 ? "group" : "group" + i;
-            }
-            open.add(kind);
-            add(kind, group);
+            add(fits(ROLE, group) ? ROLE : rest, group);
         }
+        inventory.hosts().forEach(host -> roles.put(host, choose(host)));
     }
 
     private Group want(String kind, String name, List<Group> left) {
@@ -95,7 +93,7 @@ final class RolesAndLabels {
                 .orElseThrow(() -> wrong(
                         Messages.text("RolesAndLabels.unusableGroup", name),
                         Suggest.hint(name, left.stream().map(Group::name).toList())));
-        if (!fits(kind, group)) {
+        if (kind.equals(ROLE) && !fits(kind, group)) {
             throw wrong(
                     Messages.text("RolesAndLabels.overlappingGroups", name, kind),
                     Messages.text("RolesAndLabels.overlappingGroupsHint"));
@@ -119,7 +117,7 @@ final class RolesAndLabels {
                 .allMatch(other -> Collections.disjoint(members(other), members(group)));
     }
 
-    private Set<Host> members(Group group) {
+    Set<Host> members(Group group) {
         return members.getOrDefault(group, Set.of());
     }
 
@@ -144,11 +142,29 @@ final class RolesAndLabels {
         return kinds.getOrDefault(kind, List.of());
     }
 
-    /** The group of {@code kind} that {@code host} is in. */
-    Optional<Group> group(String kind, Host host) {
-        return groups(kind).stream()
-                .filter(group -> members(group).contains(host))
-                .findFirst();
+    /** The groups of {@code kind} that {@code host} is in. Variables from later groups win. */
+    List<Group> groups(String kind, Host host) {
+        return Inventory.groupsOf(host).stream().filter(groups(kind)::contains).toList();
+    }
+
+    /** Whether the label is written as a list: it is the one for all other groups, or a host has several values. */
+    boolean isList(String kind) {
+        return kind.equals(rest)
+                || groups(kind).stream()
+                                .mapToLong(group -> members(group).size())
+                                .sum()
+                        > groups(kind).stream()
+                                .flatMap(group -> members(group).stream())
+                                .distinct()
+                                .count();
+    }
+
+    /** Whether {@code group} is the role of some of its hosts, but not of all. */
+    boolean isPartialRole(Group group) {
+        long count = members(group).stream()
+                .filter(host -> role(host).equals(group))
+                .count();
+        return count > 0 && count < members(group).size();
     }
 
     /**
@@ -156,8 +172,13 @@ final class RolesAndLabels {
      * is used as its role.
      */
     Group role(Host host) {
-        return Stream.concat(open.stream(), kinds.keySet().stream())
-                .flatMap(kind -> group(kind, host).stream())
+        return Objects.requireNonNull(roles.get(host));
+    }
+
+    private Group choose(Host host) {
+        return Stream.concat(Stream.of(ROLE, rest), kinds.keySet().stream())
+                .flatMap(kind -> groups(kind).stream())
+                .filter(group -> members(group).contains(host))
                 .findFirst()
                 .orElseThrow();
     }

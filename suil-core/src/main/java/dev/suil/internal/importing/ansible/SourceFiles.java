@@ -8,6 +8,8 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TemporaryFiles;
+import dev.suil.internal.text.TextFiles;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
@@ -16,17 +18,23 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads Ansible files. Records their problems and which files could not be decrypted. */
 final class SourceFiles {
 
+    private static final String UNSAFE = "!unsafe";
+
     private final Path workspace;
     private final Vault vault;
     private final Problems problems = new Problems();
     private final List<Origin> locked = new ArrayList<>();
+    private final List<Origin> hiddenTemplates = new ArrayList<>();
+    private final Set<Origin> unsafe = new HashSet<>();
 
     /** @param workspace the folder that reported paths are relative to */
     SourceFiles(Path workspace, Vault vault) {
@@ -43,6 +51,16 @@ final class SourceFiles {
         return locked;
     }
 
+    /** The templates in encrypted files. They become secrets, with their braces. */
+    List<Origin> hiddenTemplates() {
+        return hiddenTemplates;
+    }
+
+    /** Whether the string at {@code place} is marked {@code !unsafe}, and so is no template. */
+    boolean isUnsafe(Origin place) {
+        return unsafe.contains(place);
+    }
+
     /** The file's path as shown in source locations. */
     String shown(Path file) {
         return workspace.relativize(file).toString().replace('\\', '/');
@@ -51,7 +69,7 @@ final class SourceFiles {
     /** Reads a file. Reports a problem and returns empty if it cannot be read. */
     Optional<String> text(Path file) {
         try {
-            return Optional.of(Files.readString(file));
+            return Optional.of(TextFiles.read(file));
         } catch (IOException e) {
             problems.add(
                     IniSource.bad(Origin.file(shown(file)), Messages.text("ModulesFile.unreadable", e.getMessage()))
@@ -64,7 +82,7 @@ final class SourceFiles {
     List<Path> list(Path folder) {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.filter(entry ->
-                            !name(entry).startsWith(".") && !name(entry).endsWith("~"))
+                            !name(entry).startsWith(".") && !TemporaryFiles.matches(name(entry)))
                     .sorted()
                     .toList();
         } catch (IOException e) {
@@ -72,6 +90,11 @@ final class SourceFiles {
                     Origin.file(shown(folder)), Messages.text("SourceFiles.unreadableFolder", e.getMessage())));
             return List.of();
         }
+    }
+
+    /** Whether {@code file} is documentation or a leftover, which nobody expects to be imported. */
+    static boolean isDocument(Path file) {
+        return name(file).matches(".*\\.(md|rst|pyc|pyo|retry|rpm)|README.*|LICENSE|ansible\\.cfg");
     }
 
     /** The last part of a path. */
@@ -95,6 +118,9 @@ final class SourceFiles {
         }
         ReadFile read = YamlReader.readAnsible(text.getBytes(StandardCharsets.UTF_8), shown);
         if (read.problems().isEmpty() && read.root() instanceof Mapping mapping) {
+            if (text.contains(UNSAFE)) {
+                findUnsafe(mapping, text.lines().toList(), false);
+            }
             return (Mapping) secrets(mapping, encrypted);
         } else if (encrypted && !read.problems().isEmpty()) {
             // The original problems are not reported, because they may quote the decrypted file.
@@ -104,6 +130,23 @@ final class SourceFiles {
         }
         problems.addAll(encrypted ? List.<Problem>of() : read.problems());
         return nothing;
+    }
+
+    /** The reader drops the tag, but a tagged value starts at its tag. */
+    private void findUnsafe(Value value, List<String> lines, boolean inside) {
+        Origin place = value.origin();
+        String line = place.line() >= 1 && place.line() <= lines.size() ? lines.get(place.line() - 1) : "";
+        int column = Math.min(Math.max(0, place.column() - 1), line.codePointCount(0, line.length()));
+        boolean marked = inside || line.startsWith(UNSAFE, line.offsetByCodePoints(0, column));
+        if (value instanceof Mapping mapping) {
+            for (int i = 0; i < mapping.entries().size(); i++) {
+                findUnsafe(mapping.entries().value(i), lines, marked);
+            }
+        } else if (value instanceof Sequence list) {
+            list.items().forEach(item -> findUnsafe(item, lines, marked));
+        } else if (marked) {
+            unsafe.add(place);
+        }
     }
 
     /**
@@ -126,6 +169,9 @@ final class SourceFiles {
             return new Sequence(
                     list.items().stream().map(item -> secrets(item, all)).toList(), list.origin());
         } else if (value instanceof Scalar scalar && !scalar.isNull()) {
+            if (all && Interpolation.isTemplate(scalar.text()) && !isUnsafe(scalar.origin())) {
+                hiddenTemplates.add(scalar.origin());
+            }
             Optional<byte[]> plain = Vault.isEncrypted(scalar.text())
                     ? vault.decrypt(scalar.text())
                     : Optional.of(scalar.text().getBytes(StandardCharsets.UTF_8))

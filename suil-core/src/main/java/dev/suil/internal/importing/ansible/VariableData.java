@@ -7,19 +7,20 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.internal.importing.ansible.Inventory.Host;
+import dev.suil.data.Written;
+import dev.suil.internal.data.Contents;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.DeploymentKey.Takes;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Converts variables to data. Connection variables go into {@code deployment}, and all others into the module
@@ -30,13 +31,9 @@ final class VariableData {
     static final String MODULE = "vars";
     static final String DEPLOYMENT = "deployment";
 
-    private static final Pattern EXPRESSION = Pattern.compile("\\{\\{\\s*(\\w+)\\s*}}");
-    /** The maximum expansion depth. A variable can refer to other variables, or to itself. */
-    private static final int DEEPEST = 10;
-
     private final Vault vault;
     /** Encrypted passwords, cached by location and plain text. Encrypting again would give a different value. */
-    private final Map<List<Object>, Optional<Value>> passwords = new HashMap<>();
+    private final Map<List<Object>, Optional<Written>> passwords = new HashMap<>();
     /** Each difference is noted once, even if it affects several hosts. */
     private final Map<List<Object>, Note> notes = new LinkedHashMap<>();
 
@@ -44,41 +41,92 @@ final class VariableData {
         this.vault = vault;
     }
 
+    /** Converts the variables of a host. An omitted value is empty, but still hides the value from a lower group. */
+    Map<KeyPath, Optional<Written>> of(HostValues host, Map<String, Value> defaults, LayerDraft layer) {
+        Map<KeyPath, Optional<Written>> data = new LinkedHashMap<>();
+        defaults.forEach((name, value) -> add(name, value, host, layer, data));
+        host.variables().forEach((name, value) -> add(name, value, host, layer, data));
+        return data;
+    }
+
     /**
-     * Converts variables to data. An omitted value is empty, but still hides the value from a lower group.
+     * Converts the variables of a group. A template can convert differently for each host. The group gets the form of
+     * most hosts, and the others override it.
      *
-     * @param host the host that they belong to; null for a group, whose expressions evaluate differently for each host
+     * @param members at least one
      */
-    Map<KeyPath, Optional<Value>> of(Map<String, Value> variables, LayerDraft layer, @Nullable Host host) {
-        Map<KeyPath, Optional<Value>> data = new LinkedHashMap<>();
+    Map<KeyPath, Optional<Written>> ofGroup(Map<String, Value> variables, List<HostValues> members, LayerDraft layer) {
+        Map<KeyPath, Optional<Written>> data = new LinkedHashMap<>();
         variables.forEach((name, value) -> {
-            if (!name.startsWith("ansible_")) {
-                KeyPath path = KeyPath.of(MODULE, name);
-                data.put(path, value(value, path, layer.file(path)));
-            } else if (!isExpression(value)) {
-                connect(name, value, layer, data);
-            } else if (host != null) {
-                Optional<Value> evaluated = evaluated(value, variables, host, 0);
-                evaluated.ifPresent(known -> connect(name, known, layer, data));
-                if (evaluated.isEmpty() && !ConnectionSettings.of(name, value).isNeedless()) {
-                    note(Note.Kind.CONNECTION_EXPRESSION, value.origin(), KeyPath.of(name), layer.file());
-                }
+            if (!ConnectionSettings.isSetting(name)) {
+                add(name, value, typical(name, value, members), layer, data);
+            } else if (!members.get(0).isTemplate(value)) {
+                add(name, value, members.get(0), layer, data);
             }
         });
         return data;
     }
 
+    private static HostValues typical(String name, Value value, List<HostValues> members) {
+        List<Scalar> templates = templates(value, members.get(0)).toList();
+        if (templates.isEmpty()) {
+            return members.get(0);
+        }
+        Map<List<Written>, List<HostValues>> byForm = new LinkedHashMap<>();
+        for (HostValues host : members) {
+            if (value.equals(host.variables().get(name))) {
+                List<Written> form = templates.stream()
+                        .map(template -> host.of(template).written())
+                        .toList();
+                byForm.computeIfAbsent(form, key -> new ArrayList<>()).add(host);
+            }
+        }
+        return byForm.values().stream()
+                .max(Comparator.comparingInt(List::size))
+                .orElse(members)
+                .get(0);
+    }
+
+    private static Stream<Scalar> templates(Value value, HostValues host) {
+        if (value instanceof Mapping mapping) {
+            return IntStream.range(0, mapping.entries().size())
+                    .mapToObj(mapping.entries()::value)
+                    .flatMap(entry -> templates(entry, host));
+        } else if (value instanceof Sequence list) {
+            return list.items().stream().flatMap(item -> templates(item, host));
+        }
+        return host.isTemplate(value) ? Stream.of((Scalar) value) : Stream.empty();
+    }
+
+    private void add(String name, Value value, HostValues host, LayerDraft layer, Map<KeyPath, Optional<Written>> data) {
+        if (!ConnectionSettings.isSetting(name)) {
+            KeyPath path = KeyPath.of(MODULE, name);
+            data.put(path, value(value, host, path, layer.file(path)));
+        } else if (!host.isTemplate(value)) {
+            connect(name, value, host, layer, data);
+        } else {
+            HostValues.Converted converted = host.of((Scalar) value);
+            boolean known = converted.isExact() || converted.note() == Note.Kind.TYPE;
+            if (known && HostValues.isComplete(converted.value())) {
+                connect(name, converted.value(), host, layer, data);
+            } else if (!ConnectionSettings.of(name, value).isNeedless()) {
+                note(Note.Kind.CONNECTION_EXPRESSION, value.origin(), KeyPath.of(name), layer.file());
+            }
+        }
+    }
+
     /** Adds the connection settings that correspond to a variable. */
-    private void connect(String name, Value value, LayerDraft layer, Map<KeyPath, Optional<Value>> data) {
+    private void connect(
+            String name, Value value, HostValues host, LayerDraft layer, Map<KeyPath, Optional<Written>> data) {
         ConnectionSettings settings = ConnectionSettings.of(name, value);
         settings.keys().forEach((key, setting) -> {
             KeyPath path = KeyPath.of(DEPLOYMENT, key.key());
-            Optional<Value> kept = value(setting, path, layer.file(path));
+            Optional<Written> kept = value(setting, host, path, layer.file(path));
             if (kept.isPresent() && kept.get() instanceof Scalar plain && isSecret(path)) {
                 kept = passwords.computeIfAbsent(
                         List.of(plain.origin(), plain.text()),
                         key2 -> vault.encrypt(plain.text().getBytes(StandardCharsets.UTF_8), plain.origin())
-                                .map(secret -> (Value) secret));
+                                .map(secret -> (Written) secret));
                 if (kept.isEmpty()) {
                     note(Note.Kind.PASSWORD, plain.origin(), path, layer.file(path));
                 }
@@ -90,33 +138,30 @@ final class VariableData {
         }
     }
 
-    /** Returns the value without the parts that Ansible Vault encrypted, or empty if nothing is left. */
-    private Optional<Value> value(Value value, KeyPath path, String file) {
+    /** Converts a value, without the parts that Ansible Vault encrypted. Returns empty if nothing is left. */
+    private Optional<Written> value(Value value, HostValues host, KeyPath path, String file) {
         if (value instanceof Mapping mapping) {
-            Entries.Builder<Value> entries = new Entries.Builder<>();
+            Entries.Builder<Written> entries = new Entries.Builder<>();
             for (int i = 0; i < mapping.entries().size(); i++) {
                 String key = mapping.entries().key(i);
                 Origin place = mapping.entries().keyOrigin(i);
-                value(mapping.entries().value(i), path.child(key), file)
+                value(mapping.entries().value(i), host, path.child(key), file)
                         .ifPresent(entry -> entries.add(key, place, entry));
             }
-            return Optional.of(new Mapping(entries.build(), mapping.origin()));
+            return Optional.of(Contents.mapping(entries.build(), mapping.origin()));
         } else if (value instanceof Sequence list) {
-            return Optional.of(new Sequence(
+            return Optional.of(Contents.list(
                     list.items().stream()
-                            .flatMap(item -> value(item, path, file).stream())
+                            .flatMap(item -> value(item, host, path, file).stream())
                             .toList(),
                     list.origin()));
-        } else if (!(value instanceof Scalar scalar)) {
-            return Optional.of(value);
-        } else if (Vault.isEncrypted(scalar.text())) {
+        } else if (HostValues.isLocked(value)) {
             note(Note.Kind.VAULT, value.origin(), path, file);
             return Optional.empty();
-        } else if (isExpression(value)) {
-            note(Note.Kind.EXPRESSION, value.origin(), path, file);
-        } else if (scalar.type() == Scalar.Type.INTEGER && scalar.text().matches("[-+]?0.+|.*:.*")) {
-            note(Note.Kind.NUMBER, value.origin(), path, file);
-            return Optional.of(scalar.text().contains(":") ? Scalar.text(scalar.text(), value.origin()) : value);
+        } else if (value instanceof Scalar scalar) {
+            HostValues.Converted converted = host.of(scalar);
+            Optional.ofNullable(converted.note()).ifPresent(kind -> note(kind, value.origin(), path, file));
+            return Optional.of(converted.written());
         }
         return Optional.of(value);
     }
@@ -127,37 +172,6 @@ final class VariableData {
                 || DeploymentKey.of(path.segments().get(1))
                         .filter(key -> key.takes() == Takes.CREDENTIAL)
                         .isPresent();
-    }
-
-    private static boolean isExpression(Value value) {
-        return value instanceof Scalar scalar
-                && (scalar.text().contains("{{") || scalar.text().contains("{%"));
-    }
-
-    /** Replaces {@code {{ name }}} with the host's variable. Returns empty if the expression contains anything else. */
-    private static Optional<Value> evaluated(Value value, Map<String, Value> variables, Host host, int depth) {
-        if (!isExpression(value)) {
-            return Optional.of(value);
-        }
-        String text = value.toString();
-        Matcher name = EXPRESSION.matcher(text);
-        StringBuilder all = new StringBuilder();
-        while (name.find()) {
-            @Nullable
-            Value known = name.group(1).equals("inventory_hostname")
-                    ? Scalar.text(host.name(), value.origin())
-                    : variables.get(name.group(1));
-            Optional<Value> inner =
-                    known == null || depth == DEEPEST ? Optional.empty() : evaluated(known, variables, host, depth + 1);
-            if (inner.isPresent() && name.group().equals(text)) {
-                return inner;
-            } else if (inner.isEmpty() || !(inner.get() instanceof Scalar)) {
-                return Optional.empty();
-            }
-            name.appendReplacement(all, Matcher.quoteReplacement(inner.get().toString()));
-        }
-        Scalar result = Scalar.text(name.appendTail(all).toString(), value.origin());
-        return isExpression(result) ? Optional.empty() : Optional.of(result);
     }
 
     void note(Note.Kind kind, Origin place, KeyPath path, String file) {

@@ -24,10 +24,13 @@ final class VariableFiles {
     private final List<Path> folders;
     private final SourceFiles files;
     private final Set<Path> used = new HashSet<>();
+    private final List<Path> skipped = new ArrayList<>();
+    private final Configuration configuration;
     private final Map<Path, Map<String, Value>> read = new HashMap<>();
 
     /** @param folders the folders that may contain {@code group_vars} and {@code host_vars}; later folders win */
-    VariableFiles(List<Path> folders, SourceFiles files) {
+    VariableFiles(List<Path> folders, SourceFiles files, Configuration configuration) {
+        this.configuration = configuration;
         this.folders = folders;
         this.files = files;
     }
@@ -46,12 +49,17 @@ final class VariableFiles {
     /** Only the first file or folder with a valid extension is read. */
     private Map<String, Value> read(Path path) {
         Map<String, Value> variables = new LinkedHashMap<>();
+        boolean first = true;
         for (String ending : ENDINGS) {
             Path found = path.resolveSibling(SourceFiles.name(path) + ending);
             if (Files.exists(found)) {
                 used.add(found);
-                add(found, variables);
-                break;
+                if (first) {
+                    add(found, variables);
+                } else {
+                    skipped.add(found);
+                }
+                first = false;
             }
         }
         return variables;
@@ -59,12 +67,14 @@ final class VariableFiles {
 
     private void add(Path path, Map<String, Value> variables) {
         if (!Files.isDirectory(path)) {
-            variables.putAll(YamlSource.variables(files.mapping(path).entries()));
+            configuration.override(variables, YamlSource.variables(files.mapping(path).entries()));
             return;
         }
         for (Path entry : files.list(path)) {
             if (Files.isDirectory(entry) || hasVariables(entry)) {
                 add(entry, variables);
+            } else if (!SourceFiles.isDocument(entry)) {
+                skipped.add(entry);
             }
         }
     }
@@ -75,6 +85,11 @@ final class VariableFiles {
         return ENDINGS.contains(dot < 0 ? "" : name.substring(dot));
     }
 
+    /** The files of a group or host that were not read, because of their ending. */
+    List<Origin> skipped() {
+        return skipped.stream().map(file -> Origin.file(files.shown(file))).toList();
+    }
+
     /** The files and folders that were not read for any group or host. */
     List<Origin> unused() {
         List<Origin> unused = new ArrayList<>();
@@ -82,7 +97,7 @@ final class VariableFiles {
             for (String kind : List.of(GROUPS, HOSTS)) {
                 if (Files.isDirectory(folder.resolve(kind))) {
                     files.list(folder.resolve(kind)).stream()
-                            .filter(entry -> !used.contains(entry) && (Files.isDirectory(entry) || hasVariables(entry)))
+                            .filter(entry -> !used.contains(entry) && !SourceFiles.isDocument(entry))
                             .forEach(entry -> unused.add(Origin.file(files.shown(entry))));
                 }
             }
