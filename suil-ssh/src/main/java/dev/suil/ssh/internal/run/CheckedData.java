@@ -5,6 +5,7 @@ import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.SuilException;
+import dev.suil.internal.check.RunChecks;
 import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.problem.ProblemCollector;
@@ -93,7 +94,7 @@ final class CheckedData {
         missing.removeAll(modules.keySet());
         modules.putAll(inputs.load(missing));
         check(known, probed.hosts());
-        return inParallel(known);
+        return inParallel(RunChecks.forApply(known, declarer));
     }
 
     /**
@@ -119,7 +120,7 @@ final class CheckedData {
             throw together(e);
         }
         SuilException.throwIfAny(new Narrowed(directory, declarer).problems(new LastLookups(workspace)));
-        return inParallel(directory);
+        return inParallel(RunChecks.forApply(directory, declarer));
     }
 
     /** Collects all errors. {@code found} contains only those from the first step that failed. */
