@@ -18,9 +18,11 @@ import dev.suil.internal.yaml.ReadFile;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,7 +46,9 @@ final class IgnoredFiles {
     private final Run run;
     private final RunValues values;
     private final boolean everything;
-    private final Map<LayerPattern, Pattern> regexes = new LinkedHashMap<>();
+    /** By the text of each pattern, because the first comparison of two records takes the JVM a long time. */
+    private final Map<String, Pattern> regexes = new HashMap<>();
+
     private final List<Problem> warnings = new ArrayList<>();
     private final List<String> shared = new ArrayList<>();
 
@@ -59,7 +63,7 @@ final class IgnoredFiles {
         this.run = run;
         this.values = values;
         this.everything = everything;
-        hierarchy.patterns().forEach(pattern -> regexes.put(pattern, DataFiles.regex(pattern)));
+        hierarchy.patterns().forEach(pattern -> regexes.put(pattern.text(), DataFiles.regex(pattern)));
         walk("data", 0);
         if (run.kind() == Run.Kind.NODE && values.has("node", run.name())) {
             files.hidden(data.nodeFile(run.name())).ifPresent(warnings::add);
@@ -82,7 +86,7 @@ final class IgnoredFiles {
         boolean ofOtherNodes = run.kind() == Run.Kind.NODE
                 && !inside.isEmpty()
                 && inside.stream().allMatch(pattern -> startsWithNode(pattern, folder));
-        if (ofOtherNodes && inside.equals(List.of(hierarchy.nodes()))) {
+        if (ofOtherNodes && inside.size() == 1 && isNodes(inside.get(0))) {
             return;
         }
         for (String name : files.names(folder)) {
@@ -100,6 +104,10 @@ final class IgnoredFiles {
                 walk(path, depth + 1);
             }
         }
+    }
+
+    private boolean isNodes(LayerPattern pattern) {
+        return pattern.text().equals(hierarchy.nodes().text());
     }
 
     private static boolean startsWithNode(LayerPattern pattern, String folder) {
@@ -178,8 +186,10 @@ final class IgnoredFiles {
 
     private List<Match> matches(String path) {
         List<Match> matches = new ArrayList<>();
-        regexes.forEach((pattern, regex) -> {
-            Matcher matcher = regex.matcher(path).region(DATA.length(), path.length());
+        for (LayerPattern pattern : hierarchy.patterns()) {
+            Matcher matcher = Objects.requireNonNull(regexes.get(pattern.text()))
+                    .matcher(path)
+                    .region(DATA.length(), path.length());
             if (matcher.matches()) {
                 Map<String, String> found = new LinkedHashMap<>();
                 for (int i = 0; i < pattern.placeholders().size(); i++) {
@@ -187,14 +197,14 @@ final class IgnoredFiles {
                 }
                 matches.add(new Match(pattern, found));
             }
-        });
+        }
         return matches;
     }
 
     /** Whether a node of the run would read the file if it had the right name, or the file would add a node. */
     private boolean concerns(String path, List<Match> matches) {
         return matches.stream()
-                .anyMatch(match -> isOfRun(match) || match.pattern().equals(hierarchy.nodes()) && joinsRun(path));
+                .anyMatch(match -> isOfRun(match) || isNodes(match.pattern()) && joinsRun(path));
     }
 
     private boolean isOfRun(Match match) {

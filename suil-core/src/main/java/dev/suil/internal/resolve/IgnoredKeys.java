@@ -75,12 +75,22 @@ final class IgnoredKeys {
             Entries<Written> keys = node.data();
             for (int i = 0; i < keys.size(); i++) {
                 String key = keys.key(i);
-                if (!modules.contains(key) && !Names.RESERVED.contains(key) && !isRead(key)) {
+                if (!modules.contains(key) && !Names.RESERVED.contains(key) && !isShared(node, key) && !isRead(key)) {
                     check(node, key, modules);
                 }
             }
         }
         return warnings;
+    }
+
+    /** Whether {@code key} is a module whose settings only come from layers that other roles share. */
+    private boolean isShared(LoadedNode node, String key) {
+        return data.modules().has(key) && !has(data.roleFile(node.role()), key) && !has(data.nodeFile(node.name()), key);
+    }
+
+    private boolean has(String path, String key) {
+        OwnFile file = data.layers().own(path);
+        return file != null && file.layer().data().has(key);
     }
 
     private boolean isRead(String key) {
@@ -208,7 +218,15 @@ final class IgnoredKeys {
         return data.common().exports().values().stream()
                         .anyMatch(export -> CommonFile.nixFile(export).isPresent())
                 || data.modules().names().stream()
-                        .flatMap(module -> data.layers().files().names("modules/" + module).stream())
-                        .anyMatch(name -> name.endsWith(".nix"));
+                        .anyMatch(module -> hasNix("modules/" + module, 1))
+                || nodes.stream()
+                        .flatMap(node -> Stream.ofNullable(node.os()))
+                        .anyMatch(os -> os.family().equals("nixos"));
+    }
+
+    private boolean hasNix(String folder, int deeper) {
+        return data.layers().files().names(folder).stream()
+                .anyMatch(name -> name.endsWith(".nix")
+                        || deeper > 0 && !name.contains(".") && hasNix(folder + "/" + name, deeper - 1));
     }
 }
