@@ -5,7 +5,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing in a {@link Footprint}: what it is, how much of it the resource decides, and how it is saved.
+ * One thing in a {@link Footprint}: what it is, how much of it the resource decides, how it is saved, and how it is
+ * removed.
  *
  * <p>A path is absolute, or starts with a user's home, as in {@code ~ann/.ssh/config}. The factories throw
  * {@link ResourceType.BadResource} for any other path.
@@ -33,7 +34,15 @@ public final class Claim {
     private final Share share;
     private final Backup backup;
 
+    /** Null for the one that follows from the other fields. */
+    private final @Nullable Removal removal;
+
     private Claim(String kind, String name, Share share, Backup backup) {
+        this(kind, name, share, backup, null);
+    }
+
+    private Claim(String kind, String name, Share share, Backup backup, @Nullable Removal removal) {
+        this.removal = removal;
         this.kind = kind;
         this.name = name;
         this.share = share;
@@ -87,6 +96,15 @@ public final class Claim {
         return new Claim(kind, name, Share.WHOLE, new Backup.Impossible(kind + " " + name));
     }
 
+    /**
+     * A thing that matters only to pruning, such as one right of a user. It conflicts with nothing and is not saved.
+     *
+     * @param kind a word of your choice. With {@code name}, it identifies the thing on the host and in plans
+     */
+    public static Claim thing(String kind, String name, Removal removal) {
+        return new Claim(kind, name, Share.SHARED, Backup.Copy.NOTHING, removal);
+    }
+
     /** The thing that a resource's id names. Two resources with one id are compared anyway, so it is shared. */
     public static Claim of(ResourceId id) {
         return of(id.type(), id.name()).shared();
@@ -102,18 +120,45 @@ public final class Claim {
 
     /** Returns a copy with {@link Share#PART}. */
     public Claim partly() {
-        return new Claim(kind, name, Share.PART, backup);
+        return new Claim(kind, name, Share.PART, backup, removal);
     }
 
     /** Returns a copy with {@link Share#SHARED}. */
     public Claim shared() {
-        return new Claim(kind, name, Share.SHARED, backup);
+        return new Claim(kind, name, Share.SHARED, backup, removal);
     }
 
     /** Returns a copy that is saved and restored with {@code backup}. */
     public Claim saved(Backup backup) {
         boolean ofPath = backup instanceof Backup.Copy copy && copy.isOfPath();
-        return new Claim(kind, ofPath ? checked(name) : name, share, backup);
+        return new Claim(kind, ofPath ? checked(name) : name, share, backup, removal);
+    }
+
+    /** Returns a copy that pruning takes back with {@code removal}. */
+    public Claim removed(Removal removal) {
+        return new Claim(kind, name, share, backup, removal);
+    }
+
+    /**
+     * How pruning takes it back. By default suil removes a whole path, a unit or a package that it created, ignores a
+     * shared path, and cannot take back anything else.
+     */
+    public Removal removal() {
+        if (removal != null) {
+            return removal;
+        }
+        return switch (kind) {
+            case PATH -> share == Share.SHARED
+                    ? Removal.NONE
+                    : share == Share.WHOLE && name.startsWith("/") && isPath(name)
+                            ? Removal.of(PATH, name)
+                            : Removal.IMPOSSIBLE;
+            case ENTRIES -> share == Share.WHOLE ? Removal.CLEARED : Removal.IMPOSSIBLE;
+            case "unit" -> backup == Backup.Copy.UNIT ? Removal.of(kind, name) : Removal.IMPOSSIBLE;
+            case "package" -> backup == Backup.Copy.PACKAGES ? Removal.of(kind, name) : Removal.IMPOSSIBLE;
+            case "user", "group" -> backup instanceof Backup.Impossible ? Removal.IMPOSSIBLE : Removal.of(kind, name);
+            default -> Removal.IMPOSSIBLE;
+        };
     }
 
     public String kind() {
@@ -156,7 +201,8 @@ public final class Claim {
                 && kind.equals(that.kind)
                 && name.equals(that.name)
                 && share == that.share
-                && backup.equals(that.backup);
+                && backup.equals(that.backup)
+                && Objects.equals(removal, that.removal);
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * Everything that a resource has on a host. suil uses it to find resources that undo each other, to decide what
- * {@code purge} keeps, and to undo an apply that locks it out.
+ * {@code purge} keeps, to undo an apply that locks it out, and to prune what is no longer declared.
  *
  * <pre>{@code
  * Footprint.of(Claim.path("/etc/app.conf"), Claim.partOf("/etc/hosts"), Claim.unit("app"))

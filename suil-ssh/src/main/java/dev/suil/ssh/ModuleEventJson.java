@@ -19,6 +19,12 @@ final class ModuleEventJson {
         } else if (event instanceof RunEvent.RiskPlanned e) {
             module(e.node(), e.module(), json);
             json.writeStringField("message", e.message());
+        } else if (event instanceof RunEvent.LeftoverFound e) {
+            module(e.node(), e.leftover().module(), json);
+            json.writeStringField("name", e.leftover().name());
+            json.writeBooleanField("access", e.leftover().access());
+            json.writeStringField("fate", e.leftover().fate());
+            json.writeStringField("reason", e.leftover().reason());
         } else if (event instanceof RunEvent.ResourceFails e) {
             json.writeStringField("node", e.node());
             json.writeStringField("place", e.place() == null ? null : e.place().toString());

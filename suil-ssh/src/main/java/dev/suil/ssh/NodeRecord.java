@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param lookups for each lookup path, the nodes that supplied the host's current values; null if the host was not
  *     reached
  * @param secrets the resources that may have left a secret on the host; null if unknown
+ * @param risks what the plan said cannot be taken back or will stop working, as {@code module: text}
+ * @param leftovers what was no longer declared and still existed
  */
 public record NodeRecord(
         String node,
@@ -40,10 +42,39 @@ public record NodeRecord(
         Map<String, List<String>> resources,
         Map<String, String> digests,
         @Nullable Map<String, Set<String>> lookups,
-        @Nullable List<String> secrets) {
+        @Nullable List<String> secrets,
+        List<String> risks,
+        List<PlannedLeftover> leftovers) {
 
     public NodeRecord {
         planned = planned == null ? List.of() : planned; // missing in older records
+        risks = risks == null ? List.of() : risks;
+        leftovers = leftovers == null ? List.of() : leftovers;
+    }
+
+    /** Creates a record without risks and leftovers. */
+    public NodeRecord(
+            String node,
+            String role,
+            String phase,
+            String result,
+            @Nullable String message,
+            @Nullable String hint,
+            String started,
+            long took,
+            @Nullable Map<String, String> os,
+            List<String> seen,
+            List<Step> steps,
+            List<Planned> planned,
+            List<Operation> operations,
+            List<Remaining> remaining,
+            List<String> problems,
+            Map<String, List<String>> resources,
+            Map<String, String> digests,
+            @Nullable Map<String, Set<String>> lookups,
+            @Nullable List<String> secrets) {
+        this(node, role, phase, result, message, hint, started, took, os, seen, steps, planned, operations, remaining,
+                problems, resources, digests, lookups, secrets, List.of(), List.of());
     }
 
     /** Creates a record that does not say which resources have secrets. */

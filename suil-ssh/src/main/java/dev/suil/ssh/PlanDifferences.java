@@ -38,6 +38,7 @@ final class PlanDifferences {
         }
         option("modules", Set.copyOf(plan.modules()).equals(settings.modules()));
         option("force", plan.force() == settings.force());
+        option("prune", plan.prune() == settings.prune());
         option("handlers", plan.handlers().equals("later") == settings.handlersLater());
         option("set", reviewed.overrides().equals(directory.run().overrides()));
         order();

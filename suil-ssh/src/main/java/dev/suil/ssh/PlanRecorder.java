@@ -50,6 +50,8 @@ public final class PlanRecorder implements RunListener {
             keep(e.node(), e);
         } else if (event instanceof RunEvent.RiskPlanned e) {
             keep(e.node(), e);
+        } else if (event instanceof RunEvent.LeftoverFound e) {
+            keep(e.node(), e);
         } else if (event instanceof RunEvent.ResourcePlanned e) {
             keep(e.node(), e);
         } else if (event instanceof RunEvent.HandlerPlanned e) {
@@ -114,7 +116,8 @@ public final class PlanRecorder implements RunListener {
                         .map(phase -> planned(phase, whole.run().phases()))
                         .toList(),
                 StoredFormat.NUMBER,
-                StoredFormat.VERSION);
+                StoredFormat.VERSION,
+                settings.prune());
     }
 
     /** A dry run may read many hosts at once, which is no reason to change that many at once. */

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param resources the resources that would be changed, in order
  * @param handlers the handlers that would run after that, in order
  * @param risks what could not be taken back, or would stop working
+ * @param leftovers what is no longer declared and still exists
  */
 public record PlannedNode(
         String name,
@@ -27,13 +28,28 @@ public record PlannedNode(
         List<Command> commands,
         List<Resource> resources,
         List<Handler> handlers,
-        List<String> risks) {
+        List<String> risks,
+        List<PlannedLeftover> leftovers) {
 
     public PlannedNode {
         commands = commands == null ? List.of() : List.copyOf(commands); // a plan file may omit these fields
         resources = resources == null ? List.of() : List.copyOf(resources);
         handlers = handlers == null ? List.of() : List.copyOf(handlers);
         risks = risks == null ? List.of() : List.copyOf(risks);
+        leftovers = leftovers == null ? List.of() : List.copyOf(leftovers);
+    }
+
+    /** A plan without leftovers. */
+    public PlannedNode(
+            String name,
+            String phase,
+            String result,
+            @Nullable String message,
+            List<Command> commands,
+            List<Resource> resources,
+            List<Handler> handlers,
+            List<String> risks) {
+        this(name, phase, result, message, commands, resources, handlers, risks, List.of());
     }
 
     /** A plan without risks. */
@@ -96,6 +112,7 @@ public record PlannedNode(
         List<Resource> resources = new ArrayList<>();
         List<Handler> handlers = new ArrayList<>();
         List<String> risks = new ArrayList<>();
+        List<PlannedLeftover> leftovers = new ArrayList<>();
         events.forEach(event -> {
             if (event instanceof RunEvent.NodePlanned e) {
                 digests.putAll(e.digests());
@@ -106,6 +123,8 @@ public record PlannedNode(
                 commands.add(new Command(e.when(), e.on(), e.command()));
             } else if (event instanceof RunEvent.RiskPlanned e) {
                 risks.add(e.module() + ": " + e.message());
+            } else if (event instanceof RunEvent.LeftoverFound e) {
+                leftovers.add(e.leftover());
             } else if (event instanceof RunEvent.ResourcePlanned e) {
                 resources.add(new Resource(
                         e.module(),
@@ -123,7 +142,7 @@ public record PlannedNode(
                         digests.get("handler " + e.module() + "/" + e.handler())));
             }
         }
-        return new PlannedNode(name, phase, result, message, commands, resources, handlers, risks);
+        return new PlannedNode(name, phase, result, message, commands, resources, handlers, risks, leftovers);
     }
 
     /** Whether nothing would be done on the node. */

@@ -3,8 +3,10 @@ package dev.suil.ssh;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
+import dev.suil.data.Origin;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.time.Duration;
@@ -28,6 +30,8 @@ public final class RunSettings {
     private boolean force;
     private boolean handlersLater;
     private boolean keepGoing;
+    private boolean prune;
+    private List<String> forgotten = List.of();
     private Set<String> modules = Set.of();
     private List<String> ageKeys = List.of();
     private @Nullable String sudoPassword;
@@ -54,6 +58,8 @@ public final class RunSettings {
         copy.force = force;
         copy.handlersLater = handlersLater;
         copy.keepGoing = keepGoing;
+        copy.prune = prune;
+        copy.forgotten = forgotten;
         copy.modules = modules;
         copy.ageKeys = ageKeys;
         copy.sudoPassword = sudoPassword;
@@ -74,6 +80,15 @@ public final class RunSettings {
     /** Repeats every operation, even if the host is already in the desired state. */
     public RunSettings withForce(boolean on) {
         return with(copy -> copy.force = on);
+    }
+
+    /** Removes leftovers, as {@code deployment.prune} does. Every node needs {@code deployment.workspace}. */
+    public RunSettings withPrune(boolean on) {
+        return with(copy -> copy.prune = on);
+    }
+
+    RunSettings withForgotten(List<String> names) {
+        return with(copy -> copy.forgotten = List.copyOf(names));
     }
 
     /** Leaves handlers pending on the hosts until a later apply. */
@@ -166,6 +181,16 @@ public final class RunSettings {
         return force;
     }
 
+    /** Whether leftovers are removed, whatever the data says. */
+    public boolean prune() {
+        return prune;
+    }
+
+    /** The names that {@link SuilRun#forget} was given; empty in any other run. */
+    public List<String> forgotten() {
+        return forgotten;
+    }
+
     /** Whether handlers stay pending. */
     public boolean handlersLater() {
         return handlersLater;
@@ -226,6 +251,16 @@ public final class RunSettings {
         if (plan != null) {
             problems.addAll(new PlanDifferences(plan, this, directory).problems());
         }
+        directory.nodes().stream()
+                .filter(node -> prune || DeploymentReader.prunes(node))
+                .filter(node -> !node.provisional() && DeploymentReader.workspace(node).isEmpty())
+                .findFirst()
+                .ifPresent(node -> problems.add(Problem.of(
+                                ProblemCode.DEPLOYMENT_BAD_VALUE,
+                                Origin.file("data/common.yaml"),
+                                Messages.text("RunSettings.noWorkspace"))
+                        .withNode(node.name())
+                        .withHint(Messages.text("RunSettings.noWorkspaceHint"))));
         if (directory.nodes().stream().noneMatch(Node::provisional)) {
             Set<String> known = new LinkedHashSet<>();
             directory.nodes().forEach(node -> known.addAll(node.moduleNames()));

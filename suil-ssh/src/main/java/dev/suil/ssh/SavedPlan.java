@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param phases the phases that have nodes, in order; empty if the plan does not state their limits
  * @param format the format of the plan; 1 if its file does not state it
  * @param suil the version of suil that made the plan; null in format 1
+ * @param prune whether the settings asked for pruning
  */
 public record SavedPlan(
         Map<String, Object> run,
@@ -51,13 +52,29 @@ public record SavedPlan(
         List<PlannedNode> nodes,
         List<PlannedPhase> phases,
         int format,
-        @Nullable String suil) {
+        @Nullable String suil,
+        boolean prune) {
 
     public SavedPlan {
         format = Math.max(format, 1);
         modules = List.copyOf(modules);
         nodes = List.copyOf(nodes);
         phases = phases == null ? List.of() : List.copyOf(phases); // a plan file may omit this field
+    }
+
+    /** Creates a plan whose settings do not ask for pruning. */
+    public SavedPlan(
+            Map<String, Object> run,
+            @Nullable String commit,
+            boolean dirty,
+            List<String> modules,
+            boolean force,
+            String handlers,
+            List<PlannedNode> nodes,
+            List<PlannedPhase> phases,
+            int format,
+            @Nullable String suil) {
+        this(run, commit, dirty, modules, force, handlers, nodes, phases, format, suil, false);
     }
 
     /** Creates a plan that fixes the order of its nodes, but not the limits of their phases. */
@@ -140,6 +157,7 @@ public record SavedPlan(
         return (modules.isEmpty() ? others.withAllModules() : others.withModules(Set.copyOf(modules)))
                 .withPlan(this)
                 .withForce(force)
+                .withPrune(prune)
                 .withHandlersLater(handlers.equals("later"));
     }
 

@@ -77,6 +77,23 @@ public final class SuilRun {
     }
 
     /**
+     * Makes the hosts stop tracking leftovers, and leaves these in place. Each is reported as
+     * {@link RunEvent.LeftoverFound}. A node on which a name matches is changed, and any other is unchanged.
+     *
+     * @param names as plans show them, such as {@code file /etc/motd}; {@code *} matches any text
+     * @throws IllegalArgumentException if {@code names} is empty
+     */
+    public RunResult forget(List<String> names, RunListener listener) {
+        if (names.isEmpty()) {
+            throw new IllegalArgumentException(Messages.text("SuilRun.nothingToForget"));
+        }
+        RunSettings forgetting = settings.withPlan(null).withPrune(false).withForgotten(names);
+        return finish(() -> new RunEngine(
+                        workspace.root(), RunInputs.of(workspace), run, forgetting, listener, interruption, true)
+                .run());
+    }
+
+    /**
      * Runs a command on every node, and continues after failures. Ten nodes run in parallel unless the settings specify
      * otherwise. Nothing is recorded. Errors in module data are ignored.
      *

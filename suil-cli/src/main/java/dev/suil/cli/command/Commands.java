@@ -18,6 +18,7 @@ public final class Commands {
             "runs",
             "history",
             "handlers",
+            "forget",
             "nodes",
             "modules",
             "validate",
@@ -51,6 +52,7 @@ public final class Commands {
                     case "runs" -> new RunsCommand();
                     case "history" -> new HistoryCommand();
                     case "handlers" -> new HandlersCommand();
+                    case "forget" -> new ForgetCommand();
                     case "explain" -> new ExplainCommand();
                     case "nodes" -> new NodesCommand();
                     case "modules" -> new ModulesCommand();

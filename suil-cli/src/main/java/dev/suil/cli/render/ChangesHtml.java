@@ -25,6 +25,13 @@ final class ChangesHtml {
         return html.toString();
     }
 
+    /** A heading with its lines; nothing if there are none. */
+    static String list(String heading, List<String> lines) {
+        StringBuilder html = new StringBuilder();
+        lines.forEach(line -> html.append("<li>").append(RunsHtml.escaped(line)).append("</li>\n"));
+        return lines.isEmpty() ? "" : "<h3>" + heading + "</h3>\n<ul>\n" + html + "</ul>\n";
+    }
+
     /** A diff; long diffs are collapsed. */
     private static String box(String diff) {
         List<String> lines = diff.lines().toList();

@@ -1,6 +1,7 @@
 package dev.suil.cli.render;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.SavedPlan;
@@ -57,13 +58,21 @@ public final class PlanMarkdown {
         if (!failed.isEmpty()) {
             totals.add(Messages.text("PlanMarkdown.failed", failed.size()));
         }
-        text.append(totals.isEmpty() ? Messages.text("PlanMarkdown.noChanges") : String.join(", ", totals))
+        if (totals.isEmpty()) {
+            totals.add(Messages.text("PlanMarkdown.noChanges"));
+        }
+        int leftovers = plan.nodes().stream().mapToInt(node -> node.leftovers().size()).sum();
+        if (leftovers > 0) {
+            totals.add(RunText.count(leftovers, "leftover"));
+        }
+        text.append(String.join(", ", totals))
                 .append("\n\n");
         if (plan.commit() != null) {
             text.append("Commit ").append(code(plan.commit()));
             text.append(plan.dirty() ? " " + Messages.text("PlanMarkdown.localChanges") + "\n\n" : "\n\n");
         }
         risks(plan.nodes());
+        leftovers(plan.nodes());
         failed.forEach(node -> {
             List<String> lines = String.valueOf(node.message()).lines().toList();
             text.append("**").append(node.name()).append("** failed: ").append(code(lines.get(0)));
@@ -87,6 +96,20 @@ public final class PlanMarkdown {
         }
         risks.forEach((risk, at) -> text.append(Messages.text("PlanMarkdown.risk", names(at), code(risk)))
                 .append("\n\n"));
+    }
+
+    private void leftovers(List<PlannedNode> nodes) {
+        Map<PlannedLeftover, List<PlannedNode>> leftovers = new LinkedHashMap<>();
+        for (boolean access : List.of(true, false)) {
+            nodes.forEach(node -> node.leftovers().stream()
+                    .filter(leftover -> leftover.access() == access)
+                    .forEach(leftover -> leftovers.computeIfAbsent(leftover, key -> new ArrayList<>()).add(node)));
+        }
+        if (!leftovers.isEmpty()) {
+            text.append(Messages.text("PlanMarkdown.leftovers")).append("\n| --- | --- | --- |\n");
+            leftovers.forEach((leftover, at) -> row(names(at), leftover.name(), LeftoverText.fate(leftover)));
+            text.append('\n');
+        }
     }
 
     private void add(List<PlannedNode> nodes) {

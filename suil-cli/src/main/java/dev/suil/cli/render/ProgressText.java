@@ -79,6 +79,11 @@ public final class ProgressText implements RunListener {
         } else if (event instanceof RunEvent.RiskPlanned e) {
             String risk = Messages.text("ProgressText.risk", e.module(), e.message());
             result(-1, e.node() + ": " + out.colours().failed(risk) + "\n");
+        } else if (event instanceof RunEvent.LeftoverFound e) {
+            summary.note(e.leftover());
+            String line = LeftoverText.line(e.leftover());
+            boolean urgent = e.leftover().access() && LeftoverText.remains(e.leftover());
+            result(urgent ? -1 : 0, e.node() + ": " + (urgent ? out.colours().failed(line) : line) + "\n");
         } else if (event instanceof RunEvent.ModuleUnchanged e) {
             unchanged(e);
         } else if (event instanceof RunEvent.ResourcePlanned e) {

@@ -117,6 +117,10 @@ public final class RunsHtml {
         if (record.hint() != null) {
             page.append("<p class=\"dim\">").append(escaped(record.hint())).append("</p>\n");
         }
+        page.append(ChangesHtml.list(Messages.text("RunsHtml.risks"), record.risks()));
+        page.append(ChangesHtml.list(
+                Messages.text("RunsHtml.leftovers"),
+                record.leftovers().stream().map(LeftoverText::line).toList()));
         if (!record.planned().isEmpty()) {
             page.append("<h3>" + Messages.text("RunsHtml.changes") + "</h3>\n")
                     .append(ChangesHtml.of(record.planned()));

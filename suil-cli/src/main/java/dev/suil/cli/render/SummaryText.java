@@ -1,6 +1,7 @@
 package dev.suil.cli.render;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import java.util.ArrayList;
@@ -22,6 +23,8 @@ final class SummaryText {
     private final boolean readingOnly;
     private final Map<String, RunEvent.NodeEnded> ended = new HashMap<>();
 
+    private int leftovers;
+
     SummaryText(int width, Colours colours, boolean readingOnly) {
         this.width = width;
         this.colours = colours;
@@ -31,6 +34,10 @@ final class SummaryText {
     /** Stores the result of a node. */
     void note(RunEvent.NodeEnded event) {
         ended.put(event.node(), event);
+    }
+
+    void note(PlannedLeftover leftover) {
+        leftovers += LeftoverText.remains(leftover) ? 1 : 0;
     }
 
     /** @param withNodes whether to name the nodes, if there is more than one */
@@ -63,6 +70,9 @@ final class SummaryText {
             text.append("; " + Messages.text("SummaryText.unchanged"));
         }
         text.append(" (").append(Durations.text(event.took())).append(")\n");
+        if (leftovers > 0) {
+            text.append(Messages.text("SummaryText.leftovers", RunText.count(leftovers, "leftover"))).append('\n');
+        }
         if (event.record() != null) {
             text.append(Messages.text("SummaryText.recorded", event.record())).append('\n');
         }

@@ -109,11 +109,7 @@ final class Combination {
         boolean first = id.equals(entry.id);
         DeclaredResource declared = entry.declared;
         return new Desired.Item(
-                new DeclaredResource(
-                        first ? entry.shown : new Addition(entry.shown, id),
-                        declared.notifies(),
-                        declared.optional(),
-                        declared.place()),
+                declared.with(first ? entry.shown : new Addition(entry.shown, id)),
                 first ? entry.applied : new Addition(entry.applied, id));
     }
 

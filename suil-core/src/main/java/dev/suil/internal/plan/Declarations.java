@@ -36,7 +36,7 @@ public record Declarations(List<DeclaredResource> resources, Map<String, Operati
         for (DeclaredResource declared : resources) {
             if (declared.resource() instanceof PreparedResource before) {
                 PreparedResource now = change.apply(before);
-                all.add(new DeclaredResource(now, declared.notifies(), declared.optional(), declared.place()));
+                all.add(declared.with(now));
                 now.followers().forEach(next -> all.add(new DeclaredResource(next, List.of(), declared.place())));
             } else {
                 all.add(declared);

@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -20,6 +22,8 @@ public final class NewWorkspace {
 
     public static final String IGNORE = ".gitignore";
 
+    private static final String ATTRIBUTES = ".gitattributes";
+
     /** Patterns for keys, settings and records. The OS of each host stays in Git, so that a fresh clone knows it. */
     private static final List<String> IGNORED =
             List.of(".env", "/key.txt", "/*.key", "/.runs/", "/facts/*/*", "!/facts/*/suil.yaml");
@@ -30,13 +34,24 @@ public final class NewWorkspace {
     public static List<String> create(Path workspace) throws IOException {
         refuseWorkspace(workspace);
         complete(workspace);
-        Files.writeString(workspace.resolve(CommonFile.FILE), template());
-        return List.of(CommonFile.FILE, IGNORE);
+        String deployment = Messages.text("NewWorkspace.deployment", name(workspace));
+        Files.writeString(workspace.resolve(CommonFile.FILE), template().replace("deployment: {}", deployment));
+        add(workspace.resolve(ATTRIBUTES), Messages.text("NewWorkspace.attributesHeader"), List.of("* text=auto eol=lf"));
+        return List.of(CommonFile.FILE, IGNORE, ATTRIBUTES);
+    }
+
+    /** Many workspaces are in folders with the same name, so the name has a random part. */
+    private static String name(Path workspace) {
+        String folder = String.valueOf(workspace.toAbsolutePath().normalize().getFileName())
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9]+", "-")
+                .replaceAll("^[-0-9]+|-$", "");
+        return (folder.isEmpty() ? "suil" : folder) + String.format(Locale.ROOT, "-%06x", new SecureRandom().nextInt(1 << 24));
     }
 
     /** Throws an error if {@code folder} already contains part of a workspace. */
     public static void refuseWorkspace(Path folder) {
-        for (String name : List.of("data", "modules", "modules.yaml")) {
+        for (String name : List.of("data", "modules", "modules.yaml", "modules.yml")) {
             if (Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
                 throw Rejections.failed(
                         Messages.text("NewWorkspace.workspaceExists", name),
@@ -50,7 +65,7 @@ public final class NewWorkspace {
         for (String folder : FOLDERS) {
             Files.createDirectories(workspace.resolve(folder));
         }
-        ignore(workspace.resolve(IGNORE));
+        add(workspace.resolve(IGNORE), Messages.text("NewWorkspace.ignoreHeader"), IGNORED);
     }
 
     /**
@@ -72,14 +87,14 @@ public final class NewWorkspace {
                 + all.stream().map(pattern -> "  - " + pattern + "\n").collect(Collectors.joining());
     }
 
-    /** Adds the patterns to the file, unless it already has all of them. */
-    private static void ignore(Path file) throws IOException {
+    /** Adds the lines to the file, unless it already has all of them. */
+    private static void add(Path file, String header, List<String> lines) throws IOException {
         String before = Files.exists(file) ? Files.readString(file) : "";
-        if (!before.lines().toList().containsAll(IGNORED)) {
+        if (!before.lines().toList().containsAll(lines)) {
             String start = before.isEmpty() || before.endsWith("\n") ? before : before + "\n";
             Files.writeString(
                     file,
-                    start + Messages.text("NewWorkspace.ignoreHeader") + "\n" + String.join("\n", IGNORED) + "\n");
+                    start + header + "\n" + String.join("\n", lines) + "\n");
         }
     }
 

@@ -24,6 +24,7 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
@@ -95,11 +96,12 @@ public record DirectoryResource(
 
     @Override
     public Footprint footprint() {
+        Claim claim = Claim.path(path).removed(absent ? Removal.CLEARED : Removal.of("directory", path));
         if (purge) {
-            return Footprint.of(Claim.path(path).saved(Backup.Copy.TREE), Claim.entriesOf(path));
+            return Footprint.of(claim.saved(Backup.Copy.TREE), Claim.entriesOf(path));
         }
         Backup content = absent ? Backup.Copy.TREE : Backup.Copy.OWNERS;
-        return Footprint.of(Claim.path(path).saved(recurse ? content : Backup.Copy.PATH));
+        return Footprint.of(claim.saved(recurse ? content : Backup.Copy.PATH));
     }
 
     private Fact<Trees.Key, Trees.Entries> children() {

@@ -1,6 +1,7 @@
 package dev.suil.internal.types.file;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TemporaryFiles;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileState;
@@ -53,7 +54,11 @@ record DirectoryType(
 
         @Description("Remove everything in the directory, at any depth, except what resources of any"
                 + " module declare and what is below that. Default: no.")
-        boolean purge)
+        boolean purge,
+
+        @Description("The module itself deletes old entries of the directory, such as old releases. They are not"
+                + " [leftovers](pruning.md) while this item is declared. Default: no.")
+        boolean rotates)
         implements ResourceType {
 
     DirectoryType {
@@ -67,6 +72,9 @@ record DirectoryType(
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
         List<Resource> resources = new ArrayList<>();
         resources.add(new DirectoryResource(path, owner.attributes(mode), absent, recurse, purge, Set.of()));
+        if (rotates) {
+            resources.add(new Rotation(path));
+        }
         source.ifPresent(folder -> resources.addAll(copied(folder, files)));
         return resources;
     }
@@ -96,6 +104,7 @@ record DirectoryType(
         try (Stream<Path> all = Files.find(source, Integer.MAX_VALUE, (entry, is) -> is.isDirectory())) {
             return all.filter(folder -> !folder.equals(source))
                     .map(folder -> source.relativize(folder).toString().replace(File.separatorChar, '/'))
+                    .filter(folder -> Stream.of(folder.split("/")).noneMatch(TemporaryFiles::matches))
                     .sorted()
                     .toList();
         } catch (IOException | UncheckedIOException e) {

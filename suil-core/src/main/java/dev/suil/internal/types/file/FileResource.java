@@ -27,6 +27,7 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
@@ -65,8 +66,13 @@ public record FileResource(
      *
      * @param keep true if it keeps its content
      * @param follow true to manage the file that a link at the path points to
+     * @param precious true if pruning must leave the file
      */
-    public record Existing(boolean keep, boolean follow) {
+    public record Existing(boolean keep, boolean follow, boolean precious) {
+
+        public Existing(boolean keep, boolean follow) {
+            this(keep, follow, false);
+        }
 
         /** Replaces the content of an existing file, and replaces a link instead of following it. */
         static final Existing REPLACED = new Existing(false, false);
@@ -136,7 +142,19 @@ public record FileResource(
         if (!absent && (wanted == null || existing.keep())) {
             claim = existing.keep() || existing.follow() ? claim.partly() : claim.shared();
         }
+        claim = claim.removed(absent ? Removal.CLEARED : FileRemoval.stated(path, part(), content()));
         return wanted == null ? Footprint.of(claim) : wanted.uses().and(claim);
+    }
+
+    private FileRemoval.Part part() {
+        if (existing.precious()) {
+            return FileRemoval.Part.PRECIOUS;
+        } else if (wanted == null) {
+            return FileRemoval.Part.ATTRIBUTES;
+        } else if (existing.keep()) {
+            return wanted instanceof GivenContent ? FileRemoval.Part.SEED : FileRemoval.Part.DOWNLOAD;
+        }
+        return existing.follow() ? FileRemoval.Part.TARGET : FileRemoval.Part.CONTENT;
     }
 
     private Fact<FileKey, FileState> fact() {

@@ -20,6 +20,7 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
@@ -68,7 +69,7 @@ public record LinkResource(String path, @Nullable String target, boolean force, 
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.path(path));
+        return Footprint.of(Claim.path(path).removed(target == null ? Removal.CLEARED : Removal.of("link", path)));
     }
 
     @Override

@@ -21,6 +21,7 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
@@ -106,7 +107,7 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
     @Override
     public Footprint footprint() {
         return Footprint.of(
-                Claim.of(id()).saved(Backup.script(Bundled.script(NixosResource.class, "nixos-backup.sh"))));
+                Claim.of(id()).saved(Backup.script(Bundled.script(NixosResource.class, "nixos-backup.sh"))).removed(Removal.NONE));
     }
 
     @Override

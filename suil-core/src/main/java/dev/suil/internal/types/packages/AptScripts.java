@@ -4,6 +4,7 @@ import dev.suil.internal.text.Bundled;
 import dev.suil.internal.types.base.Fetched;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.resource.Sh;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -42,14 +43,19 @@ final class AptScripts {
                 + (options.debconf().isEmpty() ? "" : "debconf-set-selections\n")
                 + "age=" + options.index().age().map(String::valueOf).orElse("")
                 + " options="
-                + options.defaultRelease()
-                        .map(release -> "'-t " + release + "'")
-                        .orElse("") + "\n"
+                + aptOptions(options) + "\n"
                 + (options.hold().isEmpty() ? "" : """
                 held=$(apt-mark showhold -- %s 2>/dev/null | tr '\\n' ' ')
                 # shellcheck disable=SC2086
                 [ -z "$held" ] || apt-mark unhold -- $held >/dev/null
                 """.formatted(names));
+    }
+
+    private static String aptOptions(PackageOptions options) {
+        List<String> words = new ArrayList<>();
+        options.defaultRelease().ifPresent(release -> words.add("-t " + release));
+        options.installRecommends().ifPresent(on -> words.add(on ? "--install-recommends" : "--no-install-recommends"));
+        return words.isEmpty() ? "" : "'" + String.join(" ", words) + "'";
     }
 
     private static String name(String word) {

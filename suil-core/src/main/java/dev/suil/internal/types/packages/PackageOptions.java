@@ -36,6 +36,9 @@ record PackageOptions(
                 + " Default: unchanged.")
         Optional<Boolean> hold,
 
+        @Description("For apt: whether the packages that they recommend are installed too. Default: apt's setting.")
+        Optional<Boolean> installRecommends,
+
         @Description(
                 value = "For apt, with `absent`: also remove the configuration files, and the data that the package"
                         + " deletes with them. Default: no.",
@@ -49,6 +52,7 @@ record PackageOptions(
 
     static final PackageOptions NONE = new PackageOptions(
             IndexFields.ANY,
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),

@@ -18,6 +18,7 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
@@ -128,11 +129,12 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
     public Footprint footprint() {
         List<Claim> claims = new ArrayList<>();
         for (String name : names) {
-            claims.add(Claim.packageNamed(name));
+            Claim claim = Claim.packageNamed(name);
+            claims.add(isAbsent() ? claim.removed(Removal.CLEARED) : claim);
         }
         if (options.purge()) {
             String files = Messages.text("PackageResource.configurationFiles", String.join(", ", names));
-            claims.add(Claim.of(id()).saved(new Backup.Impossible(files)));
+            claims.add(Claim.of(id()).saved(new Backup.Impossible(files)).removed(Removal.NONE));
         }
         return new Footprint(claims).and(Fetched.origin(options.url().orElse(null)));
     }

@@ -12,6 +12,7 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +47,7 @@ record UpgradeResource(PackageManager manager, IndexFields index, boolean autore
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.of(id()).saved(Backup.Copy.PACKAGES));
+        return Footprint.of(Claim.of(id()).saved(Backup.Copy.PACKAGES).removed(Removal.NONE));
     }
 
     @Override

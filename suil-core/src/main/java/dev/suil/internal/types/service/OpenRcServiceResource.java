@@ -52,7 +52,7 @@ public record OpenRcServiceResource(
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.unit(service));
+        return Footprint.of(Claim.unit(service).removed(UnitRemoval.stated(service, running, enabled, null)));
     }
 
     /** A desired property of the service, and the operation that sets it. */

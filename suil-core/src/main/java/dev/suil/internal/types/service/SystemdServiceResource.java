@@ -70,7 +70,7 @@ public record SystemdServiceResource(
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.unit(unit));
+        return Footprint.of(Claim.unit(unit).removed(UnitRemoval.stated(unit, running, enabled, masked)));
     }
 
     @Override

@@ -169,6 +169,7 @@ final class Applier implements AutoCloseable {
                 }
             } else {
                 steps.sending(next.stream().map(PlannedResource::id).toList(), channel);
+                state.changing(next);
                 Task failed = stream(factory.of(module.module(), next), false);
                 steps.passed(done::contains, channel);
                 next.forEach(goingBack::sent);

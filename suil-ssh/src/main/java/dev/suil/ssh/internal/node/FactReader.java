@@ -13,7 +13,6 @@ import dev.suil.resource.Facts;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.Probe;
-import dev.suil.ssh.internal.remote.Reading;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -75,6 +74,11 @@ public final class FactReader {
         return Facts.of(known);
     }
 
+    /** All facts as they were last read. */
+    Facts known() {
+        return Facts.of(known);
+    }
+
     /** The first read leaves out content that it expects to be right. A changed fact can make it wrong. */
     private boolean isKnown(Fact<?, ?> fact) {
         Object answer = known.get(fact);
@@ -112,7 +116,7 @@ public final class FactReader {
     }
 
     List<Answer> read(List<Section> sections) throws TransportException {
-        return Reading.read(link.connection(), link.elevation(), sections, limit);
+        return link.read(sections, limit);
     }
 
     private void parse(FactBatch<?, ?> batch, Answer answer) throws NodeFailure {

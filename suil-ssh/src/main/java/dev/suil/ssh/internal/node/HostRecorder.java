@@ -6,6 +6,8 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.problem.StoredFormat;
+import dev.suil.internal.prune.RemovalOrder;
+import dev.suil.internal.prune.Removing;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.plan.NodePlan;
@@ -37,6 +39,7 @@ final class HostRecorder {
     private final NodeState state;
     private final SafeText safe;
     private final Instant started;
+    private final NodeLeftovers leftovers;
     private HostMemory memory;
 
     /** An older format is replaced by the next apply that writes to the host anyway. */
@@ -46,7 +49,8 @@ final class HostRecorder {
      * @param started when the apply on this host started
      * @param memory the state currently stored on the host
      */
-    HostRecorder(RunContext context, NodeState state, SafeText safe, Instant started, HostMemory memory) {
+    HostRecorder(RunContext context, NodeState state, SafeText safe, Instant started, HostMemory memory, NodeLeftovers leftovers) {
+        this.leftovers = leftovers;
         this.safe = safe;
         this.started = started;
         this.context = context;
@@ -64,7 +68,8 @@ final class HostRecorder {
         lookups().forEach((path, nodes) -> lookups.merge(path, nodes, HostRecorder::union));
         write(
                 new HostMemory(
-                        memory.digests(), resources, union(memory.secrets(), secrets()), lookups, memory.after()),
+                        memory.digests(), resources, union(memory.secrets(), secrets()), lookups, memory.after())
+                        .withLedger(leftovers.started(plan, channel)),
                 channel);
     }
 
@@ -76,9 +81,9 @@ final class HostRecorder {
     /** Call this after the last change. */
     void ended(NodeResult result, ApplyChannel channel) throws TransportException, ApplyRefusedException {
         if (result == NodeResult.CHANGED || result == NodeResult.UNCHANGED) {
-            write(declared(), channel);
+            write(declared().withLedger(leftovers.succeeded(channel)), channel);
         } else {
-            write(memory, channel);
+            write(memory.withLedger(leftovers.failed()), channel);
         }
         LogEntry entry = entry(result.name().toLowerCase(Locale.ROOT), state.changedResources, state.handlers);
         channel.log(entry.json(), entry.journal());
@@ -107,12 +112,12 @@ final class HostRecorder {
         HostMemory now = declared();
         return !new HostMemory(now.digests(), now.resources(), now.secrets(), memory.lookups(), state.afterPending)
                 .withAsserts(state.asserts)
-                .equals(memory);
+                .equals(memory.withoutLedger()) || leftovers.isOutdated();
     }
 
     private void write(HostMemory changed, ApplyChannel channel) throws TransportException, ApplyRefusedException {
         HostMemory fresh = changed.withAfter(state.afterPending).withAsserts(state.asserts);
-        if (olderFormat || !fresh.equals(memory)) {
+        if (olderFormat || !fresh.json().equals(memory.json())) {
             channel.remember(fresh);
             memory = fresh;
             olderFormat = false;
@@ -143,7 +148,7 @@ final class HostRecorder {
     }
 
     private List<Desired> touched() {
-        return state.desired.stream().filter(Desired::touched).toList();
+        return state.desired.stream().filter(module -> module.touched() && !module.module().equals(RemovalOrder.MODULE)).toList();
     }
 
     private Set<String> secrets() {
@@ -171,7 +176,7 @@ final class HostRecorder {
 
     private static Set<String> resources(Desired module) {
         return module.resources().stream()
-                .filter(item -> !(item.applied() instanceof RunHandlers) && !Remarks.isRemark(item))
+                .filter(item -> !(item.applied() instanceof RunHandlers) && !Remarks.isRemark(item) && !Removing.is(item))
                 .map(item -> item.id().toString())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }

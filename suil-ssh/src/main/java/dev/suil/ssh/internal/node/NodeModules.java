@@ -61,6 +61,7 @@ final class NodeModules {
             Set<Fact<?, ?>> expected = asked(declarer.assuming(context.facts().named(name))
                     .declare(state.node, node, null, context.settings().force()));
             expected.addAll(declarer.probes(state.node, node));
+            expected.addAll(NodeLeftovers.expected(context, node));
             return expected;
         } catch (SuilException e) {
             return Set.of();
@@ -72,6 +73,7 @@ final class NodeModules {
             return NodeApply.reads(desired);
         }
         Set<Fact<?, ?>> asked = Planner.reads(desired);
+        asked.addAll(HostSteps.reads(desired));
         if (!context.applies() && !asked.isEmpty()) {
             asked.addAll(HostObstacles.STATE.reads());
         }
@@ -111,7 +113,8 @@ final class NodeModules {
     private List<Desired> declared(Probe probe, Questions questions) throws NodeFailure, TransportException {
         NodeContext node = node(probe.os(), probe.host());
         NodeContext answered = node.with(questions.ask(declarer.probes(state.node, node)));
-        context.cache(name, declarer.facts(state.node, answered));
+        state.named = declarer.facts(state.node, answered);
+        context.cache(name, state.named);
         boolean reveal = !context.factsOnly();
         List<Desired> desired = declarer.declare(
                 state.node,
@@ -121,7 +124,7 @@ final class NodeModules {
         if (!context.factsOnly() && desired.stream().anyMatch(NodeModules::hasUnbuiltSystem)) {
             throw otherSystem();
         }
-        return desired;
+        return state.pruning == null ? desired : state.pruning.into(desired);
     }
 
     /** Returns the modules' declarations after the node has changed. Only named facts can affect the result. */

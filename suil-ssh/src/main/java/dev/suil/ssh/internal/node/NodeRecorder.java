@@ -2,6 +2,8 @@ package dev.suil.ssh.internal.node;
 
 import dev.suil.OsFacts;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.prune.RemovalOrder;
+import dev.suil.internal.prune.Removing;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -37,7 +39,7 @@ final class NodeRecorder {
         String node = state.node.name();
         if (state.facts != null) {
             for (Desired module : state.desired) {
-                if (module.touched()) {
+                if (module.touched() && !module.module().equals(RemovalOrder.MODULE)) {
                     context.facts().writeModule(node, module.module(), shown(module, state.facts));
                 }
             }
@@ -53,7 +55,9 @@ final class NodeRecorder {
         for (Desired.Item item : module.resources()) {
             Set<Fact<?, ?>> reads = item.declared().resource().reads();
             String id = item.id().toString();
-            if (item.hasSecret()) {
+            if (Removing.is(item)) {
+                continue; // it may hold a secret
+            } else if (item.hasSecret()) {
                 // A facts-only run does not decrypt secrets to compare them. The value on the node may be secret.
                 if (!context.factsOnly()) {
                     shown.put(id, Map.of("matches", matches(item.applied().confidential(), facts)));
@@ -92,9 +96,13 @@ final class NodeRecorder {
         @Nullable OsFacts os = state.probe == null ? state.node.os() : state.probe.os();
         Map<String, List<String>> resources = new LinkedHashMap<>();
         for (Desired module : state.desired) {
+            if (module.module().equals(RemovalOrder.MODULE)) {
+                continue;
+            }
             resources.put(
                     module.module(),
                     module.resources().stream()
+                            .filter(item -> !Removing.is(item))
                             .map(item -> safe.of(item.id().toString()))
                             .distinct()
                             .toList());
@@ -118,7 +126,9 @@ final class NodeRecorder {
                 resources,
                 digests(),
                 state.lookups,
-                state.secrets == null ? null : safe.all(List.copyOf(state.secrets)));
+                state.secrets == null ? null : safe.all(List.copyOf(state.secrets)),
+                safe.all(state.risks),
+                safe.all(state.leftovers));
     }
 
     private Map<String, String> digests() {

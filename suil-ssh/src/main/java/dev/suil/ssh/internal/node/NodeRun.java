@@ -4,6 +4,7 @@ import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.internal.check.UpgradeWarnings;
 import dev.suil.internal.plan.PlanDigests;
+import dev.suil.internal.prune.Ledger;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Deployment;
@@ -145,6 +146,7 @@ public final class NodeRun {
         FactReader factReader = new FactReader(link, context.settings().timeout());
         Set<Fact<?, ?>> expected = modules.expected();
         state.probe = timeline.step(Step.PROBE, () -> factReader.probe(expected));
+        link.notice().ifPresent(text -> context.listener().on(new RunEvent.Notice(name, text)));
         if (state.probe.format() == Probe.NO_STATE) {
             state.probe =
                     state.probe.withRecorded(RecordedMemory.of(context.source().workspace(), name));
@@ -165,10 +167,13 @@ public final class NodeRun {
         }
         context.cache(name, probe);
         state.desired = timeline.step(Step.CONFIGS, () -> modules.configs(probe, factReader));
-        Facts facts = timeline.step(Step.FACTS, () -> factReader.facts(modules.asked(state.desired)));
+        Facts facts = timeline.step(Step.FACTS, () -> facts(probe, factReader));
         state.facts = facts;
-        if (context.factsOnly()) {
+        NodeLeftovers leftovers = state.pruning;
+        if (leftovers == null) {
             return NodeResult.UNCHANGED;
+        } else if (context.factsOnly()) {
+            return forget(leftovers, probe, link);
         }
         NodePlan whole = timeline.step(Step.QUEUE, () -> modules.plan(facts, probe.pending(), factReader));
         NodePlan plan = context.settings().handlersLater() ? whole.withoutHandlers() : whole;
@@ -184,8 +189,7 @@ public final class NodeRun {
         if (!plan.isEmpty()) {
             around.reportBefore();
         }
-        state.planned = new PlanReporter(review.context(), safe, probe.memory())
-                .report(state.node, state.desired, whole, modules.changedCode());
+        new PlanReporter(review.context(), safe, probe.memory()).report(state, whole, modules.changedCode());
         if (!plan.isEmpty() || state.afterPending) {
             around.reportAfter();
             review.check(() -> PlanDigests.of(state.desired, facts, probe.pending()));
@@ -203,7 +207,7 @@ public final class NodeRun {
         if (plan.isEmpty() || !context.applies()) {
             assertions.withoutApply();
         }
-        HostRecorder recorder = new HostRecorder(context, state, safe, timeline.started(), probe.memory());
+        HostRecorder recorder = new HostRecorder(context, state, safe, timeline.started(), probe.memory(), leftovers);
         if (plan.isEmpty() && !state.afterPending) {
             unchanged(plan, recorder, link);
             return NodeResult.UNCHANGED;
@@ -215,13 +219,49 @@ public final class NodeRun {
         return carriedOut(plan, assertions, around, recorder, link, factReader, deployment);
     }
 
+    /** Reads the facts of the declared resources and of the leftovers, and adds the removals to the former. */
+    private Facts facts(Probe probe, FactReader factReader) throws NodeFailure, TransportException {
+        Facts facts = factReader.facts(modules.asked(state.desired));
+        if (context.factsOnly() && context.settings().forgotten().isEmpty()) {
+            return facts;
+        }
+        if (!context.factsOnly()) {
+            state.desired = context.once().of(name).settle(context, state.node, state.desired, factReader);
+        }
+        NodeLeftovers leftovers = new NodeLeftovers(context, state, probe, factReader, prepared.anyFailed());
+        state.pruning = leftovers;
+        if (!context.factsOnly()) {
+            state.desired = leftovers.into(state.desired);
+        }
+        return factReader.facts(modules.asked(state.desired));
+    }
+
+    private NodeResult forget(NodeLeftovers leftovers, Probe probe, NodeLink link)
+            throws NodeFailure, TransportException {
+        Optional<Ledger> rest = leftovers.forget(context.settings().forgotten());
+        state.changed = state.leftovers.size();
+        if (rest.isEmpty() || context.settings().dryRun()) {
+            return rest.isEmpty() ? NodeResult.UNCHANGED : NodeResult.WOULD_CHANGE;
+        }
+        try (ApplyChannel channel = open(link)) {
+            channel.remember(probe.memory().withLedger(rest.get()));
+            leftovers.release(rest.get(), channel);
+        } catch (ApplyRefusedException e) {
+            throw NodeFailure.of(e);
+        }
+        return NodeResult.CHANGED;
+    }
+
     /** Finishes a run that made no changes. Writes to the host only if its stored state needs updating. */
     private void unchanged(NodePlan plan, HostRecorder recorder, NodeLink link) throws NodeFailure, TransportException {
         // This login also proves that the last apply did not lock suil out.
         boolean unconfirmed = state.probe != null && state.probe.unconfirmed();
-        if (context.applies() && (recorder.isOutdated() || !plan.forgotten().isEmpty() || unconfirmed)) {
+        NodeSteps steps = context.once().of(name);
+        if (context.applies()
+                && (recorder.isOutdated() || !plan.forgotten().isEmpty() || unconfirmed || steps.isUnfinished())) {
             try (ApplyChannel channel = open(link)) {
                 channel.forget(plan.forgotten());
+                steps.finished(Set.of(), channel);
                 recorder.ended(NodeResult.UNCHANGED, channel);
             } catch (ApplyRefusedException e) {
                 throw NodeFailure.of(e);
@@ -251,6 +291,7 @@ public final class NodeRun {
         try (Applier applier =
                 new Applier(state, context, safe, open(link), rebooter, confirmation, deployment.goesBack())) {
             if (plan.isEmpty()) {
+                context.once().of(name).finished(Set.of(), applier.channel());
                 after(around, recorder, applier);
                 return NodeResult.CHANGED;
             }

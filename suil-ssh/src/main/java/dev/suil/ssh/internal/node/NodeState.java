@@ -2,8 +2,10 @@ package dev.suil.ssh.internal.node;
 
 import dev.suil.Node;
 import dev.suil.internal.plan.Desired;
+import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.internal.remote.Probe;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +27,15 @@ final class NodeState {
     @Nullable
     Facts facts;
 
+    /** The named facts of each module. */
+    Map<String, Map<String, @Nullable Object>> named = Map.of();
+
+    /** Null until the modules have declared their resources. */
+    @Nullable
+    NodeLeftovers pruning;
+
+    List<PlannedLeftover> leftovers = List.of();
+    List<String> risks = List.of();
     List<NodeRecord.Planned> planned = List.of();
     List<NodeRecord.Operation> operations = List.of();
     List<NodeRecord.Remaining> remaining = List.of();
@@ -53,5 +64,12 @@ final class NodeState {
 
     NodeState(Node node) {
         this.node = node;
+    }
+
+    /** Call this just before resources are changed. */
+    void changing(List<PlannedResource> resources) {
+        if (pruning != null) {
+            pruning.changing(resources);
+        }
     }
 }

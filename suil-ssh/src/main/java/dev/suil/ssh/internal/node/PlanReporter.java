@@ -4,6 +4,7 @@ import dev.suil.Node;
 import dev.suil.data.Origin;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.prune.RemovalOrder;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
@@ -29,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 /** Reports a node's plan. */
 final class PlanReporter {
 
-    /** If more than this many resources were dropped from a module, they are listed in a single notice. */
-    private static final int MOST_NOTICES = 5;
-
     private final RunContext context;
     private final SafeText safe;
     private final HostMemory memory;
@@ -42,21 +40,30 @@ final class PlanReporter {
         this.memory = memory;
     }
 
-    /** Reports the plan, and returns the part that is recorded. */
-    List<NodeRecord.Planned> report(Node node, List<Desired> desired, NodePlan plan, Set<String> changedCode) {
+    /** Reports the plan, and keeps the part that is recorded. */
+    void report(NodeState state, NodePlan plan, Set<String> changedCode) {
+        Node node = state.node;
         Map<String, List<ModulePlan>> plans =
                 plan.modules().stream().collect(Collectors.groupingBy(ModulePlan::module));
-        plan.modules()
-                .forEach(module -> module.resources().stream()
-                        .flatMap(resource -> resource.risks().stream())
-                        .distinct()
-                        .forEach(risk ->
-                                context.listener().on(new RunEvent.RiskPlanned(node.name(), module.module(), risk))));
+        List<String> risks = new ArrayList<>();
+        plan.modules().forEach(module -> module.resources().stream()
+                .flatMap(resource -> resource.risks().stream())
+                .distinct()
+                .forEach(risk -> {
+                    risks.add(module.module() + ": " + risk);
+                    context.listener().on(new RunEvent.RiskPlanned(node.name(), module.module(), risk));
+                }));
+        state.risks = risks;
+        if (state.pruning != null) {
+            state.pruning.report(context.listener());
+        }
         changedCode.stream()
                 .sorted()
                 .forEach(module -> notice(node, Messages.text("PlanReporter.codeChanged", module)));
         plan.warnings().forEach(warning -> notice(node, Messages.text("Applier.optionalFailed", warning)));
         List<NodeRecord.Planned> planned = new ArrayList<>();
+        plans.getOrDefault(RemovalOrder.MODULE, List.of())
+                .forEach(part -> report(node.name(), part, plan.certain(), planned));
         for (Node.NodeModule module : node.modules()) {
             if (context.declarer().isTouched(module.name())) {
                 report(
@@ -70,9 +77,8 @@ final class PlanReporter {
         for (HandlerRef handler : plan.forgotten()) {
             notice(node, Messages.text("PlanReporter.undeclaredHandler", handler, handler.module()));
         }
-        noLongerDeclared(node, desired);
-        notChecked(node, desired, plan);
-        return List.copyOf(planned);
+        notChecked(node, state.desired, plan);
+        state.planned = List.copyOf(planned);
     }
 
     /** Warns about modules that the run leaves out although the plan affects them, such as a health check. */
@@ -130,32 +136,6 @@ final class PlanReporter {
                         context.settings().handlersLater()
                                 ? new RunEvent.Notice(node, Messages.text("PlanReporter.staysPending", handler))
                                 : new RunEvent.HandlerPlanned(node, handler.module(), handler.name(), undecided));
-    }
-
-    /** Reports resources that are no longer declared. They stay on the node, and the user may want to remove them. */
-    private void noLongerDeclared(Node node, List<Desired> desired) {
-        Set<String> now = new HashSet<>();
-        desired.forEach(
-                module -> module.resources().forEach(item -> now.add(item.id().toString())));
-        memory.resources().forEach((module, resources) -> {
-            if (context.declarer().isTouched(module)) {
-                List<String> gone = resources.stream()
-                        .filter(resource -> !now.contains(resource))
-                        .toList();
-                if (gone.size() > MOST_NOTICES) {
-                    notice(
-                            node,
-                            Messages.text(
-                                    "PlanReporter.undeclaredResources",
-                                    gone.size(),
-                                    module,
-                                    String.join("\n  ", gone)));
-                } else {
-                    gone.forEach(resource ->
-                            notice(node, Messages.text("PlanReporter.undeclaredResource", resource, module)));
-                }
-            }
-        });
     }
 
     private void notice(Node node, String message) {

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.problem.StoredFormat;
+import dev.suil.internal.prune.Ledger;
+import dev.suil.internal.prune.LedgerJson;
 import dev.suil.internal.text.Messages;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,13 +15,15 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state from earlier applies, stored on the host in {@code /var/lib/suil/state.json} so that a run behaves the same
- * from any machine. It contains only names and digests, never secrets. Instances with the same content are equal and
+ * from any machine. It contains no secrets. Instances with the same content are equal and
  * produce the same JSON.
  *
  * @param digests the digest of each module's code when it was last applied successfully, by module
@@ -28,6 +32,7 @@ import java.util.TreeSet;
  * @param lookups for each lookup path, the nodes that supplied the host's current values
  * @param after whether the {@code after} command of the host's phase is pending
  * @param asserts the assertions that were checked, each with what later runs must know of its obstacles
+ * @param ledger the things that suil applied; empty if an older release wrote the state
  */
 public record HostMemory(
         Map<String, String> digests,
@@ -35,7 +40,8 @@ public record HostMemory(
         Set<String> secrets,
         Map<String, Set<String>> lookups,
         boolean after,
-        Map<String, Set<String>> asserts) {
+        Map<String, Set<String>> asserts,
+        Optional<Ledger> ledger) {
 
     /** The state of a host before its first apply. */
     public static final HostMemory NONE = new HostMemory(Map.of(), Map.of(), Set.of(), Map.of(), false);
@@ -44,7 +50,7 @@ public record HostMemory(
     private static final long MOST = 10_000_000;
 
     /** The size at which {@code memory.sh} truncates the file. */
-    private static final int LARGEST = 4 << 20;
+    private static final int LARGEST = 12 << 20;
 
     public HostMemory {
         digests = Collections.unmodifiableMap(new TreeMap<>(digests));
@@ -61,7 +67,7 @@ public record HostMemory(
             Set<String> secrets,
             Map<String, Set<String>> lookups,
             boolean after) {
-        this(digests, resources, secrets, lookups, after, Map.of());
+        this(digests, resources, secrets, lookups, after, Map.of(), Optional.empty());
     }
 
     private static Map<String, Set<String>> sorted(Map<String, Set<String>> map) {
@@ -89,6 +95,7 @@ public record HostMemory(
         Map<String, Integer> lookups = new TreeMap<>();
         boolean after = false;
         Map<String, Set<String>> asserts = new TreeMap<>();
+        Optional<Ledger> ledger = Optional.empty();
         try (JsonParser parser = new JsonFactory().createParser(json)) {
             expect(parser.nextToken(), JsonToken.START_OBJECT);
             while (parser.nextToken() != JsonToken.END_OBJECT) {
@@ -107,11 +114,12 @@ public record HostMemory(
                     case "lookups" -> entries(parser, name -> lookups.put(name, parser.getIntValue()));
                     case "after" -> after = parser.getBooleanValue();
                     case "asserts" -> entries(parser, name -> asserts.put(name, strings(parser)));
+                    case "applied" -> ledger = Optional.of(LedgerJson.read(parser));
                     default -> parser.skipChildren();
                 }
             }
         }
-        return new HostMemory(digests, resources, secrets, expanded(lookups, nodes), after, asserts);
+        return new HostMemory(digests, resources, secrets, expanded(lookups, nodes), after, asserts, ledger);
     }
 
     private static Map<String, Set<String>> expanded(Map<String, Integer> lookups, List<Set<String>> nodes)
@@ -134,12 +142,20 @@ public record HostMemory(
 
     /** Returns a copy with {@link #after} set to {@code pending}. */
     public HostMemory withAfter(boolean pending) {
-        return new HostMemory(digests, resources, secrets, lookups, pending, asserts);
+        return new HostMemory(digests, resources, secrets, lookups, pending, asserts, ledger);
     }
 
     /** Returns a copy with other {@link #asserts}. */
     public HostMemory withAsserts(Map<String, Set<String>> checked) {
-        return new HostMemory(digests, resources, secrets, lookups, after, checked);
+        return new HostMemory(digests, resources, secrets, lookups, after, checked, ledger);
+    }
+
+    public HostMemory withLedger(Ledger now) {
+        return new HostMemory(digests, resources, secrets, lookups, after, asserts, Optional.of(now));
+    }
+
+    public HostMemory withoutLedger() {
+        return new HostMemory(digests, resources, secrets, lookups, after, asserts, Optional.empty());
     }
 
     private interface Entry {
@@ -190,10 +206,11 @@ public record HostMemory(
             Set<Set<String>> nodes,
             Map<String, Integer> lookups,
             boolean after,
-            Map<String, Set<String>> asserts) {}
+            Map<String, Set<String>> asserts,
+            @Nullable Map<String, Object> applied) {}
 
     /** Returns the state as a single line of JSON, without a trailing newline. */
-    String json() {
+    public String json() {
         Map<Set<String>, Integer> nodes = new LinkedHashMap<>();
         Map<String, Integer> positions = new LinkedHashMap<>();
         lookups.forEach((path, set) -> {
@@ -209,6 +226,7 @@ public record HostMemory(
                 nodes.keySet(),
                 positions,
                 after,
-                asserts));
+                asserts,
+                ledger.map(LedgerJson::of).orElse(null)));
     }
 }

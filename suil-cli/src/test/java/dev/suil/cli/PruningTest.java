@@ -1,0 +1,160 @@
+package dev.suil.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What becomes of things that leave the data. */
+@Tag("slow")
+final class PruningTest extends PruningHost {
+
+    @Test
+    void leftoverIsListedInEveryFormatUntilItIsPruned() throws IOException {
+        resources("{directory: HOST/d}", "{file: HOST/d/a, content: a}", "{link: HOST/d/l, target: a}");
+        apply();
+        resources();
+
+        assertThat(apply()).contains("leftover of m: file HOST/d/a (can be pruned)", "3 leftovers");
+        assertThat(suil(0, "apply --all --dry-run --detailed-exit-code")).contains("link HOST/d/l", "directory HOST/d");
+        assertThat(suil(0, "apply --all --dry-run --json")).contains("leftover_found", "prunable");
+        assertThat(suil(0, "apply --all --dry-run --format markdown")).contains("3 leftovers", "`file HOST/d/a`");
+        suil(0, "runs show last --html page.html");
+        assertThat(workspace().resolve("page.html")).content().contains("leftover of m: file");
+        assertThat(host.resolve("d/a")).exists();
+
+        suil(0, "apply --all --dry-run --prune --out plan.json");
+        assertThat(workspace().resolve("plan.json")).content().contains("leftovers", "pruned");
+        suil(0, "apply --plan plan.json --confirm");
+        assertThat(host.resolve("d")).doesNotExist();
+        assertThat(prune()).contains("nothing to do").doesNotContain("leftover");
+    }
+
+    @Test
+    void whatSuilFoundComesBackAndWhatOthersWroteStays() throws IOException {
+        Files.writeString(host.resolve("replaced"), "by hand");
+        Files.setPosixFilePermissions(host.resolve("replaced"), PosixFilePermissions.fromString("rw-r-----"));
+        Files.writeString(host.resolve("equal"), "a");
+        Files.createSymbolicLink(host.resolve("linked"), Path.of("equal"));
+        resources(
+                "{file: [HOST/replaced, HOST/equal, HOST/linked, HOST/edited], content: a, mode: '0644'}",
+                "{file: HOST/password, content: a, prune: no}",
+                "{file: HOST/tls, content: '-----BEGIN PRIVATE KEY-----'}",
+                "{file: HOST/log}",
+                "{directory: HOST/data}");
+        apply();
+        Files.writeString(host.resolve("edited"), "mine");
+        Files.writeString(host.resolve("log"), "rows");
+        Files.writeString(host.resolve("data/row"), "mine");
+        resources();
+
+        assertThat(prune()).doesNotContain("by hand");
+
+        assertThat(host.resolve("replaced")).hasContent("by hand");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(host.resolve("replaced"))))
+                .isEqualTo("rw-r-----");
+        assertThat(Files.readSymbolicLink(host.resolve("linked"))).hasToString("equal");
+        assertThat(host.resolve("equal")).hasContent("a");
+        assertThat(prune())
+                .contains("HOST/edited (stays", "HOST/log (stays", "HOST/data (stays", "HOST/password (stays")
+                .contains("private key", "5 leftovers", "nothing to do");
+    }
+
+    @Test
+    void fileWrittenByHandAtAPrunedPathIsAnOriginalAgain() throws IOException {
+        resources("{file: HOST/a, content: a}");
+        apply();
+        resources();
+        prune();
+        Files.writeString(host.resolve("a"), "mine");
+        resources("{file: HOST/a, content: b}");
+        prune();
+        resources();
+        prune();
+
+        assertThat(host.resolve("a")).hasContent("mine");
+    }
+
+    @Test
+    void forgottenLeftoverStaysAndIsNoLongerListed() throws IOException {
+        resources("{file: [HOST/a, HOST/b, HOST/declared], content: a}");
+        apply();
+        resources("{file: HOST/declared, content: a}");
+
+        assertThat(suil(1, "forget --all 'file HOST/declared'")).contains("no selected node has the leftover");
+        suil(0, "forget --all --dry-run 'file *'");
+        suil(0, "forget --all 'file HOST/a'");
+
+        assertThat(prune()).doesNotContain("HOST/a");
+        assertThat(host.resolve("a")).exists();
+        assertThat(host.resolve("b")).doesNotExist();
+    }
+
+    @Test
+    void handlerRunsOnceAfterOldAndNewFilesAndAlsoIfItsModuleIsGone() throws IOException {
+        String module = """
+                resources: [{file: HOST/%s.conf, content: a, notify: index}]
+                handlers: {index: {command: 'cd HOST; echo *.conf >>index'}}
+                """;
+        module("m", module.formatted("old"));
+        apply();
+        module("m", module.formatted("new"));
+        prune();
+        write("data/roles/web.yaml", "modules: []");
+        prune();
+
+        assertThat(host.resolve("index")).hasContent("old.conf\nnew.conf\n*.conf");
+    }
+
+    @Test
+    void nameIsFreedForAnotherType() throws IOException {
+        resources("{file: HOST/x, content: a}");
+        apply();
+        resources("{directory: HOST/x}", "{file: HOST/x/y, content: a}");
+        prune();
+        resources("{link: HOST/x, target: elsewhere}");
+        prune();
+
+        assertThat(host.resolve("x")).isSymbolicLink();
+    }
+
+    @Test
+    void whatAModuleRemovesOrRotatesItselfIsNoLeftover() throws IOException {
+        String folders = "{directory: HOST/p, purge: yes}, {directory: HOST/r, rotates: yes}";
+        resources(folders, "{file: [HOST/a, HOST/p/1, HOST/r/1], content: a}");
+        apply();
+        resources(folders, "{file: HOST/a, absent: yes}", "{file: HOST/r/2, content: a}");
+
+        assertThat(prune()).doesNotContain("leftover");
+        assertThat(host.resolve("r/1")).exists();
+        resources();
+        prune();
+        assertThat(host.resolve("r")).doesNotExist();
+    }
+
+    @Test
+    void commandSaysOnceThatItCannotBeTakenBack() throws IOException {
+        resources("{command: touch HOST/made, creates: HOST/made}");
+        apply();
+        resources();
+
+        assertThat(apply()).contains("cannot be taken back");
+        assertThat(apply()).doesNotContain("leftover");
+    }
+
+    @Test
+    void rulesThatSuilAddedGoFromAnEditedFileOfKeysAndOldOnesStayOut() throws IOException {
+        Path keys = Files.writeString(host.resolve("authorized_keys"), "old\nboth\n");
+        resources("{file: HOST/authorized_keys, content: \"both\\nadded\\n\"}");
+        apply();
+        Files.writeString(keys, "both\nadded\nby hand\n");
+        resources();
+
+        assertThat(prune()).contains("gives access");
+        assertThat(keys).hasContent("both\nby hand\n");
+    }
+}

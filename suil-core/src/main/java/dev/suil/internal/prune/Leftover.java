@@ -1,0 +1,24 @@
+package dev.suil.internal.prune;
+
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
+
+/**
+ * A thing that is no longer declared and still exists.
+ *
+ * @param listed false if a plan does not mention it
+ * @param pruned whether this run carries out the verdict
+ * @param note why nothing is removed, if the verdict changes nothing and gives no reason; empty if the run
+ *     has not asked
+ */
+public record Leftover(Holding holding, Removable thing, Verdict verdict, boolean listed, boolean pruned, String note) {
+
+    public boolean givesAccess() {
+        return holding.removal().access() || thing.givesAccess();
+    }
+
+    /** Whether the host stops tracking it after this run. */
+    public boolean ends() {
+        return pruned && verdict.stays() == null;
+    }
+}

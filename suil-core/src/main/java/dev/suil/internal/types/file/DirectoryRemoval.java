@@ -1,0 +1,78 @@
+package dev.suil.internal.types.file;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.MountPoints;
+import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Takes back a folder. It is removed only if it is empty, and what is in it keeps its owner. */
+public record DirectoryRemoval(String path) implements Removable {
+
+    private Fact<Trees.Key, Trees.Entries> children() {
+        return new Fact<>(Trees.INSTANCE, Trees.Key.children(path));
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(FilesSource.attributes(path));
+    }
+
+    @Override
+    public Set<Fact<?, ?>> readsToPrune() {
+        return Set.of(children(), MountPoints.in(path));
+    }
+
+    @Override
+    public Optional<String> note(Facts facts) {
+        return PathNote.of(facts.get(FilesSource.attributes(path)));
+    }
+
+    @Override
+    public boolean exists(Facts facts) {
+        return facts.get(FilesSource.attributes(path)).type() == Type.DIRECTORY;
+    }
+
+    @Override
+    public Verdict prune(Past past, Facts facts) {
+        List<String> content = facts.get(children()).paths().stream()
+                .filter(child -> FilesSource.known(child, facts, known -> known).values().stream()
+                        .noneMatch(FileState.ABSENT::equals))
+                .toList();
+        if (past.found() == null) {
+            if (!content.isEmpty()) {
+                return Verdict.keep(Messages.text("DirectoryRemoval.notEmpty"));
+            }
+            return Verdict.remove(new DirectoryResource(path, Attributes.ANY, true, false).plan(facts, false));
+        }
+        PathNote found = PathNote.parse(past.found());
+        FileState is = facts.get(FilesSource.attributes(path));
+        boolean otherOwner = found.attributes().changes(is).stream().anyMatch(change -> !change.what().equals("mode"));
+        if (!content.isEmpty() && (otherOwner || found.widens(is))) {
+            return Verdict.keep(Messages.text("DirectoryRemoval.ownerStays"));
+        }
+        return Verdict.remove(DirectoryResource.of(path, found.attributes()).plan(facts, false));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.path(path));
+    }
+
+    @Override
+    public Optional<String> wholePath() {
+        return Optional.of(path);
+    }
+}

@@ -1,0 +1,259 @@
+package dev.suil.internal.types.file;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
+import dev.suil.resource.Sh;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes back a file: removes one that suil created, and restores one that it replaced.
+ *
+ * @param part how much of the file suil decided
+ * @param written the start of the digest of the declared content; empty if only the host knows it
+ * @param marks the marks of the declared lines, in a file of keys or sudo rules
+ */
+public record FileRemoval(String path, Part part, String written, List<String> marks) implements Removable {
+
+    private static final Pattern UNIT_FILE =
+            Pattern.compile("/etc/systemd/system/([^/]+\\.(service|timer|socket|path|target))");
+
+    /** The host stores these names. */
+    public enum Part {
+        /** Only the owner and mode. A new file is empty. */
+        ATTRIBUTES,
+        /** The content of a new file. */
+        SEED,
+        /** The content of a new file, which only the host knows. */
+        DOWNLOAD,
+        CONTENT,
+        /** The file behind a link at the path. */
+        TARGET,
+        /** The data says that the file must stay. */
+        PRECIOUS
+    }
+
+    /** @param content null if it is not known */
+    public static Removal stated(String path, Part part, @Nullable Bytes content) {
+        List<String> arguments = new ArrayList<>(List.of(path, part.name()));
+        if (part != Part.ATTRIBUTES) {
+            arguments.add(content == null ? "" : PathNote.digest(content.sha256()));
+        }
+        if (content != null && (path.contains("sudoers") || path.contains("authorized_") || path.contains("doas")) && AccessFiles.grants(path)) {
+            AccessFiles.rules(text(content)).stream()
+                    .filter(line -> AccessFiles.isGrant(path, line))
+                    .forEach(line -> arguments.add(AccessFiles.mark(line)));
+        }
+        return new Removal("file", arguments, false, false);
+    }
+
+    /** Reads the arguments of {@link #stated}. A path alone stands for a file of which nothing more is known. */
+    public static FileRemoval of(List<String> arguments) {
+        int size = arguments.size();
+        return new FileRemoval(
+                Check.pathBelowRoot(arguments.get(0)),
+                size > 1 ? Part.valueOf(arguments.get(1)) : Part.ATTRIBUTES,
+                size > 2 ? arguments.get(2) : "",
+                arguments.subList(Math.min(3, size), size));
+    }
+
+    private Fact<FileKey, FileState> state() {
+        return part == Part.ATTRIBUTES || part == Part.SEED || part == Part.PRECIOUS
+                ? FilesSource.attributes(path)
+                : FilesSource.digest(path);
+    }
+
+    private Fact<FileKey, FileState> whole() {
+        return part == Part.ATTRIBUTES || part == Part.PRECIOUS ? state() : FilesSource.content(path, null);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(state());
+    }
+
+    @Override
+    public Set<Fact<?, ?>> readsToPrune() {
+        return Set.of(whole(), Originals.of(path));
+    }
+
+    @Override
+    public Optional<String> note(Facts facts) {
+        return PathNote.of(facts.get(state()));
+    }
+
+    @Override
+    public boolean exists(Facts facts) {
+        Type type = facts.get(state()).type();
+        return type == Type.FILE || type == Type.LINK && part == Part.TARGET;
+    }
+
+    @Override
+    public String left(String earlier, Facts facts) {
+        boolean decided = part == Part.CONTENT || part == Part.TARGET || part == Part.DOWNLOAD && earlier.isEmpty();
+        if (!decided) {
+            return earlier;
+        }
+        String now = PathNote.digest(facts.get(state()).sha256());
+        return now.equals(written) ? "" : now;
+    }
+
+    @Override
+    public Verdict prune(Past past, Facts facts) {
+        FileState is = facts.get(whole());
+        String content = is.bytes().map(FileRemoval::text).orElse("");
+        PathNote found = past.found() == null ? null : PathNote.parse(past.found());
+        if (part == Part.PRECIOUS || is.type() != Type.FILE) {
+            return Verdict.keep(part == Part.PRECIOUS ? Messages.text("FileRemoval.precious") : Messages.text("FileRemoval.link"));
+        } else if (AccessFiles.limits(path, content)) {
+            return Verdict.keep(Messages.text("FileRemoval.limits"));
+        } else if (content.contains("PRIVATE KEY-----") || content.contains("AGE-SECRET-KEY-") || path.endsWith(".key")) {
+            return Verdict.keep(Messages.text("FileRemoval.privateKey"));
+        }
+        String now = PathNote.digest(is.sha256());
+        boolean asWritten = part == Part.ATTRIBUTES ? is.size() == 0 : now.equals(written) || now.equals(past.left());
+        if (AccessFiles.grants(path) && (found != null || !asWritten)) {
+            return withoutGrants(is, found, facts);
+        } else if (found == null) {
+            return asWritten ? removed(past, facts) : Verdict.keep(Messages.text("FileRemoval.changed"));
+        } else if (found.type() == Type.FILE && (found.detail().equals(now) || part != Part.CONTENT && part != Part.TARGET)) {
+            return attributesRestored(found, is, facts);
+        } else if (!asWritten) {
+            return Verdict.keep(Messages.text("FileRemoval.changed"));
+        }
+        Verdict restored = restored(path, found, facts);
+        return restored.changes() ? Verdict.remove(reloading(restored.plan(), List.of())) : restored;
+    }
+
+    private Verdict removed(Past past, Facts facts) {
+        List<Operation> before = new ArrayList<>();
+        unit().filter(unit -> !past.declared().contains("unit " + unit))
+                .ifPresent(unit -> before.add(Operation.of(
+                        Messages.text("Operation.stop", unit),
+                        "unit=" + Sh.quote(unit) + "\n" + Bundled.script(FileRemoval.class, "unit-file-stop.sh"))));
+        Plan plan = new Plan(
+                List.of(new Change.Attribute("type", Type.FILE.toString(), Type.ABSENT.toString())),
+                List.of(Operation.of(Messages.text("Operation.remove", path), FileScripts.remove(path))),
+                FilesSource.predict(path, FileState.ABSENT));
+        return Verdict.remove(reloading(plan, before));
+    }
+
+    /** Makes systemd forget a file that it has read. */
+    private Plan reloading(Plan plan, List<Operation> before) {
+        if (!path.startsWith("/etc/systemd/system/") && !path.startsWith("/etc/containers/systemd/")) {
+            return plan;
+        }
+        List<Operation> operations = new ArrayList<>(before);
+        operations.addAll(plan.operations());
+        operations.add(Operation.of(
+                Messages.text("FileRemoval.reload"), "[ ! -d /run/systemd/system ] || systemctl daemon-reload\n"));
+        return new Plan(plan.changes(), operations, plan.predicted(), true);
+    }
+
+    private Verdict attributesRestored(PathNote found, FileState is, Facts facts) {
+        if (found.widens(is) && (Integer.parseInt(String.valueOf(found.attributes().mode()), 8) & 06002) != 0) {
+            return Verdict.keep(Messages.text("FileRemoval.widens"));
+        }
+        FileResource file = new FileResource(path, null, found.attributes(), false, null, false);
+        return Verdict.remove(file.plan(facts.with(Map.of(FilesSource.attributes(path), is)), false));
+    }
+
+    /** Puts the file or link back that suil found at {@code path}. */
+    static Verdict restored(String path, PathNote found, Facts facts) {
+        List<Change> changes = List.of(new Change.Attribute(
+                "content", Messages.text("FileRemoval.ofSuil"), Messages.text("FileRemoval.original")));
+        if (found.type() == Type.LINK) {
+            Plan link = new LinkResource(path, found.detail(), true)
+                    .plan(facts.with(Map.of(FilesSource.attributes(path), FileState.ABSENT)), false);
+            return Verdict.remove(new Plan(changes, link.operations(), link.predicted()));
+        }
+        String sum = facts.get(Originals.of(path)).sha256();
+        if (found.type() != Type.FILE || sum == null || !sum.startsWith(found.detail())) {
+            return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
+        }
+        return Verdict.remove(new Plan(
+                changes,
+                List.of(Originals.restore(path, found.attributes())),
+                FilesSource.predict(path, FileState.UNKNOWN)));
+    }
+
+    /** The keys and rules that suil added go. Those that it replaced do not come back. */
+    private Verdict withoutGrants(FileState is, @Nullable PathNote found, Facts facts) {
+        Set<String> added = new HashSet<>(marks);
+        Bytes original = facts.get(Originals.of(path)).content();
+        if (found != null && (original != null || found.detail().equals(PathNote.digest(is.sha256())))) {
+            Bytes before = original != null ? original : is.bytes().orElse(Bytes.of(""));
+            AccessFiles.rules(text(before)).forEach(line -> added.remove(AccessFiles.mark(line)));
+        } else if (found != null && !marks.isEmpty()) {
+            return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
+        }
+        String stays = Messages.text("FileRemoval.otherGrants");
+        String content = is.bytes().map(bytes -> new String(bytes.toArray(), StandardCharsets.ISO_8859_1)).orElse("");
+        String rest = AccessFiles.rules(content).stream()
+                .filter(line -> !added.contains(AccessFiles.mark(text(Bytes.of(line.getBytes(StandardCharsets.ISO_8859_1))))))
+                .collect(Collectors.joining());
+        return rest.equals(content)
+                ? Verdict.keep(stays)
+                : new Verdict(
+                        FileResource.of(path, Bytes.of(rest.getBytes(StandardCharsets.ISO_8859_1)), Attributes.ANY).plan(facts, false),
+                        stays);
+    }
+
+    private static String text(Bytes bytes) {
+        return new String(bytes.toArray(), StandardCharsets.UTF_8);
+    }
+
+    private Optional<String> unit() {
+        Matcher unit = UNIT_FILE.matcher(path);
+        return unit.matches() ? Optional.of(unit.group(1)) : Optional.empty();
+    }
+
+    @Override
+    public Footprint footprint() {
+        Footprint file = Footprint.of(Claim.path(path));
+        return unit().filter(unit -> !unit.contains("@.")).map(unit -> file.and(Claim.unit(unit))).orElse(file);
+    }
+
+    @Override
+    public boolean givesAccess() {
+        return AccessFiles.grants(path);
+    }
+
+    @Override
+    public boolean goesFirst() {
+        return unit().isPresent();
+    }
+
+    @Override
+    public Optional<String> wholePath() {
+        return Optional.of(path);
+    }
+}

@@ -1,0 +1,69 @@
+package dev.suil.internal.types.file;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import java.util.Optional;
+import java.util.Set;
+
+/** Takes back a link that still points where suil made it point. */
+public record LinkRemoval(String path) implements Removable {
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(FilesSource.attributes(path));
+    }
+
+    @Override
+    public Set<Fact<?, ?>> readsToPrune() {
+        return Set.of(Originals.of(path));
+    }
+
+    @Override
+    public Optional<String> note(Facts facts) {
+        return PathNote.of(facts.get(FilesSource.attributes(path)));
+    }
+
+    @Override
+    public boolean exists(Facts facts) {
+        return facts.get(FilesSource.attributes(path)).type() == Type.LINK;
+    }
+
+    @Override
+    public String left(String earlier, Facts facts) {
+        return facts.get(FilesSource.attributes(path)).linkTarget().orElse(earlier);
+    }
+
+    @Override
+    public Verdict prune(Past past, Facts facts) {
+        String target = left("", facts);
+        PathNote found = past.found() == null ? null : PathNote.parse(past.found());
+        if (found != null && found.type() == Type.LINK && found.detail().equals(target)) {
+            return Verdict.DONE;
+        } else if (!target.equals(past.left())) {
+            return Verdict.keep(Messages.text("FileRemoval.changed"));
+        } else if (AccessFiles.limits(path, "") || found != null && AccessFiles.grants(path)) {
+            return Verdict.keep(Messages.text("FileRemoval.limits"));
+        }
+        return found == null
+                ? Verdict.remove(new LinkResource(path, null, false).plan(facts, false))
+                : FileRemoval.restored(path, found, facts);
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.path(path));
+    }
+
+    @Override
+    public Optional<String> wholePath() {
+        return Optional.of(path);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.suil.internal.types.file;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.FileScripts;
+import dev.suil.internal.types.base.Validators;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactSource;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Sh;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The files that a host kept when suil first replaced them. Their content is never shown. */
+public final class Originals implements FactSource<String, Originals.Original> {
+
+    public static final Originals INSTANCE = new Originals();
+
+    private Originals() {}
+
+    /**
+     * @param sha256 null if the host has no original
+     * @param content null if there is none, or it is too large
+     */
+    public record Original(@Nullable String sha256, @Nullable Bytes content) {}
+
+    public static Fact<String, Original> of(String path) {
+        return new Fact<>(INSTANCE, path);
+    }
+
+    /** The operation that puts the original of {@code path} back. */
+    public static Operation restore(String path, Attributes attributes) {
+        String copy = "cat \"${SUIL_NODE_STATE:-/var/lib/suil}/originals$path\" > \"$tmp\"\n";
+        return Operation.of(
+                Messages.text("Originals.restore", path),
+                FileScripts.replace(path, attributes, attributes.or("0600"), Validators.of(path, null), copy));
+    }
+
+    /** The operation after which the host takes the next files at these paths for someone else's. */
+    public static Operation release(List<String> paths) {
+        return Operation.of(
+                Messages.text("Originals.release"),
+                "set -- " + Sh.words(paths) + "\n" + Bundled.script(Originals.class, "release-originals.sh"));
+    }
+
+    @Override
+    public String name() {
+        return "original";
+    }
+
+    @Override
+    public String script(List<String> keys) {
+        return Bundled.script(Originals.class, "original.sh") + "for path in " + Sh.words(keys)
+                + "; do suil_original \"$path\"; done\n";
+    }
+
+    @Override
+    public Map<String, Original> parse(byte[] output, List<String> keys) {
+        AnswerReader answer = new AnswerReader(name(), output);
+        Map<String, Original> originals = new LinkedHashMap<>();
+        for (String key : keys) {
+            String sum = answer.next();
+            if (sum.equals("none")) {
+                originals.put(key, new Original(null, null));
+                continue;
+            }
+            String content = answer.next();
+            if (!sum.matches("[0-9a-f]{64}")) {
+                throw answer.wrong();
+            }
+            try {
+                originals.put(key, new Original(sum, content.equals("-") ? null : Bytes.of(Base64.getDecoder().decode(content))));
+            } catch (IllegalArgumentException e) {
+                throw answer.wrong();
+            }
+        }
+        answer.end();
+        return originals;
+    }
+
+    @Override
+    public Object shown(Original value) {
+        return value.sha256() != null;
+    }
+}

@@ -1,0 +1,35 @@
+package dev.suil.internal.types.file;
+
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
+import dev.suil.resource.ResourceId;
+import java.util.Set;
+
+/** States that a module deletes the old entries of a folder itself. It changes nothing. */
+record Rotation(String path) implements BuiltInResource {
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("rotation", path);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of();
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.thing("rotation", path, Removal.ROTATED));
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        return Plan.nothing();
+    }
+}

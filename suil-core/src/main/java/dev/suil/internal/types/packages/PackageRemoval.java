@@ -1,0 +1,125 @@
+package dev.suil.internal.types.packages;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.NodeContext;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/** Removes a package that suil installed and that nothing needs, with the dependencies that only it needs. */
+public record PackageRemoval(PackageManager manager, String name) implements Removable {
+
+    /** Without these, suil is locked out, or more users get in. */
+    private static final Pattern GUARDS = Pattern.compile(
+            "(sudo(-.*)?|doas|openssh-(sftp-)?server|nftables|iptables(-persistent)?|ufw|firewalld|libpam-.*)(:.*)?");
+
+    public static PackageRemoval of(String name, NodeContext host) {
+        PackageManager manager = PackageResource.manager(host.os().family());
+        if (!manager.isName(name)) {
+            throw new IllegalArgumentException(name);
+        }
+        return new PackageRemoval(manager, name);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(manager.fact(name, null));
+    }
+
+    @Override
+    public Optional<String> note(Facts facts) {
+        PackageStatus is = facts.get(manager.fact(name, null));
+        if (!is.installed()) {
+            return Optional.empty();
+        }
+        return Optional.of(is.held() ? "held" : is.automatic() ? "automatic" : "installed");
+    }
+
+    @Override
+    public Set<Fact<?, ?>> readsToPrune() {
+        return manager == Apt.INSTANCE && !GUARDS.matcher(name).matches() ? Set.of(AptNeeds.of(name)) : Set.of();
+    }
+
+    @Override
+    public boolean isCostly() {
+        return !readsToPrune().isEmpty();
+    }
+
+    @Override
+    public Verdict prune(Past past, Facts facts) {
+        PackageStatus is = facts.get(manager.fact(name, null));
+        if (!past.created()) {
+            return is.held() && !"held".equals(past.found()) ? Verdict.remove(released(facts)) : Verdict.DONE;
+        } else if (GUARDS.matcher(name).matches()) {
+            return Verdict.keep(Messages.text("FileRemoval.limits"));
+        } else if (manager != Apt.INSTANCE) {
+            return Verdict.keep(Messages.text("PackageRemoval.cannotTell"));
+        }
+        AptNeeds.Others others = facts.get(AptNeeds.of(name));
+        List<String> needing = others.needing().stream()
+                .filter(other -> !past.going().contains("package " + other) || GUARDS.matcher(other).matches())
+                .toList();
+        if (!needing.isEmpty()) {
+            return Verdict.keep(Messages.text("PackageRemoval.needed", String.join(", ", needing)));
+        }
+        Set<String> removed = new LinkedHashSet<>(List.of(name));
+        removed.addAll(others.needing());
+        List<String> wanted = others.brought().stream()
+                .filter(other -> past.declared().contains("package " + other) || GUARDS.matcher(other).matches())
+                .toList();
+        if (wanted.isEmpty()) {
+            removed.addAll(others.brought());
+        }
+        return Verdict.remove(removal(List.copyOf(removed), is, facts));
+    }
+
+    private Plan released(Facts facts) {
+        return new Plan(
+                List.of(new Change.Attribute(name, "held", Messages.text("PackageResource.notHeld"))),
+                List.of(Operation.of(
+                        Messages.text("PackageTransaction.release", name), manager.mark("unhold", List.of(name)))),
+                PackageManager.known(Map.of(name, is -> new PackageStatus(true, is.version(), null, null)), facts));
+    }
+
+    private Plan removal(List<String> removed, PackageStatus is, Facts facts) {
+        List<Change> changes = new ArrayList<>(List.of(new Change.Attribute(name, is.version(), "absent")));
+        if (removed.size() > 1) {
+            changes.add(new Change.Attribute(
+                    Messages.text("PackageRemoval.with"), String.join(", ", removed.subList(1, removed.size())), "absent"));
+        }
+        Map<String, UnaryOperator<PackageStatus>> then = new HashMap<>();
+        removed.forEach(other -> then.put(other, was -> new PackageStatus(false, null, null, was.candidate())));
+        String script = (is.held() ? manager.mark("unhold", List.of(name)) : "") + manager.remove(removed, PackageOptions.NONE);
+        return new Plan(
+                changes,
+                List.of(Operation.of(Messages.text("Operation.remove", name), script)),
+                PackageManager.known(then, facts),
+                true);
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.packageNamed(name));
+    }
+
+    @Override
+    public boolean goesFirst() {
+        return true;
+    }
+}

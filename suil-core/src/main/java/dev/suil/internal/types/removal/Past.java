@@ -1,0 +1,19 @@
+package dev.suil.internal.types.removal;
+
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is known of a leftover that suil created or changed.
+ *
+ * @param found the {@link Removable#note} from before suil's first change; null if suil created the thing
+ * @param left the last result of {@link Removable#left}
+ * @param going the keys of the leftovers that suil created and may prune in this run, such as {@code package nginx}
+ * @param declared the keys of the things that are still declared
+ */
+public record Past(@Nullable String found, String left, Set<String> going, Set<String> declared) {
+
+    public boolean created() {
+        return found == null;
+    }
+}

@@ -1,0 +1,90 @@
+package dev.suil.internal.types.removal;
+
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One thing on a host, as pruning sees it. It is built from the arguments of a {@code Removal} alone. The host stores
+ * those arguments and the notes, so their meaning must never change, and they must hold no secret.
+ */
+public interface Removable {
+
+    /** The facts of {@link #note}. If its resource reads them too, they cost nothing. */
+    Set<Fact<?, ?>> reads();
+
+    /**
+     * Describes the part of the thing that suil decides; empty if the thing does not exist. The host remembers the note
+     * from before suil's first change. A thing with that note again needs no pruning.
+     *
+     * @throws dev.suil.resource.PlanException if the facts do not tell, as when a server is stopped
+     */
+    Optional<String> note(Facts facts);
+
+    /** Whether a leftover is still there. It may throw like {@link #note}. */
+    default boolean exists(Facts facts) {
+        return note(facts).isPresent();
+    }
+
+    /**
+     * What the host is to remember of the thing now that it matches the data, to recognise later edits.
+     *
+     * @param earlier what it remembers so far; empty at first
+     */
+    default String left(String earlier, Facts facts) {
+        return "";
+    }
+
+    /** More facts that {@link #prune} needs. They are read only for a leftover. */
+    default Set<Fact<?, ?>> readsToPrune() {
+        return Set.of();
+    }
+
+    /** Whether {@link #readsToPrune} takes so long that a run without pruning does not wait for the verdict. */
+    default boolean isCostly() {
+        return false;
+    }
+
+    /**
+     * Plans the removal of a thing that exists, and that suil created or changed. After the plan's operations, it must
+     * plan nothing.
+     *
+     * @throws dev.suil.resource.PlanException if it cannot be removed. It then stays, with that message as the reason
+     */
+    Verdict prune(Past past, Facts facts);
+
+    /** What the removal changes, for the undo. */
+    Footprint footprint();
+
+    /** Whether it lets a user log in or gives a right. */
+    default boolean givesAccess() {
+        return false;
+    }
+
+    /** Whether it stays listed after pruning even if it is as suil found it, because it gives access or holds data. */
+    default boolean staysListed() {
+        return givesAccess();
+    }
+
+    /** Whether it must go before any module is applied, because it can hold a port or a name. */
+    default boolean goesFirst() {
+        return false;
+    }
+
+    /** The path, if the thing is a whole file, link or folder. It is not pruned while a resource needs that path. */
+    default Optional<String> wholePath() {
+        return Optional.empty();
+    }
+
+    /**
+     * The things that contain it. It is not a leftover if a resource clears one of them, or decides such a path as a
+     * whole.
+     */
+    default List<Claim> inside() {
+        return List.of();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.suil.internal.types.removal;
+
+import dev.suil.resource.Plan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What pruning does with a leftover.
+ *
+ * @param stays why the thing, or a part of it, is still there after the plan; null if it is then no longer a leftover
+ */
+public record Verdict(Plan plan, @Nullable String stays) {
+
+    /** Nothing of suil's is left. */
+    public static final Verdict DONE = remove(Plan.nothing());
+
+    public static Verdict remove(Plan plan) {
+        return new Verdict(plan, null);
+    }
+
+    /** @param why such as {@code it holds data} */
+    public static Verdict keep(String why) {
+        return new Verdict(Plan.nothing(), why);
+    }
+
+    public boolean changes() {
+        return !plan.operations().isEmpty();
+    }
+}

@@ -1,0 +1,98 @@
+package dev.suil.internal.types.service;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.HostFacts;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.NodeContext;
+import dev.suil.resource.Removal;
+import dev.suil.resource.Resource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes back the state of a service. One that did not exist is stopped and disabled. In any other, each property that
+ * suil set returns to what it was.
+ *
+ * @param declared the letters of {@link #state}; {@code -} for a property that suil left alone
+ */
+public record UnitRemoval(String unit, String declared, boolean openRc) implements Removable {
+
+    /** Stopping these locks suil out, or opens ports. */
+    private static final Pattern GUARDS =
+            Pattern.compile("(sshd?|nftables|ufw|firewalld|ip6?tables|netfilter-persistent)(\\.service|\\.socket)?");
+
+    static Removal stated(String unit, @Nullable Boolean running, @Nullable Boolean enabled, @Nullable Boolean masked) {
+        return Removal.of("unit", unit, letter(running) + letter(enabled) + letter(masked));
+    }
+
+    /** A name alone stands for a unit that suil started and enabled. */
+    public static UnitRemoval of(List<String> arguments, NodeContext host) {
+        boolean openRc = HostFacts.init(host).equals("openrc");
+        String unit = openRc ? arguments.get(0) : SystemdUnitName.full(arguments.get(0));
+        return new UnitRemoval(unit, arguments.size() > 1 ? arguments.get(1) : "yy-", openRc);
+    }
+
+    private static String letter(@Nullable Boolean value) {
+        return value == null ? "-" : value ? "y" : "n";
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(openRc ? OpenRcServices.of(unit) : SystemdUnits.of(unit));
+    }
+
+    @Override
+    public Optional<String> note(Facts facts) {
+        if (openRc) {
+            OpenRcService is = facts.get(OpenRcServices.of(unit));
+            return is.state().isEmpty() ? Optional.empty() : Optional.of(state(is.running(), is.enabled(), false));
+        }
+        SystemdUnit is = facts.get(SystemdUnits.of(unit));
+        return is.load().equals("not-found") && !is.running()
+                ? Optional.empty()
+                : Optional.of(state(is.running(), is.mayBeEnabled(), is.masked()));
+    }
+
+    private static String state(boolean running, boolean enabled, boolean masked) {
+        return letter(running) + letter(enabled) + letter(masked);
+    }
+
+    @Override
+    public Verdict prune(Past past, Facts facts) {
+        String found = Objects.requireNonNullElse(past.found(), "nnn");
+        if (GUARDS.matcher(unit).matches() || found.length() != 3 || declared.length() != 3) {
+            return Verdict.keep(Messages.text("FileRemoval.limits"));
+        }
+        @Nullable Boolean running = restored(found, 0);
+        @Nullable Boolean enabled = restored(found, 1);
+        Resource service = openRc
+                ? new OpenRcServiceResource(unit, running, enabled)
+                : new SystemdServiceResource(unit, running, enabled, restored(found, 2));
+        return Verdict.remove(service.plan(facts, false));
+    }
+
+    private @Nullable Boolean restored(String found, int property) {
+        char set = declared.charAt(property);
+        return set == '-' || set == found.charAt(property) ? null : found.charAt(property) == 'y';
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.unit(unit));
+    }
+
+    @Override
+    public boolean goesFirst() {
+        return true;
+    }
+}

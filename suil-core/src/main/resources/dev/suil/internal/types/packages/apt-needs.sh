@@ -1,0 +1,30 @@
+# `suil_needs NAME` prints what else the removal of a package takes away, by apt's simulation. `needs` marks a package that
+# depends on it, and `with` one that was installed automatically and is then no longer needed.
+# shellcheck shell=sh
+LC_ALL=C; export LC_ALL
+suil_simulated() {
+  said=$(apt-get -s -q -o APT::AutoRemove::SuggestsImportant=false "$@" 2>&1 </dev/null) || { echo "$said" >&2; return 1; }
+  printf '%s\n' "$said" | awk '$1 == "Remv" { print $2 }'
+}
+suil_needs() {
+  echo "of $1"
+  dpkg-query -W -f '${db:Status-Status}\n' -- "$1" 2>/dev/null | grep -q '^installed' || return 0
+  [ -n "${unneeded+set}" ] || unneeded=$(suil_simulated autoremove) || exit 1
+  others=$(suil_simulated remove -- "$1") || exit 1
+  others=$(printf '%s\n' "$others" | grep -vxF -e "$1")
+  own=
+  if [ -n "$others" ]; then
+    # Its own plugins depend on it too. They are the ones that go when it counts as installed automatically.
+    marks=$(mktemp) || exit 1
+    cat /var/lib/apt/extended_states >"$marks" 2>/dev/null
+    apt-mark -o Dir::State::extended_states="$marks" auto -- "$1" >/dev/null &&
+      own=$(suil_simulated -o Dir::State::extended_states="$marks" autoremove)
+    rm -f "$marks"
+  fi
+  for other in $others; do
+    printf '%s\n' "$own" | grep -qxF -e "$other" && echo "with $other" || echo "needs $other"
+  done
+  for other in $(suil_simulated remove --auto-remove -- "$1"); do
+    printf '%s\n' "$1" "$others" "$unneeded" | grep -qxF -e "$other" || echo "with $other"
+  done
+}

@@ -1,0 +1,34 @@
+package dev.suil.ssh;
+
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A thing that suil applied earlier, that is no longer declared, and that still exists on the host.
+ *
+ * @param module the module that declared it
+ * @param name such as {@code file /etc/motd}; {@link SuilRun#forget} takes it
+ * @param access whether it lets a user log in or gives a right
+ * @param fate one of the constants of this class
+ * @param reason why it stays, or why a part of it does; null if nothing stays
+ */
+public record PlannedLeftover(
+        String module, String name, boolean access, String fate, @Nullable String reason) {
+
+    /** The plan removes it. */
+    public static final String PRUNED = "pruned";
+
+    /** A run with pruning would remove it. */
+    public static final String PRUNABLE = "prunable";
+
+    /** It stays, and is listed again. */
+    public static final String KEPT = "kept";
+
+    /** It stays, and the host stops tracking it. */
+    public static final String FORGOTTEN = "forgotten";
+
+    /** Whether {@code pattern} is its name. In it, {@code *} matches any text. */
+    public boolean matches(String pattern) {
+        return name.matches("(?s)" + Pattern.quote(pattern).replace("*", "\\E.*\\Q"));
+    }
+}
