@@ -110,9 +110,9 @@ final class PruningDoubtsTest extends PruningHost {
     void narrowedLookup() throws IOException {
         write("data/roles/other.yaml", "modules: [m]\nm: {name: a, names: []}");
         write("data/nodes/b.yaml", "role: other");
-        write("data/roles/web.yaml", "modules: [m]\nm: {name: c, names: !LOOKUP m.name}");
+        write("data/roles/web.yaml", "modules: [m]\nm: {name: c, names: !LOOKUP {field: m.name}}");
         resources("{each: names, file: 'HOST/{{ item }}', content: a}");
-        suil(0, "facts --all");
+        suil(0, "facts --node b");
         suil(0, "apply --role web --confirm --scope workspace");
         for (int run = 0; run < 2; run++) {
             assertThat(suil(0, "apply --role web --confirm --prune --scope run")).contains("fewer nodes");

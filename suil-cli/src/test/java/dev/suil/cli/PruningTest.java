@@ -23,13 +23,13 @@ final class PruningTest extends PruningHost {
         assertThat(suil(0, "apply --all --dry-run --detailed-exit-code")).contains("link HOST/d/l", "directory HOST/d");
         assertThat(suil(0, "apply --all --dry-run --json")).contains("leftover_found", "prunable");
         assertThat(suil(0, "apply --all --dry-run --format markdown")).contains("3 leftovers", "`file HOST/d/a`");
-        suil(0, "runs show last --html page.html");
-        assertThat(workspace().resolve("page.html")).content().contains("leftover of m: file");
+        suil(0, "runs show last --html " + folder.resolve("page.html"));
+        assertThat(folder.resolve("page.html")).content().contains("leftover of m: file");
         assertThat(host.resolve("d/a")).exists();
 
-        suil(0, "apply --all --dry-run --prune --out plan.json");
-        assertThat(workspace().resolve("plan.json")).content().contains("leftovers", "pruned");
-        suil(0, "apply --plan plan.json --confirm");
+        suil(0, "apply --all --dry-run --prune --out " + folder.resolve("plan.json"));
+        assertThat(folder.resolve("plan.json")).content().contains("leftovers", "pruned");
+        suil(0, "apply --confirm --plan " + folder.resolve("plan.json"));
         assertThat(host.resolve("d")).doesNotExist();
         assertThat(prune()).contains("nothing to do").doesNotContain("leftover");
     }

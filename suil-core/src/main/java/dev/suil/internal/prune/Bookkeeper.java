@@ -128,20 +128,20 @@ public final class Bookkeeper {
         Map<String, Claims.Tracked> declared = new Claims(desired).tracked();
         Map<String, Optional<Holding>> outcome = leftovers.outcome();
         Map<String, Applied> modules = new HashMap<>();
-        // Leftovers come first, where they keep their order among each other.
         Map<String, Holding> holdings = new LinkedHashMap<>();
-        for (Holding holding : before.values()) {
-            if (!declared.containsKey(holding.key())) {
-                outcome.getOrDefault(holding.key(), Optional.of(released(holding)))
-                        .ifPresent(kept -> holdings.put(kept.key(), kept));
-            }
-        }
         for (Claims.Tracked claim : declared.values()) {
             if (claim.module().touched()) {
                 Holding holding = holding(claim, seen.get(claim.key()), applied(claim.module(), commit, modules));
                 holdings.put(claim.key(), holding.leaving(left(claim, holding.left(), facts)));
             } else if (before.containsKey(claim.key())) {
                 holdings.put(claim.key(), before.get(claim.key()));
+            }
+        }
+        // Pruning starts at the end, so an old leftover goes while its server still runs.
+        for (Holding holding : before.values()) {
+            if (!declared.containsKey(holding.key())) {
+                outcome.getOrDefault(holding.key(), Optional.of(released(holding)))
+                        .ifPresent(kept -> holdings.put(kept.key(), kept));
             }
         }
         // Two workspaces on one host would otherwise reorder each other's things in every run.
@@ -174,7 +174,7 @@ public final class Bookkeeper {
     /** @param sighting null if the resource was not changed */
     private Holding holding(Claims.Tracked claim, @Nullable Sighting sighting, Applied applied) {
         String resource = claim.item().id().toString();
-        Holding old = before.get(claim.key());
+        Holding old = earlier(claim);
         Set<String> others = new TreeSet<>();
         if (old != null) {
             others.addAll(old.others());
@@ -199,6 +199,21 @@ public final class Bookkeeper {
         return sighting != null && (created || beginning == Holding.Beginning.FOUND)
                 ? (created ? holding.leaving("") : holding).begun(sighting.how, sighting.note)
                 : holding;
+    }
+
+    /** A file, link or folder that takes the place of another one continues its past. */
+    private @Nullable Holding earlier(Claims.Tracked claim) {
+        Holding same = before.get(claim.key());
+        if (same != null || !Claims.OF_ONE_TYPE.contains(claim.removal().kind())) {
+            return same;
+        }
+        for (String kind : Claims.OF_ONE_TYPE) {
+            Holding other = before.get(kind + " " + claim.removal().arguments().get(0));
+            if (other != null) {
+                return other.leaving("");
+            }
+        }
+        return null;
     }
 
     /** An older state has only the id of the resource, and cannot say who made its parts. */

@@ -33,7 +33,8 @@ final class Claims {
         IN_THE_WAY
     }
 
-    private static final Set<String> OF_ONE_TYPE = Set.of("file", "link", "directory");
+    /** The kinds of removal that name one type of path. */
+    static final List<String> OF_ONE_TYPE = List.of("file", "link", "directory");
 
     private final Map<String, Tracked> tracked = new LinkedHashMap<>();
     private final Map<String, List<Claim>> byThing = new HashMap<>();

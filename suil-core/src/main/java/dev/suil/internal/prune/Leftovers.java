@@ -59,6 +59,16 @@ public final class Leftovers {
                 undeclared(holding);
             }
         }
+        if (candidates.size() > 1) {
+            candidates.sort(Comparator.comparing(Leftovers::folder, Comparator.nullsFirst(Comparator.reverseOrder())));
+        }
+    }
+
+    /** The path of a folder, which goes after everything in it; null for other things. */
+    private static @Nullable String folder(Candidate candidate) {
+        return candidate.holding.removal().kind().equals("directory")
+                ? candidate.thing.wholePath().orElse(null)
+                : null;
     }
 
     private void undeclared(Holding holding) {
@@ -147,10 +157,29 @@ public final class Leftovers {
                 }
             }
         }
+        candidates.stream().filter(candidate -> removals.containsKey(candidate.holding.key())).forEach(this::emptyFirst);
         return judged.stream()
                 .filter(Leftover::listed)
                 .sorted(Comparator.comparing(leftover -> !leftover.givesAccess()))
                 .toList();
+    }
+
+    /** If a folder and its content are not in one place of the plan, both go before the first module. */
+    private void emptyFirst(Candidate folder) {
+        String path = folder(folder);
+        if (path == null) {
+            return;
+        }
+        List<Holding> content = removals.values().stream()
+                .filter(removal -> removal.thing().wholePath().orElse("").startsWith(path + "/"))
+                .map(Removing::holding)
+                .toList();
+        String module = folder.holding.applied().module();
+        if (first.contains(folder.holding.key())
+                || content.stream().anyMatch(holding -> !holding.applied().module().equals(module))) {
+            first.add(folder.holding.key());
+            content.forEach(holding -> first.add(holding.key()));
+        }
     }
 
     /** Empty if the thing no longer exists. */

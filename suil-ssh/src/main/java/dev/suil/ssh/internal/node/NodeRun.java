@@ -200,6 +200,7 @@ public final class NodeRun {
         }
         state.changed = context.applies() ? 0 : plan.certain().size();
         refuse(plan.problems());
+        NewlyReadFiles.check(context, state.node, probe.format(), plan);
         if (!plan.isEmpty() && !context.applies()) {
             HostObstacles.refuseLockedState(facts);
         }
