@@ -42,7 +42,7 @@ class AnsibleProjectTest {
         Directory nodes = imported();
 
         assertThat(nodes.nodes()).extracting(Node::name).containsExactly("d1", "w1", "w2.example.com");
-        assertThat(value(nodes, "w1", "vars.port")).isEqualTo(80);
+        assertThat(value(nodes, "w1", "vars.port")).isEqualTo(80L);
         assertThat(notes)
                 .extracting(note -> note.place().file().replace("../project/", "") + " " + note.path())
                 .containsExactlyInAnyOrder(
@@ -83,7 +83,7 @@ class AnsibleProjectTest {
                 .file("inventory/group_vars/all.yml", "m: {a: 1, l: [1]}\n")
                 .file("inventory/group_vars/web.yml", "m: {b: 2, l: [2]}\n");
 
-        assertThat(value(imported(), "w1", "vars.m")).isEqualTo(Map.of("a", 1, "b", 2, "l", List.of(2)));
+        assertThat(value(imported(), "w1", "vars.m")).isEqualTo(Map.of("a", 1L, "b", 2L, "l", List.of(2L)));
     }
 
     @Test
@@ -106,7 +106,7 @@ class AnsibleProjectTest {
         Directory nodes = Suil.open(folder.resolve("new")).resolve(Run.all().set("vars.app.root=/opt"));
 
         assertThat(value(nodes, "w1", "vars.data")).isEqualTo("/opt/w1/${X}80 ops");
-        assertThat(value(nodes, "w1", "vars.open")).isEqualTo(List.of(80));
+        assertThat(value(nodes, "w1", "vars.open")).isEqualTo(List.of(80L));
         assertThat(notes).isEmpty();
     }
 
@@ -122,17 +122,17 @@ class AnsibleProjectTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
-            'on={{ flag }}'                    # on=True                   # true
-            '{{ inventory_hostname_short }}'   # w2                        # true
-            '{{ hostvars["w1"].word }}!'       # hi!                       # true
-            '{{ word | upper }}'               # {{ word | upper }}        # true
-            '{{ x }}'                          # {{ x }}                   # true
-            'list {{ list }}'                  # list {{ list }}           # true
-            'v{{ version }}'                   # v{{ version }}            # true
-            '{{ ansible_password }}'           # {{ ansible_password }}    # true
-            '{{ list[0] }}'                    # 1                         # true
-            !unsafe '{{ word }}'               # {{ word }}                # false
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            'on={{ flag }}'                    ; on=True                   ; true
+            '{{ inventory_hostname_short }}'   ; w2                        ; true
+            '{{ hostvars["w1"].word }}!'       ; hi!                       ; true
+            '{{ word | upper }}'               ; {{ word | upper }}        ; true
+            '{{ x }}'                          ; {{ x }}                   ; true
+            'list {{ list }}'                  ; list {{ list }}           ; true
+            'v{{ version }}'                   ; v{{ version }}            ; true
+            '{{ ansible_password }}'           ; {{ ansible_password }}    ; true
+            '{{ list[0] }}'                    ; 1                         ; true
+            !unsafe '{{ word }}'               ; {{ word }}                ; false
             """)
     void valueThatIsNoExactReferenceIsNoted(String written, String expected, boolean isNoted) throws IOException {
         project.file(

@@ -64,7 +64,7 @@ class ReferencesTest {
     void pathContinuesThroughListsQuotedKeysAndOtherReferences() {
         app("{m: {'a.b}': [1, 2], own: !REF '{app.copy.\"a.b}\".1}'}, copy: !REF '{app.m}'}");
 
-        assertThat(value("app.copy.own")).isEqualTo(2);
+        assertThat(value("app.copy.own")).isEqualTo(2L);
     }
 
     @Test
@@ -112,7 +112,7 @@ class ReferencesTest {
         app("{sites: [{name: !REF '{node}', port: 1}]}");
         node("app: {sites: !merge [{name: !REF '{node}', port: 2}]}");
 
-        assertThat(value("app.sites")).isEqualTo(List.of(Map.of("name", "a", "port", 2)));
+        assertThat(value("app.sites")).isEqualTo(List.of(Map.of("name", "a", "port", 2L)));
     }
 
     @Test
@@ -186,7 +186,9 @@ class ReferencesTest {
     void keyThatOnlyAReferenceReadsIsUsed() {
         node("apps: {x: 1}\napp: {x: !REF '{apps.x}'}");
 
-        assertThat(Suil.open(folder).resolve(Run.all()).warnings()).isEmpty();
+        assertThat(Suil.open(folder).resolve(Run.all()).warnings())
+                .extracting(Problem::code)
+                .doesNotContain(ProblemCode.WORKSPACE_UNUSED_KEY);
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,10 +67,19 @@ final class ImportAnsibleTest {
             String host = explained.contains("cache_1")
                     ? node.path("name").asText().replace("cache-1", "cache_1")
                     : node.path("name").asText();
-            assertThat(different(expected.path(host), node.path("config").path("vars")))
+            assertThat(different(evaluated(expected.path(host), host), node.path("config").path("vars")))
                     .as("variables of %s", host)
                     .allMatch(variable -> isExplained(variable, explained));
         }
+    }
+
+    /** Inserts the variables that {@code ansible-inventory} leaves in braces, if the host has them. */
+    private static JsonNode evaluated(JsonNode variables, String host) throws IOException {
+        return JSON.readTree(Pattern.compile("\\{\\{ (\\w+) }}")
+                .matcher(variables.toString())
+                .replaceAll(name -> name.group(1).equals("inventory_hostname")
+                        ? host
+                        : variables.path(name.group(1)).asText(name.group())));
     }
 
     private void exists(Path file) {

@@ -56,7 +56,7 @@ class ReferenceLawsTest {
             expected.put(key, TEXTS.get(random.nextInt(TEXTS.size())));
             return "'" + expected.get(key) + "'";
         } else if (kind == 1) {
-            expected.put(key, List.of(7, expected.get(other)));
+            expected.put(key, List.of(7L, expected.get(other)));
             return "\n  - 7\n  - !REF '{" + other + "}'";
         } else if (kind == 2 || !(expected.get(other) instanceof String)) {
             boolean inner = expected.get(other) instanceof List && random.nextBoolean();

@@ -108,7 +108,7 @@ class EditorSchemasTest {
             node     | modules: [base]
             node     | role: wbe
             node     | {role: web, labls: {a: b}}
-            node     | {role: web, labels: {a: [b]}}
+            node     | {role: web, labels: {a: [[b]]}}
             node     | {role: web, modules: [ngnix!]}
             node     | {role: web, deployment: {ssh_usr: a}}
             node     | {role: web, ngnix: {}}
@@ -118,7 +118,7 @@ class EditorSchemasTest {
             node     | {role: web, base: [a]}
             role     | role: web
             role     | modles: [base]
-            layer    | modules: [base]
+            layer    | role: web
             layer    | labels: {a: b}
             defaults | deployment: {ssh_user: a}
             module   | resurces: []
@@ -161,6 +161,11 @@ class EditorSchemasTest {
             node     | {role: web, nginx: {status_allow: [a, !LOOKUP {field: a}], worker_connections: !LOOKUP {field: b, ip: v4}}}
             node     | {role: web, nginx: {sites: !merge [{name: a, enabled: yes}, !delete {name: b}]}}
             node     | {role: web, nginx: !replace {sites: []}}
+            node     | {role: web, labels: {a: [b, 1]}, deployment: {ssh_port: !REF "{a.b}"}}
+            node     | {role: web, nginx: {sites: !REF "{a.b}", worker_connections: !REF "{a.c}"}}
+            common   | deployment: {sudo: !REF "{a.b}"}
+            layer    | modules: [base]
+            modules  | repos: [{repo: local, modules: [a]}]
             role     | {}
             role     | nginx: {sites: [{name: a}]}
             module   | resources: [{directory: /a, group: b, mode: 0755}, {file: "{{ a }}", mode: "{{ b }}", absent: no}]
