@@ -82,7 +82,7 @@ public final class AnsibleImport {
     private final Source source;
     private final SourceFiles files;
     private final Project project;
-    private final Configuration configuration;
+    private final AnsibleSettings configuration;
     private final Inventory inventory;
     private final VariableFiles variables;
     private final RolesAndLabels groups;

@@ -34,7 +34,7 @@ final class InventoryReader {
     }
 
     /** @param passedOver receives the files in a folder that are not read */
-    static Inventory read(Path path, SourceFiles files, Configuration configuration, Consumer<Origin> passedOver) {
+    static Inventory read(Path path, SourceFiles files, AnsibleSettings configuration, Consumer<Origin> passedOver) {
         InventoryReader reader = new InventoryReader(files, configuration::ignores);
         reader.add(path);
         if (reader.inventory.hosts().isEmpty() && files.problems().isEmpty()) {

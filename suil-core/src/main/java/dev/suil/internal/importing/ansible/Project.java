@@ -29,7 +29,7 @@ final class Project {
     private static final Pattern NOT_SEARCHED = Pattern.compile(
             "\\..*|.*roles|.*collections|molecule|tests?|tasks|files|templates|node_modules|venv|(group|host)_vars");
 
-    private final Configuration configuration;
+    private final AnsibleSettings configuration;
     private final List<Playbooks> playbooks = new ArrayList<>();
     private final Set<Path> variables = new LinkedHashSet<>();
     private final List<Path> passedOver = new ArrayList<>();
@@ -40,9 +40,9 @@ final class Project {
      */
     Project(Path folder, Optional<Path> chosen, Path workspace, SourceFiles files) {
         Path root = root(folder, workspace, files);
-        configuration = new Configuration(
+        configuration = new AnsibleSettings(
                 Stream.concat(Stream.of(root), chosen.stream())
-                        .filter(one -> Files.isRegularFile(one.resolve(Configuration.FILE)))
+                        .filter(one -> Files.isRegularFile(one.resolve(AnsibleSettings.FILE)))
                         .findFirst()
                         .orElse(root),
                 files);
@@ -72,7 +72,7 @@ final class Project {
                 .limit(LEVELS + 1)
                 .toList();
         return above.stream()
-                .filter(one -> Files.exists(one.resolve(Configuration.FILE)) || Files.exists(one.resolve(".git")))
+                .filter(one -> Files.exists(one.resolve(AnsibleSettings.FILE)) || Files.exists(one.resolve(".git")))
                 .findFirst()
                 .or(() -> above.stream()
                         .limit(LEVELS)
@@ -91,7 +91,7 @@ final class Project {
         for (Path entry : depth < LEVELS ? entries(folder) : List.<Path>of()) {
             if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
                     && !NOT_SEARCHED.matcher(SourceFiles.name(entry)).matches()
-                    && !Files.exists(entry.resolve(Configuration.FILE))) { // that is another project
+                    && !Files.exists(entry.resolve(AnsibleSettings.FILE))) { // that is another project
                 search(entry, depth + 1, found);
             }
         }
@@ -152,7 +152,7 @@ final class Project {
         }
     }
 
-    Configuration configuration() {
+    AnsibleSettings configuration() {
         return configuration;
     }
 

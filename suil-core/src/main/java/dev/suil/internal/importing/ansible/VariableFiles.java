@@ -25,11 +25,11 @@ final class VariableFiles {
     private final SourceFiles files;
     private final Set<Path> used = new HashSet<>();
     private final List<Path> skipped = new ArrayList<>();
-    private final Configuration configuration;
+    private final AnsibleSettings configuration;
     private final Map<Path, Map<String, Value>> read = new HashMap<>();
 
     /** @param folders the folders that may contain {@code group_vars} and {@code host_vars}; later folders win */
-    VariableFiles(List<Path> folders, SourceFiles files, Configuration configuration) {
+    VariableFiles(List<Path> folders, SourceFiles files, AnsibleSettings configuration) {
         this.configuration = configuration;
         this.folders = folders;
         this.files = files;

@@ -20,7 +20,7 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /** The settings in a project's {@code ansible.cfg} that affect hosts and variables. */
-final class Configuration {
+final class AnsibleSettings {
 
     static final String FILE = "ansible.cfg";
 
@@ -57,7 +57,7 @@ final class Configuration {
     private final Map<String, Scalar> settings = new LinkedHashMap<>();
 
     /** Reads the file in {@code folder}, if there is one. */
-    Configuration(Path folder, SourceFiles files) {
+    AnsibleSettings(Path folder, SourceFiles files) {
         this.folder = folder;
         Path file = folder.resolve(FILE);
         if (Files.isRegularFile(file)) {
