@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TextFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,7 +48,7 @@ final class ConfigFile {
         Map<String, List<String>> options = new LinkedHashMap<>();
         boolean applies = true;
         int number = 0;
-        for (String text : Files.readAllLines(file)) {
+        for (String text : TextFiles.read(file).lines().toList()) {
             number++;
             Matcher line = LINE.matcher(text.strip());
             if (!line.matches()) {

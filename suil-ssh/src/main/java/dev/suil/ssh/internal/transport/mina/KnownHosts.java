@@ -101,8 +101,7 @@ final class KnownHosts {
             if (!Files.exists(file)) {
                 continue;
             }
-            // Latin-1 decodes any bytes, so a comment in another encoding cannot hide the keys
-            List<String> all = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+            List<String> all = KeyFiles.read(file).lines().toList();
             for (int i = 0; i < all.size(); i++) {
                 Optional<KnownHostEntry> entry = parse(all.get(i));
                 if (entry.isPresent() && isAbout(entry.get(), name)) {

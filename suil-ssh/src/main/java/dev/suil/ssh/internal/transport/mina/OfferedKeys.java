@@ -3,7 +3,6 @@ package dev.suil.ssh.internal.transport.mina;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.TransportException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -246,7 +245,7 @@ final class OfferedKeys implements AutoCloseable {
     /** The public key or certificate in a file; empty if the file contains anything else. */
     private static Optional<PublicKey> publicKey(Path file) {
         try {
-            String line = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+            String line = KeyFiles.read(file).strip();
             if (line.startsWith("-----") || line.indexOf('\n') >= 0) {
                 return Optional.empty();
             }

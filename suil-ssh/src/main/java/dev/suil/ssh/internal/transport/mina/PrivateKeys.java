@@ -6,7 +6,6 @@ import dev.suil.ssh.TransportException.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -46,7 +45,7 @@ final class PrivateKeys {
     static KeyPair read(Path file, Supplier<@Nullable String> passphrase) throws TransportException {
         String text;
         try {
-            text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            text = KeyFiles.read(file);
         } catch (NoSuchFileException e) {
             throw bad(
                     Messages.text("PrivateKeys.missing", file),
