@@ -2,13 +2,20 @@ package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.cli.SuilCommand;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests backups of paths with links. */
+/** Tests backups of paths with links, and changes of the password and of the repository. */
 final class RealNodesReadyBackupTest {
+
+    private static final String ROLE = "data/roles/server.yaml";
+    private static final String EMPTY = "restic starts an empty repository";
 
     @ParameterizedTest
     @ValueSource(strings = {"web-01.example.com", "web-03.example.com"})
@@ -45,5 +52,76 @@ final class RealNodesReadyBackupTest {
 
         assertThat(nodes.shell(host, "rm /data/one; ! restic-backup")).contains("the backup is not complete: /var/one");
         assertThat(nodes.shell(host, "restic-backup snapshots")).contains("2 snapshots");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"web-01.example.com", "web-03.example.com"})
+    void backupsSurviveNewPasswordsAndAnEmptyRepositoryIsAnnounced(String host, @TempDir Path scratch)
+            throws IOException {
+        RealNodes nodes = RealNodes.orSkip(host);
+        nodes.reset(host);
+        String role = "{modules: [restic, own], restic: {repository: '/srv/{node}', paths: !replace [/opt], %s}}\n";
+        ExampleSite site = ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, nodes.host(host))
+                .file("modules.yaml", "modules: {restic: {builtin: true}}\n")
+                .file("modules/own/module.yaml", "resources: []\n")
+                .file(ROLE, role.formatted("password: first"))
+                .node(nodes.host(host), "server", "deploy");
+        assertThat(site.apply("--all").all()).doesNotContain(EMPTY);
+        nodes.shell(host, "restic-backup");
+        String opens = "RESTIC_PASSWORD=%s restic -r /srv/" + host + " snapshots || true";
+
+        site.file(ROLE, role.formatted("password: typo"));
+        assertThat(failedApply(site)).contains("restic.password does not open the repository");
+        site.file(ROLE, role.formatted("password: typo, old_passwords: [other]"));
+        assertThat(failedApply(site)).contains("nor one of restic.old_passwords");
+
+        // The host undoes this apply, but its backups must go on.
+        site.file(ROLE, role.formatted("password: \" it's $2 \", old_passwords: [never, first]"))
+                .file("modules/own/module.yaml", "resources: [{file: /etc/nologin, content: closed}]\n");
+        assertThat(failedApply(site)).contains("the host undid them");
+        assertThat(nodes.shell(host, "restic-backup snapshots")).contains("1 snapshots");
+        assertThat(nodes.shell(host, opens.formatted("first"))).contains("wrong password");
+
+        // An interrupted change has left both keys.
+        nodes.shell(host, "echo third | restic-backup key add");
+        String ageKey = site.suil().run("keygen").out();
+        site.file("data/recipients.txt", ageKey.replaceAll("(?s).*?(age1\\w+).*", "$1\n"))
+                .file(".env", "SUIL_AGE_KEY=" + ageKey.replaceAll("(?s).*(AGE-SECRET-KEY-\\w+).*", "$1\n"));
+        String old = site.suil().run("encrypt", " it's $2 ").out().strip();
+        site.file(ROLE, role.formatted("password: third, old_passwords: [third, " + old + " ]"))
+                .file("modules/own/module.yaml", "resources: []\n");
+        assertThat(site.apply("--all").all()).doesNotContain(EMPTY, "$2");
+        assertThat(nodes.shell(host, "restic-backup list keys -q").lines()).hasSize(1);
+        assertThat(nodes.shell(host, opens.formatted("third"))).contains("1 snapshots");
+        site.apply("--all", "--detailed-exit-code");
+
+        assertThat(plan(site, "--set", "restic.repository=/srv/other"))
+                .containsSubsequence(EMPTY, "restic.repository has changed", "/etc/restic/environment");
+        Path folder = site.folder().resolve("data/nodes");
+        Files.move(folder.resolve(host + ".yaml"), folder.resolve("shop.yaml"));
+        assertThat(plan(site)).containsSubsequence(EMPTY, "the node was named " + host, "/etc/restic/environment");
+        nodes.shell(host, "mv /srv/" + host + " /srv/shop");
+        assertThat(plan(site)).contains("/etc/restic/environment").doesNotContain(EMPTY);
+
+        String secret = site.suil().run("encrypt", "/srv/{node}").out().strip();
+        site.file(ROLE, role.replace("'/srv/{node}'", secret + " ").formatted("password: third"));
+        assertThat(plan(site)).contains(EMPTY, "may contain {node}");
+        site.apply("--all");
+        assertThat(plan(site, "--set", "restic.schedule=03:00"))
+                .contains("03:00")
+                .doesNotContain(EMPTY);
+    }
+
+    private static String failedApply(ExampleSite site) {
+        SuilCommand.Result result = site.suil().run(ExampleSite.applyArguments("--all"));
+        assertThat(result.exit()).as(result.all()).isEqualTo(1);
+        return result.all();
+    }
+
+    private static String plan(ExampleSite site, String... more) {
+        return site.suil()
+                .run(Stream.concat(Stream.of("apply", "--all", "--dry-run"), Stream.of(more))
+                        .toArray(String[]::new))
+                .all();
     }
 }

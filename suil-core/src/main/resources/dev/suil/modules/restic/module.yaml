@@ -3,6 +3,10 @@ vars:
   place: "{{ repository | replace('{node}', node.name) }}"
   variables: "{{ environment | merge({'RESTIC_REPOSITORY': place, 'RESTIC_PASSWORD': password}) }}"
 resources:
+  - risk: restic starts an empty repository
+    command: |
+      place={{ place | sh }} node={{ node.name | sh }}
+      {% include "new-repository.sh" %}
   - package: restic
 
   - owner: root
@@ -24,9 +28,11 @@ resources:
 
       # If the repository cannot be reached or has a different password, this fails before the next items change anything.
       - command: |
-          found=$(restic cat config 2>&1) || restic init || { printf '%s\n' "$found"; exit 1; }
+          eval "set -- $(cat)"
+          {% include "repository.sh" %}
         name: restic repository
-        triggers: ["{{ place }}", "{{ password }}"]
+        triggers: "{{ [place, password] + old_passwords }}"
+        stdin: "{{ old_passwords | sh }}"
         environment: "{{ variables }}"
 
       - file: /etc/restic/environment

@@ -6,13 +6,20 @@ properties:
     description: >-
       Where the backups are, in restic's notation: a folder such as `/srv/backup`, or `sftp:backup@example.com:/srv/{node}`,
       `rest:https://example.com/{node}` or `s3:https://s3.example.com/backup/{node}`. `{node}` stands for the name of the
-      node. Each host should have its own repository.
+      node. Each host should have its own repository. A plan warns if a new name or place starts an empty one. If this is
+      a secret, it warns only of a new name.
     type: string
     minLength: 1
   password:
     description: The password that encrypts the backups. Without it they are lost, so keep it in another place too.
     type: string
     minLength: 1
+  old_passwords:
+    description: >-
+      To change `password`, put the old one here. suil adds the new password to the repository, and then removes the old
+      ones. The backups stay.
+    type: array
+    items: {type: string, minLength: 1}
   environment:
     description: Variables for restic, such as `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`.
     type: object

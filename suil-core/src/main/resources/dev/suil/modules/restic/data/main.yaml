@@ -1,5 +1,6 @@
 restic:
   environment: {RESTIC_CACHE_DIR: /var/cache/restic}
+  old_passwords: []
   ssh_key: ""
   host_key: ""
   paths: [/etc, /home, /root, /srv, /usr/local]
