@@ -1,7 +1,7 @@
 description: An SSH server that accepts only keys, and strong algorithms for server and client
 facts:
-  # The user that suil logs in with; nothing if it runs on this host itself
-  login: {command: 'echo "${SUDO_USER:-${SSH_CONNECTION:+$(id -un)}}"'}
+  # The user that suil's next run logs in with; nothing if it runs on this host itself
+  login: {command: 'echo "${SUIL_LOGIN:-${SUDO_USER:-${SSH_CONNECTION:+$(id -un)}}}"'}
 resources:
   - package: [openssh-server, openssh-client]
   - risk: these logins over SSH end
@@ -11,6 +11,12 @@ resources:
       passwords={{ settings.PasswordAuthentication ? "yes" : "" }}
       other_keys={{ settings.AuthorizedKeysFile == ".ssh/authorized_keys" ? "" : "yes" }}
       {% include "lost-logins.sh" %}
+  - risk: suil does not log in on the new port of sshd
+    command: |
+      [ -z "${SUIL_LOGIN:-}" ] && [ -n "${SUDO_USER:-}${SSH_CONNECTION:-}" ] || exit 0
+      now=$(sshd -T 2>/dev/null | sed -n 's/^port //p' | xargs)
+      [ -z "$now" ] || ss -Hltn 'sport = {{ port }}' 2>&1 | grep -q . ||
+        echo "set deployment.ssh_port to {{ port }} and deployment.bootstrap.ssh_port to ${now%% *}"
   - file: /etc/ssh/sshd_config
     template: sshd_config
     mode: "0600"

@@ -171,7 +171,7 @@ final class Confirmation {
                                         "Confirmation.bootstrapHint",
                                         login.next().user(),
                                         String.valueOf(login.next().port())))
-                                .orElseGet(() -> Messages.text("Confirmation.fixModuleHint")))
+                                .orElseGet(() -> Messages.text("Confirmation.changeLoginHint")))
                 : new NodeFailure(
                         Messages.text("Confirmation.loginStillFails", first.stripTrailing(), still),
                         Messages.text("Confirmation.consoleHint"));

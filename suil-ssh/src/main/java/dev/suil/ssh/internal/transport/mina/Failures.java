@@ -28,12 +28,14 @@ final class Failures {
             return unreachable(
                     Messages.text(
                             "Failures.timedOut", where, text(target.deployment().connectTimeout())),
-                    Messages.text("Failures.connectTimeoutHint"),
+                    Messages.text("Failures.noAnswerHint"),
                     cause);
         }
         if (root instanceof ConnectException) {
             return unreachable(
-                    Messages.text("Failures.refusesConnection", where), Messages.text("Failures.refusedHint"), cause);
+                    Messages.text("Failures.refusesConnection", where),
+                    Messages.text("Failures.portRefusedHint"),
+                    cause);
         }
         if (root instanceof NoRouteToHostException) {
             return unreachable(Messages.text("Failures.noRoute", where), Messages.text("Failures.networkHint"), cause);
@@ -122,7 +124,7 @@ final class Failures {
         }
         String hint = farewell != null && tried.size() > 1
                 ? Messages.text("Failures.tooManyKeysHint")
-                : Messages.text("Failures.loginHint");
+                : Messages.text("Failures.loginRejectedHint");
         if (attempt.keys.agentIsEmpty()) {
             hint = Messages.text("Failures.emptyAgentHint", hint);
         }
