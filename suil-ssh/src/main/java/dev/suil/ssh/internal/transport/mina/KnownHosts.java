@@ -145,8 +145,9 @@ final class KnownHosts {
 
     /** Whether the line names the host with a port. A hashed line does not show its port, so it never does. */
     private static boolean isAboutAnyPort(KnownHostEntry entry, String host) {
-        return entry.getPatterns().stream()
-                .anyMatch(name -> name.getPort() > 0 && entry.isHostMatch(host, name.getPort()));
+        return entry.getHashedEntry() == null
+                && entry.getPatterns().stream()
+                        .anyMatch(name -> name.getPort() > 0 && entry.isHostMatch(host, name.getPort()));
     }
 
     /** Returns the entries as if those of all ports were for this one. */
