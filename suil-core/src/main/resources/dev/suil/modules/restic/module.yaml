@@ -18,6 +18,7 @@ resources:
       - file: /etc/restic/ssh_key
         content: "{{ ssh_key | trim }}\n"
         when: ssh_key
+        prune: no
       - known_host: restic
         key: "{{ host_key }}"
         when: host_key
@@ -35,8 +36,10 @@ resources:
         stdin: "{{ old_passwords | sh }}"
         environment: "{{ variables }}"
 
+      # The backups stay when the module goes, and are lost without their password.
       - file: /etc/restic/environment
         template: environment
+        prune: no
       # In a file, because a path may be a secret.
       - file: /etc/restic/linked-folders.sh
         content: |
