@@ -23,8 +23,7 @@ final class PruningTest extends PruningHost {
         assertThat(suil(0, "apply --all --dry-run --detailed-exit-code")).contains("link HOST/d/l", "directory HOST/d");
         assertThat(suil(0, "apply --all --dry-run --json")).contains("leftover_found", "prunable");
         assertThat(suil(0, "apply --all --dry-run --format markdown")).contains("3 leftovers", "`file HOST/d/a`");
-        suil(0, "runs show last --html " + folder.resolve("page.html"));
-        assertThat(folder.resolve("page.html")).content().contains("leftover of m: file");
+        assertThat(suil(0, "runs show last --html")).contains("<li>leftover of m: file");
         assertThat(host.resolve("d/a")).exists();
 
         suil(0, "apply --all --dry-run --prune --out " + folder.resolve("plan.json"));
@@ -134,6 +133,50 @@ final class PruningTest extends PruningHost {
         resources();
         prune();
         assertThat(host.resolve("r")).doesNotExist();
+    }
+
+    @Test
+    void editsAreTakenBackFromAFileThatWasEditedSince() throws IOException {
+        Path conf = Files.writeString(host.resolve("conf"), "#port=1\nsize=1\n");
+        Path other = Files.writeString(host.resolve("other"), "a b a\n");
+        resources(
+                "{line: HOST/conf, text: added}",
+                "{line: HOST/conf, text: port=2, match: '^#?port'}",
+                "{line: HOST/conf, text: size=2.0, match: ^size}",
+                "{block: HOST/conf, content: inside}",
+                "{line: HOST/new, text: only, create: yes}",
+                "{replace: HOST/other, match: a, text: c}");
+        apply();
+        Files.writeString(conf, "by hand\n" + Files.readString(conf));
+        resources();
+
+        prune();
+
+        assertThat(conf).hasContent("by hand\n#port=1\nsize=1\n");
+        assertThat(other).hasContent("a b a\n");
+        assertThat(host.resolve("new")).doesNotExist();
+        assertThat(prune()).doesNotContain("leftover");
+    }
+
+    @Test
+    void unpackedArchiveGoesUnlessItsFolderHasOtherFiles() throws Exception {
+        Files.writeString(host.resolve("program"), "a");
+        assertThat(new ProcessBuilder("tar", "cf", "a.tar", "program").directory(host.toFile()).start().waitFor())
+                .isZero();
+        resources(
+                "{directory: HOST/made}",
+                "{archive: [HOST/clean, HOST/made, HOST/later, HOST/early], url: 'file://HOST/a.tar'}",
+                "{command: 'echo row >HOST/early/data', creates: HOST/early/data}");
+        apply();
+        Files.writeString(host.resolve("later/data"), "row");
+        resources();
+
+        prune();
+
+        assertThat(host.resolve("clean")).doesNotExist();
+        assertThat(host.resolve("made")).doesNotExist();
+        assertThat(host.resolve("later/data")).exists();
+        assertThat(host.resolve("early/data")).exists();
     }
 
     @Test

@@ -39,6 +39,11 @@ public record Footprint(List<Claim> claims) {
         return new Footprint(claims.stream().map(Claim::shared).toList());
     }
 
+    /** Returns a copy in which every claim is {@link Claim#removed} with {@code removal}. */
+    public Footprint removed(Removal removal) {
+        return new Footprint(claims.stream().map(claim -> claim.removed(removal)).toList());
+    }
+
     /** What is known of a resource that does not state its footprint. */
     static Footprint implied(Resource resource) {
         List<Claim> claims = new ArrayList<>();

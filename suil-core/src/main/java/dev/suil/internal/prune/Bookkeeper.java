@@ -3,7 +3,6 @@ package dev.suil.internal.prune;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.plan.PlannedResource;
-import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
@@ -224,11 +223,14 @@ public final class Bookkeeper {
 
     /** Only what matches the data counts as left by suil: an optional resource may have failed. */
     private String left(Claims.Tracked claim, String earlier, Facts facts) {
-        if (claim.removal().kind().equals(Claim.PATH) && !seen.containsKey(claim.key())) {
-            return earlier; // such a resource may accept content that it did not write
+        Removable thing = thing(claim);
+        Sighting sighting = seen.get(claim.key());
+        if (thing.acceptsOthers() && sighting == null) {
+            return earlier;
         }
         try {
-            String now = thing(claim).left(earlier, facts);
+            boolean untouched = thing.acceptsOthers() && sighting != null && sighting.note.equals(earlier);
+            String now = thing.left(untouched ? "" : earlier, facts);
             return now.equals(earlier)
                             || !claim.item().declared().optional()
                             || claim.item().applied().plan(facts, false).operations().isEmpty()

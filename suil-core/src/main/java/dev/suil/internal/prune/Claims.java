@@ -29,7 +29,7 @@ final class Claims {
         HIDDEN,
         /** A resource needs it, but does not decide it. */
         USED,
-        /** A resource needs its name for something else. */
+        /** A resource needs its name for something else, or edits the same file. */
         IN_THE_WAY
     }
 
@@ -108,25 +108,34 @@ final class Claims {
                 }
             }
         }
+        boolean beside = thing.inside().stream()
+                .anyMatch(above -> above.kind().equals(Claim.PATH) && !on(above.toString()).isEmpty());
         if (thing.wholePath().isPresent()) {
             return coverOfPath(thing.wholePath().get(), holding.removal());
         }
         List<Claim> same = on(holding.key());
-        return same.isEmpty() ? Cover.NONE : same.stream().anyMatch(Claims::clears) ? Cover.CLEARED : Cover.HIDDEN;
+        if (same.isEmpty()) {
+            return beside ? Cover.IN_THE_WAY : Cover.NONE;
+        }
+        return same.stream().anyMatch(Claims::clears) ? Cover.CLEARED : Cover.HIDDEN;
     }
 
     private Cover coverOfPath(String path, Removal removal) {
         List<Claim> same = on(Claim.PATH + " " + path);
-        if (same.stream().anyMatch(Claims::clears)) {
+        if (same.stream().anyMatch(Claims::clears)
+                || removal.kind().equals("tree") && on(Claim.ENTRIES + " " + path).stream().anyMatch(Claims::clears)) {
             return Cover.CLEARED;
-        } else if (same.stream().anyMatch(claim -> isTracked(claim.removal()))) {
+        }
+        boolean content = removal.kind().equals("tree");
+        if (!content && same.stream().anyMatch(claim -> isTracked(claim.removal()))) {
             boolean otherType = OF_ONE_TYPE.contains(removal.kind())
                     && same.stream().anyMatch(claim -> OF_ONE_TYPE.contains(claim.removal().kind()));
             return otherType ? Cover.IN_THE_WAY : Cover.HIDDEN;
         }
-        boolean below = paths().anyMatch(claim -> !clears(claim) && (claim.name() + "/").startsWith(path + "/"));
+        boolean below = paths().anyMatch(claim ->
+                !clears(claim) && (content ? claim.name() : claim.name() + "/").startsWith(path + "/"));
         if (below) {
-            boolean folder = !removal.kind().equals("file") && !removal.kind().equals("link");
+            boolean folder = removal.kind().equals("directory") || removal.kind().equals(Claim.PATH);
             return folder ? Cover.HIDDEN : Cover.USED;
         }
         for (String above = Check.parent(path); !above.equals("/"); above = Check.parent(above)) {

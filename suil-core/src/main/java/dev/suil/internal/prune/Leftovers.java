@@ -209,6 +209,9 @@ public final class Leftovers {
         }
         boolean pruned = run.isWhole() && (run.prunes() || isRevoked(holding));
         if (holding.beginning() == Holding.Beginning.FOUND || note.equals(past.found())) {
+            if (thing.wholePath().isPresent() && !holding.name().equals(holding.resource()) && !thing.staysListed()) {
+                return Optional.empty(); // a file or folder that its resource would only have created if it was missing
+            }
             String found = Messages.text("Leftovers.asFound");
             return Optional.of(
                     thing.staysListed() || holding.removal().access()

@@ -2,15 +2,21 @@ package dev.suil.internal.prune;
 
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.edit.EditRemoval;
 import dev.suil.internal.types.file.DirectoryRemoval;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.LinkRemoval;
 import dev.suil.internal.types.file.PathRemoval;
+import dev.suil.internal.types.network.FirewallRemoval;
 import dev.suil.internal.types.packages.PackageRemoval;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.ScriptedThing;
 import dev.suil.internal.types.removal.Untouchable;
 import dev.suil.internal.types.service.UnitRemoval;
+import dev.suil.internal.types.source.TreeRemoval;
+import dev.suil.internal.types.system.MountRemoval;
+import dev.suil.internal.types.system.SettingRemoval;
+import dev.suil.internal.types.system.SysctlRemoval;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Removal;
@@ -42,6 +48,12 @@ public final class Removables {
             case "file" -> FileRemoval.of(arguments);
             case "link" -> new LinkRemoval(Check.pathBelowRoot(arguments.get(0)));
             case "directory" -> new DirectoryRemoval(Check.pathBelowRoot(arguments.get(0)));
+            case "line", "block", "replace" -> EditRemoval.of(kind, arguments);
+            case "tree" -> new TreeRemoval(Check.pathBelowRoot(arguments.get(0)), arguments.get(1));
+            case "sysctl" -> SysctlRemoval.of(arguments);
+            case "mount" -> new MountRemoval(arguments.get(0), arguments.get(1));
+            case "hostname", "timezone", "alternative", "locale" -> SettingRemoval.of(kind, arguments);
+            case "firewall" -> new FirewallRemoval(arguments.get(0));
             case "unit" -> UnitRemoval.of(arguments, host);
             case "package" -> PackageRemoval.of(arguments.get(0), host);
             default -> AccessRemovables.of(kind, arguments, host)

@@ -3,12 +3,14 @@ package dev.suil.internal.types.edit;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.List;
@@ -36,7 +38,12 @@ public interface EditResource extends BuiltInResource {
 
     @Override
     default Footprint footprint() {
-        return Footprint.of(Claim.partOf(file().path()));
+        String path = file().path();
+        Removal whole = file().create() && !edit().removes()
+                ? FileRemoval.stated(path, FileRemoval.Part.ATTRIBUTES, null)
+                : Removal.NONE;
+        Removal part = edit().removes() ? Removal.CLEARED : EditRemoval.stated(path, edit());
+        return Footprint.of(Claim.partOf(path).removed(whole), Claim.thing(id().type(), id().name(), part));
     }
 
     @Override

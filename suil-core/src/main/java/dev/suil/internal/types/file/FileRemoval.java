@@ -58,7 +58,9 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         /** The file behind a link at the path. */
         TARGET,
         /** The data says that the file must stay. */
-        PRECIOUS
+        PRECIOUS,
+        /** A private key that the host made, or its certificate. */
+        KEY
     }
 
     /** @param content null if it is not known */
@@ -86,13 +88,13 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     }
 
     private Fact<FileKey, FileState> state() {
-        return part == Part.ATTRIBUTES || part == Part.SEED || part == Part.PRECIOUS
+        return part == Part.ATTRIBUTES || part == Part.SEED || part == Part.PRECIOUS || part == Part.KEY
                 ? FilesSource.attributes(path)
                 : FilesSource.digest(path);
     }
 
     private Fact<FileKey, FileState> whole() {
-        return part == Part.ATTRIBUTES || part == Part.PRECIOUS ? state() : FilesSource.content(path, null);
+        return part == Part.ATTRIBUTES || part == Part.PRECIOUS || part == Part.KEY ? state() : FilesSource.content(path, null);
     }
 
     @Override
@@ -135,7 +137,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
             return Verdict.keep(part == Part.PRECIOUS ? Messages.text("FileRemoval.precious") : Messages.text("FileRemoval.link"));
         } else if (AccessFiles.limits(path, content)) {
             return Verdict.keep(Messages.text("FileRemoval.limits"));
-        } else if (content.contains("PRIVATE KEY-----") || content.contains("AGE-SECRET-KEY-") || path.endsWith(".key")) {
+        } else if (part == Part.KEY || content.contains("PRIVATE KEY-----") || content.contains("AGE-SECRET-KEY-")) {
             return Verdict.keep(Messages.text("FileRemoval.privateKey"));
         }
         String now = PathNote.digest(is.sha256());
@@ -187,7 +189,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     }
 
     /** Puts the file or link back that suil found at {@code path}. */
-    static Verdict restored(String path, PathNote found, Facts facts) {
+    public static Verdict restored(String path, PathNote found, Facts facts) {
         List<Change> changes = List.of(new Change.Attribute(
                 "content", Messages.text("FileRemoval.ofSuil"), Messages.text("FileRemoval.original")));
         if (found.type() == Type.LINK) {
@@ -199,10 +201,12 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         if (found.type() != Type.FILE || sum == null || !sum.startsWith(found.detail())) {
             return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
         }
-        return Verdict.remove(new Plan(
-                changes,
-                List.of(Originals.restore(path, found.attributes())),
-                FilesSource.predict(path, FileState.UNKNOWN)));
+        Bytes content = facts.get(Originals.of(path)).content();
+        FileState then = content == null
+                ? FileState.UNKNOWN
+                : found.attributes().predict(Type.FILE, FileState.ABSENT, "0600").withContent(content);
+        return Verdict.remove(
+                new Plan(changes, List.of(Originals.restore(path, found.attributes())), FilesSource.predict(path, then)));
     }
 
     /** The keys and rules that suil added go. Those that it replaced do not come back. */

@@ -50,6 +50,11 @@ public record PathRemoval(String path) implements Removable {
     }
 
     @Override
+    public boolean acceptsOthers() {
+        return true;
+    }
+
+    @Override
     public Verdict prune(Past past, Facts facts) {
         return found(facts).prune(past, facts);
     }

@@ -25,6 +25,7 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.List;
@@ -141,7 +142,9 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
                         Claim.path(UNIT_FILE),
                         Claim.path(DROP_IN_FOLDER).shared(),
                         Claim.path(DROP_IN_FILE),
-                        Claim.unit(UNIT));
+                        Claim.unit(UNIT))
+                .removed(Removal.NONE)
+                .and(Claim.thing("firewall", "default", policy == null ? Removal.CLEARED : Removal.of("firewall", "default")));
     }
 
     /** What every firewall resource changes: the rules in the kernel, and the folder of their files. */

@@ -15,6 +15,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.HashSet;
@@ -55,7 +56,9 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
 
     @Override
     public Footprint footprint() {
-        return FirewallDefault.rules().and(file().footprint()).and(Claim.uses(FirewallDefault.TABLE));
+        return FirewallDefault.rules().and(file().footprint()).and(Claim.uses(FirewallDefault.TABLE))
+                .removed(Removal.NONE)
+                .and(Claim.thing("firewall", name, rules == null ? Removal.CLEARED : Removal.of("firewall", name)));
     }
 
     @Override
@@ -116,7 +119,7 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
                 : change;
     }
 
-    private FileResource file() {
+    FileResource file() {
         String path = FirewallDefault.FOLDER + "/" + name + ".nft";
         return rules == null ? FileResource.absent(path) : FileResource.of(path, rules, Attributes.ANY);
     }

@@ -10,6 +10,7 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.network.Certificates.Certificate;
 import dev.suil.internal.types.network.Certificates.Maker;
@@ -69,7 +70,9 @@ public record SelfSignedCertificate(
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.path(path), Claim.path(key));
+        return Footprint.of(
+                Claim.path(path).removed(FileRemoval.stated(path, FileRemoval.Part.KEY, null)),
+                Claim.path(key).removed(FileRemoval.stated(key, FileRemoval.Part.KEY, null)));
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -57,7 +58,7 @@ public record RepositoryKey(String path, Fetched from) implements BuiltInResourc
 
     @Override
     public Footprint footprint() {
-        return from.uses().and(Claim.path(path));
+        return from.uses().and(Claim.path(path).removed(FileRemoval.stated(path, FileRemoval.Part.CONTENT, null)));
     }
 
     @Override

@@ -39,6 +39,14 @@ public interface Removable {
         return "";
     }
 
+    /**
+     * Whether its resource also accepts what others have put there. {@link #left} is then asked only after a change, and
+     * gets no earlier answer if the thing still had that as its note.
+     */
+    default boolean acceptsOthers() {
+        return false;
+    }
+
     /** More facts that {@link #prune} needs. They are read only for a leftover. */
     default Set<Fact<?, ?>> readsToPrune() {
         return Set.of();

@@ -23,6 +23,7 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
@@ -77,7 +78,7 @@ public record ArchiveResource(
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.entriesOf(path).partly(), Claim.uses(stampPath()))
+        return Footprint.of(Claim.entriesOf(path).partly().removed(Removal.of("tree", path, STAMP)), Claim.uses(stampPath()))
                 .and(Fetched.origin(url));
     }
 

@@ -23,6 +23,7 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
@@ -91,7 +92,7 @@ public record GitResource(
 
     @Override
     public Footprint footprint() {
-        Footprint tree = Footprint.of(Claim.entriesOf(path).partly());
+        Footprint tree = Footprint.of(Claim.entriesOf(path).partly().removed(url.isEmpty() ? Removal.CLEARED : Removal.of("tree", path, ".git/HEAD")));
         return fetch.keyFile() == null ? tree : tree.and(Claim.uses(fetch.keyFile()));
     }
 

@@ -15,6 +15,7 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.Sh;
@@ -51,7 +52,7 @@ public record AlternativeType(
     @Override
     public Footprint footprint() {
         return Footprint.of(Claim.of(id())
-                        .saved(Backup.script(Bundled.script(AlternativeType.class, "alternative-backup.sh"), name)))
+                        .saved(Backup.script(Bundled.script(AlternativeType.class, "alternative-backup.sh"), name)).removed(Removal.of("alternative", name, path.orElse(Alternatives.AUTO))))
                 .and(BuiltInResource.using("/etc/alternatives/" + name));
     }
 

@@ -17,6 +17,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.Sh;
@@ -50,7 +51,7 @@ public record HostnameResource(@Description(single = true) String hostname) impl
     public Footprint footprint() {
         return Footprint.of(
                 Claim.path(FILE).shared(),
-                Claim.of(id()).saved(Backup.script(Bundled.script(HostnameResource.class, "hostname-backup.sh"))));
+                Claim.of(id()).saved(Backup.script(Bundled.script(HostnameResource.class, "hostname-backup.sh"))).removed(Removal.of("hostname", hostname)));
     }
 
     @Override

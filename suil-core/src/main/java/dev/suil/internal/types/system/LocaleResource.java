@@ -24,6 +24,7 @@ import dev.suil.resource.NodeContext;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
@@ -98,7 +99,11 @@ public record LocaleResource(
     public Footprint footprint() {
         Footprint generated =
                 locale.equals(BUILT_IN) ? Footprint.NONE : Footprint.of(Claim.of(id()), Claim.partOf(LIST));
-        return (default_ ? generated.and(Claim.partOf(DEBIAN_DEFAULT), Claim.partOf(DEFAULT)) : generated).shared();
+        Removal removal = absent ? Removal.CLEARED : locale.equals(BUILT_IN) ? Removal.IMPOSSIBLE : Removal.of("locale", locale);
+        return (default_ ? generated.and(Claim.partOf(DEBIAN_DEFAULT), Claim.partOf(DEFAULT)) : generated)
+                .shared()
+                .removed(Removal.NONE)
+                .and(Claim.thing(id().type(), id().name(), removal));
     }
 
     @Override

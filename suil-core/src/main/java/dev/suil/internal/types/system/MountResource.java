@@ -102,18 +102,18 @@ public record MountResource(
 
     @Override
     public Footprint footprint() {
-        return footprint(id(), entry != null);
+        return footprint(id(), entry, mounted, false);
     }
 
     /** The footprint of a file system or swap space. The name of swap space need not be a path. */
-    static Footprint footprint(ResourceId id, boolean inFstab) {
-        Claim thing = Claim.of(id);
+    static Footprint footprint(ResourceId id, @Nullable String entry, @Nullable Boolean mounted, boolean swap) {
+        Claim thing = Claim.of(id).removed(MountRemoval.stated(id.name(), entry, mounted, swap));
         Footprint mount = Footprint.of(thing);
         // suil looks at a path that is merely used, which would hang if the server of the mount is gone.
         for (Claim point : BuiltInResource.using(id.name()).claims()) {
             mount = mount.and(point.saved(thing.backup()));
         }
-        return inFstab ? mount.and(Claim.partOf(FSTAB).shared()) : mount;
+        return entry != null ? mount.and(Claim.partOf(FSTAB).shared()) : mount;
     }
 
     /** The device must exist. udev has links to known devices; if the link is missing, findfs searches the devices. */
@@ -303,7 +303,7 @@ public record MountResource(
         return variables() + RELOAD + (wasMounted ? "suil_mounted || mount \"$path\" || " + LOST + "\n" : "");
     }
 
-    private String match() {
+    String match() {
         return START + literal(path) + "[[:space:]]";
     }
 

@@ -52,10 +52,10 @@ public record SwapResource(
 
     @Override
     public Footprint footprint() {
-        return MountResource.footprint(id(), entry != null);
+        return MountResource.footprint(id(), entry, mounted, true);
     }
 
-    private Fact<Mounts.Key, State> fact() {
+    Fact<Mounts.Key, State> fact() {
         return Mounts.of(path, Mounts.field(path) + " none swap");
     }
 

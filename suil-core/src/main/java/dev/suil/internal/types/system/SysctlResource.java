@@ -15,6 +15,7 @@ import dev.suil.internal.types.edit.EditedFile;
 import dev.suil.internal.types.edit.Ere;
 import dev.suil.internal.types.edit.LineResource;
 import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Batch;
@@ -27,6 +28,7 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -98,11 +100,14 @@ public record SysctlResource(String path, @Nullable String value, String file) i
 
     @Override
     public Footprint footprint() {
-        Footprint line = Footprint.of(Claim.partOf(file), Claim.path(oldFile()).shared());
-        Footprint files =
-                module().map(load -> line.and(Claim.path(load.path()).shared())).orElse(line);
+        Removal ofFile = value == null ? Removal.NONE : FileRemoval.stated(file, FileRemoval.Part.ATTRIBUTES, null);
+        Footprint line = Footprint.of(Claim.partOf(file).removed(ofFile), Claim.path(oldFile()).shared());
+        Footprint files = module().map(load -> line.and(load.footprint().shared())).orElse(line);
         Backup backup = Backup.script(Bundled.script(SysctlResource.class, "sysctl-backup.sh"), path);
-        return value == null ? files : files.and(Claim.of(id()).saved(backup));
+        return files.and(
+                value == null
+                        ? Claim.thing(id().type(), id().name(), Removal.CLEARED)
+                        : Claim.of(id()).saved(backup).removed(Removal.of("sysctl", path, value, file)));
     }
 
     @Override
@@ -213,20 +218,30 @@ public record SysctlResource(String path, @Nullable String value, String file) i
             return false;
         }
         Sysctls.Setting is = facts.get(Sysctls.of(path));
-        Pattern ours = Ere.compile("match", match());
-        String written = new String(lines.toArray(), StandardCharsets.ISO_8859_1)
-                .lines()
-                .filter(line -> ours.matcher(line).find())
-                .reduce("", (first, last) -> last);
         return is.exists()
                 && (!is.writable() || is.value().equals(value) || waitsForReboot(facts))
-                && written.replaceFirst("[^=]*=", "")
-                        .strip()
-                        .replaceAll("\\s+", " ")
-                        .equals(TextLines.bytesOf(value));
+                && written(facts).equals(TextLines.bytesOf(value));
     }
 
-    private LineResource line() {
+    /** The value in the file; empty if it has none. */
+    String written(Facts facts) {
+        Bytes lines = facts.get(FilesSource.content(file, null)).bytes().orElse(Bytes.of(""));
+        Pattern ours = Ere.compile("match", match());
+        return new String(lines.toArray(), StandardCharsets.ISO_8859_1)
+                .lines()
+                .filter(line -> ours.matcher(line).find())
+                .reduce("", (first, last) -> last)
+                .replaceFirst("[^=]*=", "")
+                .strip()
+                .replaceAll("\\s+", " ");
+    }
+
+    /** Whether the kernel keeps {@code now} until the next boot. */
+    boolean isFinal(String now) {
+        return now.equals(FINAL.get(path));
+    }
+
+    LineResource line() {
         EditedFile edited = new EditedFile(file, true, null, false);
         return new LineResource(edited, value == null ? null : text(), match(), Anchor.END, value == null);
     }

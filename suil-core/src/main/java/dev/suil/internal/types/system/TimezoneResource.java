@@ -19,9 +19,11 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The zone is the target of {@code /etc/localtime} and, if it exists, the content of {@code /etc/timezone}. */
@@ -56,7 +58,21 @@ public record TimezoneResource(@Description(single = true) String zone) implemen
     public Footprint footprint() {
         return name().footprint()
                 .and(Claim.path(LOCALTIME), Claim.uses(DATABASE + zone))
-                .shared();
+                .shared()
+                .removed(Removal.NONE)
+                .and(Claim.thing(id().type(), id().name(), Removal.of("timezone", zone)));
+    }
+
+    /** The host's zone; empty if {@code /etc/localtime} does not name one. */
+    static String zone(Facts facts) {
+        FileState localtime = facts.get(FilesSource.attributes(LOCALTIME));
+        return localtime.linkTarget().orElse("").contains("/zoneinfo/") ? shown(localtime) : "";
+    }
+
+    /** Plans the return to a zone that the host had, and so knows. */
+    static Plan restored(String zone, Facts facts) {
+        return new TimezoneResource(zone)
+                .plan(facts.with(Map.of(FilesSource.attributes(DATABASE + zone), FileState.link(zone))), false);
     }
 
     @Override

@@ -1,0 +1,89 @@
+package dev.suil.internal.types.edit;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.file.AccessFiles;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.Removal;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** Takes back one edit of a text file. */
+public interface EditRemoval extends Removable {
+
+    String path();
+
+    static Removal stated(String path, FileEdit edit) {
+        if (edit instanceof LineEdit line) {
+            String how = line.match() == null ? "none" : line.search().plain() ? "plain" : "expression";
+            return Removal.of(
+                    "line",
+                    path,
+                    AccessFiles.mark(TextLines.bytesOf(Objects.requireNonNull(line.text()))),
+                    how,
+                    Objects.requireNonNullElse(line.match(), ""),
+                    line.search().first() ? "first" : "last");
+        }
+        return edit instanceof BlockEdit block ? Removal.of("block", path, block.marker()) : Removal.of("replace", path);
+    }
+
+    /** Reads the kind and the arguments of {@link #stated}. */
+    static Removable of(String kind, List<String> arguments) {
+        String path = Check.pathBelowRoot(arguments.get(0));
+        return switch (kind) {
+            case "line" -> new LineRemoval(
+                    path, arguments.get(1), arguments.get(2), arguments.get(3), arguments.get(4).equals("first"));
+            case "block" -> new BlockRemoval(path, new BlockEdit(arguments.get(1), null, Anchor.END, false, false));
+            default -> new ReplaceRemoval(path);
+        };
+    }
+
+    default Fact<FileKey, FileState> fact() {
+        return FilesSource.content(path(), null);
+    }
+
+    /** The content of the file; empty if there is none. */
+    default Bytes content(Facts facts) {
+        FileState is = facts.get(fact());
+        if (is.exists() && is.content() == null) {
+            throw new PlanException(Messages.text("Leftovers.unreadable"));
+        }
+        return is.bytes().orElse(Bytes.of(""));
+    }
+
+    default EditedFile file() {
+        return new EditedFile(path(), false, null, false);
+    }
+
+    @Override
+    default Set<Fact<?, ?>> reads() {
+        return Set.of(fact());
+    }
+
+    @Override
+    default Footprint footprint() {
+        return Footprint.of(Claim.partOf(path()));
+    }
+
+    @Override
+    default boolean givesAccess() {
+        return AccessFiles.grants(path()) || path().endsWith("/pg_hba.conf");
+    }
+
+    @Override
+    default List<Claim> inside() {
+        return List.of(Claim.path(path()));
+    }
+}

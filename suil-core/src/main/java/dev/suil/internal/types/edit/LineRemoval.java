@@ -1,0 +1,103 @@
+package dev.suil.internal.types.edit;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.file.AccessFiles;
+import dev.suil.internal.types.file.Originals;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Resource;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Removes a line that suil added, or restores the line that it replaced. The host remembers only the marks of lines,
+ * which may hold secrets.
+ *
+ * @param written the mark of the declared line
+ * @param how {@code plain} or {@code expression} if {@code match} finds the line to replace
+ */
+record LineRemoval(String path, String written, String how, String match, boolean first) implements EditRemoval {
+
+    private Optional<String> marked(Bytes content, String mark) {
+        return TextLines.of(content).all().stream()
+                .filter(line -> AccessFiles.mark(line).equals(mark))
+                .findFirst();
+    }
+
+    private Optional<String> matching(Bytes content) {
+        if (how.equals("none")) {
+            return Optional.empty();
+        }
+        String plain = TextLines.bytesOf(match);
+        Predicate<String> matches = how.equals("plain") ? line -> line.contains(plain) : Ere.finding("match", match);
+        TextLines lines = TextLines.of(content);
+        int at = first ? lines.first(0, matches) : lines.last(matches);
+        return at < 0 ? Optional.empty() : Optional.of(lines.all().get(at));
+    }
+
+    @Override
+    public Optional<String> note(Facts facts) {
+        Bytes content = content(facts);
+        return matching(content).or(() -> marked(content, written)).map(AccessFiles::mark);
+    }
+
+    /** A line with a secret differs from the declared one. */
+    @Override
+    public String left(String earlier, Facts facts) {
+        if (how.equals("none")) {
+            return "";
+        }
+        return note(facts).filter(mark -> !mark.equals(written)).orElse("");
+    }
+
+    @Override
+    public Set<Fact<?, ?>> readsToPrune() {
+        return how.equals("none") ? Set.of() : Set.of(Originals.of(path));
+    }
+
+    @Override
+    public Verdict prune(Past past, Facts facts) {
+        Bytes content = content(facts);
+        String line = marked(content, written)
+                .or(() -> marked(content, past.left()))
+                .map(LineRemoval::text)
+                .orElse(null);
+        String found = past.found();
+        if (line == null) {
+            return Verdict.DONE;
+        } else if (AccessFiles.isLimit(path, line)) {
+            return Verdict.keep(Messages.text("FileRemoval.limits"));
+        } else if (found == null || AccessFiles.isGrant(path, line) || how.equals("none")) {
+            return Verdict.remove(new LineResource(file(), line, null, Anchor.END, true).plan(facts, false));
+        }
+        return Optional.ofNullable(facts.get(Originals.of(path)).content())
+                .flatMap(original -> marked(original, found))
+                .map(LineRemoval::text)
+                .map(old -> AccessFiles.limits(path, old) || AccessFiles.grants(path)
+                        ? Verdict.keep(Messages.text("FileRemoval.limits"))
+                        : Verdict.remove(restored(line, old, past).plan(facts, false)))
+                .orElse(Verdict.keep(Messages.text("FileRemoval.noOriginal")));
+    }
+
+    /** A line that may hold a secret is found by its match, because a script can be seen on the host. */
+    private Resource restored(String line, String old, Past past) {
+        return past.left().isEmpty()
+                ? new LineResource(file(), old, exactly(line), Anchor.END, false)
+                : new LineResource(
+                        file(), new LineEdit(old, match, new LineEdit.Search(how.equals("plain"), first), Anchor.END, false));
+    }
+
+    private static String exactly(String line) {
+        return "^" + line.replaceAll("[.\\\\+*?()|\\[\\]{}^$]", "\\\\$0") + "$";
+    }
+
+    private static String text(String bytes) {
+        return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,81 @@
+package dev.suil.internal.types.system;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Change;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Sh;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Takes a kernel setting out of its file, and gives the kernel the value that it had. */
+public record SysctlRemoval(SysctlResource declared) implements Removable {
+
+    /** A container engine may have come to rely on these. */
+    private static final Pattern FORWARDING = Pattern.compile(".*/(ip_forward|forwarding|bridge-nf-call-.*)");
+
+    public static SysctlRemoval of(List<String> arguments) {
+        return new SysctlRemoval(new SysctlResource(arguments.get(0), arguments.get(1), Check.pathBelowRoot(arguments.get(2))));
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(FilesSource.content(declared.file(), null), Sysctls.of(declared.path()));
+    }
+
+    @Override
+    public Optional<String> note(Facts facts) {
+        return Optional.of(declared.written(facts) + "\n" + facts.get(Sysctls.of(declared.path())).value());
+    }
+
+    @Override
+    public boolean exists(Facts facts) {
+        return !declared.written(facts).isEmpty();
+    }
+
+    @Override
+    public Verdict prune(Past past, Facts facts) {
+        String found = Objects.requireNonNullElse(past.found(), "\n");
+        String line = found.substring(0, found.indexOf('\n'));
+        String before = found.substring(line.length() + 1);
+        if (!declared.written(facts).equals(TextLines.bytesOf(String.valueOf(declared.value())))) {
+            return Verdict.DONE;
+        }
+        Parts parts = new Parts(facts, false);
+        Sysctls.Setting is = facts.get(Sysctls.of(declared.path()));
+        if (is.writable()
+                && !before.isEmpty()
+                && is.value().equals(declared.value())
+                && !before.equals(is.value())
+                && !declared.isFinal(is.value())
+                && !FORWARDING.matcher(declared.path()).matches()) {
+            parts.step(
+                    true,
+                    new Change.Attribute("value", is.value(), before),
+                    Operation.of(
+                            Messages.text("SysctlResource.set", declared.id().name(), before),
+                            "printf '%s\\n' " + Sh.quote(before) + " >" + Sh.quote("/proc/sys/" + declared.path()) + "\n"),
+                    Map.of(Sysctls.of(declared.path()), new Sysctls.Setting(true, true, before)));
+        }
+        SysctlResource then = new SysctlResource(declared.path(), line.isEmpty() ? null : line, declared.file());
+        return Verdict.remove(parts.add("file", then.line()).plan());
+    }
+
+    @Override
+    public Footprint footprint() {
+        return declared.footprint();
+    }
+}
