@@ -198,6 +198,7 @@ class ReferencesTest {
         Directory provisional = Suil.open(folder).resolveProvisionally(Run.all());
         assertThat(provisional.probed("a", BOOKWORM).get("app.home", String.class))
                 .isEqualTo("/home/www-data");
+        assertThat(Suil.open(folder).check().problems()).isEmpty();
         assertThat(problems()).singleElement().extracting(Problem::hint).asString().contains("suil facts");
 
         node("deployment: {ssh_user: !REF '{app.user}'}");

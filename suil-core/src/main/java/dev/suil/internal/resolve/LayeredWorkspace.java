@@ -117,7 +117,7 @@ public final class LayeredWorkspace {
     }
 
     public Directory resolveForReading(Run run, KeyPath part) {
-        return resolve(run, Map.of(), part.isRoot() ? Tolerance.NONE : Tolerance.outside(part))
+        return resolve(run, Map.of(), part.isRoot() ? Tolerance.WAITING_REFERENCES : Tolerance.outside(part))
                 .directory();
     }
 

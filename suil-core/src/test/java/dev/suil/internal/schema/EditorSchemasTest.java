@@ -292,7 +292,7 @@ class EditorSchemasTest {
 
     /** The errors in {@code text} as an editor sees it: without its tags. */
     private static List<String> flaws(String name, KnownNames known, String text) {
-        String seen = text.replaceAll("(?m)(^|[\\s\\[{])!(ENC|LOOKUP|replace|append|merge|delete)\\b ?", "$1");
+        String seen = text.replaceAll("(?m)(^|[\\s\\[{])!(ENC|LOOKUP|REF|replace|append|merge|delete)\\b ?", "$1");
         JsonNode tree = PublicTree.of(read(seen));
         return registry().getSchema(EditorSchemas.of(name, known, types())).validate(tree).stream()
                 .map(Object::toString)
