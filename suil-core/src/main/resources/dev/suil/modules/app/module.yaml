@@ -42,6 +42,9 @@ resources:
         system: yes
         home: "/var/lib/app/{{ key }}"
         shell: /usr/sbin/nologin
+      - directory: "/opt/{{ key }}"
+      - directory: "/opt/{{ key }}/releases"
+        rotates: yes
 
       - when: item.repository
         resources:

@@ -197,7 +197,7 @@ public record CommandResource(
                 again ? Messages.text("CommandResource.otherTriggers") : Messages.text("CommandResource.notDone"),
                 "done");
         Plan plan = new Plan(due ? List.of(change) : List.of(), List.of(operation), predicted, true);
-        return irreversible != null ? plan.withRisk(Messages.text("CommandResource.irreversible")) : plan;
+        return irreversible == null ? plan : plan.withRisk(Messages.text("CommandResource.irreversible", name));
     }
 
     /** A shell condition: a path has exactly this name, or matches it as a pattern. */
