@@ -170,14 +170,16 @@ final class CheckedData {
     }
 
     /**
-     * Resolves the run. While a node's OS is unknown, lookups may find nothing, because the OS layer may supply the
+     * Resolves the run. While a node's OS is unknown, lookups and references may find nothing, because the OS layer may supply the
      * value.
      */
     private Directory resolve(Run run, Map<String, OsFacts> probed) {
         try {
             return inputs.resolve(run, probed);
         } catch (SuilException e) {
-            if (e.problems().stream().anyMatch(problem -> problem.code() != ProblemCode.LOOKUP_EMPTY)) {
+            if (e.problems().stream()
+                    .map(Problem::code)
+                    .anyMatch(code -> code != ProblemCode.LOOKUP_EMPTY && code != ProblemCode.REF_MISSING)) {
                 throw e;
             }
             Directory provisional = inputs.provisional(run, probed);
