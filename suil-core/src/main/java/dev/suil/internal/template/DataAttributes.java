@@ -1,63 +1,121 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.template.python.Python;
+import dev.suil.internal.template.python.Undefined;
 import dev.suil.internal.text.Messages;
-import io.pebbletemplates.pebble.attributes.AttributeResolver;
-import io.pebbletemplates.pebble.attributes.ResolvedAttribute;
 import io.pebbletemplates.pebble.error.AttributeNotFoundException;
-import io.pebbletemplates.pebble.node.ArgumentsNode;
-import io.pebbletemplates.pebble.node.ForNode.LoopVariables;
-import io.pebbletemplates.pebble.template.EvaluationContextImpl;
+import io.pebbletemplates.pebble.error.RootAttributeNotFoundException;
+import io.pebbletemplates.pebble.extension.escaper.SafeString;
+import io.pebbletemplates.pebble.node.expression.Expression;
+import io.pebbletemplates.pebble.template.GlobalContext;
 import io.pebbletemplates.pebble.template.MacroAttributeProvider;
-import java.util.HashMap;
+import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
+import io.pebbletemplates.pebble.template.ScopeChain;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves dot and bracket access in templates, for mapping keys and list indexes only. Java methods and fields cannot
- * be reached, so that {@code item.size} always means the key {@code size}.
+ * Reads variables, mapping keys and list positions. Java methods and fields cannot be reached, so that {@code
+ * item.size} always means the key {@code size}.
  */
-final class DataAttributes implements AttributeResolver {
+final class DataAttributes {
 
-    @Override
-    public @Nullable ResolvedAttribute resolve(
-            @Nullable Object instance,
-            @Nullable Object name,
-            Object @Nullable [] values,
-            @Nullable ArgumentsNode args,
-            EvaluationContextImpl context,
-            String file,
-            int line) {
+    /** The variable that holds the variables as they were before the template set any. No template can write it. */
+    static final String GIVEN = "given variables";
+
+    private DataAttributes() {}
+
+    static Term variable(String name, boolean jinja, int line) {
+        return new Term(Term.Kind.VARIABLE, name, List.of(), line, (self, context) -> {
+            ScopeChain scopes = context.getScopeChain();
+            Object value = scopes.get(name);
+            boolean ofPebble = value instanceof Locale || value instanceof PebbleTemplateImpl || value instanceof GlobalContext;
+            if (!ofPebble && (value != null || scopes.containsKey(name))) {
+                return jinja && value == null ? unset(name, scopes::get) : value;
+            } else if (jinja) {
+                Object known = scopes.get(GIVEN) instanceof Map<?, ?> given ? AnsibleVariables.value(name, given::get) : null;
+                return known != null ? known : new Undefined(() -> new UnknownVariable(name, line, self.getName()));
+            } else if (context.isStrictVariables()) {
+                throw noValue(name, line, self);
+            }
+            return null;
+        });
+    }
+
+    /** What Jinja sees of a variable that is null. */
+    private static @Nullable Object unset(String name, Function<String, @Nullable Object> variables) {
+        return variables.apply(KnownKeys.CONFIGURATION) instanceof KnownKeys keys && keys.isUnset(name) ? Undefined.EMPTY : null;
+    }
+
+    static Term attribute(Expression<?> owner, Expression<?> key, boolean jinja, int line) {
+        List<Expression<?>> parts = List.of(owner, key);
+        // A fact is null if the host lacks its subject, or has not been asked yet.
+        boolean fact = Nodes.any(owner, term -> term.kind() == Term.Kind.VARIABLE && term.name().equals("facts"));
+        return new Term(Term.Kind.ATTRIBUTE, "", parts, line, (self, context) -> {
+            Object value = owner.evaluate(self, context);
+            Object name = plain(key.evaluate(self, context));
+            if (value instanceof MacroAttributeProvider imported) {
+                return imported.macro(context, String.valueOf(name), Calls.Given.NONE.node(line), false, line);
+            } else if (value instanceof Undefined) {
+                return jinja ? value : Undefined.used(value);
+            }
+            Object found = jinja ? Python.item(value, name, Absent.VALUE) : find(value, name);
+            if (jinja && fact && (found == null || found == Absent.VALUE)) {
+                return Undefined.EMPTY;
+            } else if (found != Absent.VALUE || (!jinja && !context.isStrictVariables())) {
+                return found == Absent.VALUE ? null : found;
+            }
+            Supplier<RuntimeException> error = () -> value != null
+                    ? new UnknownPart(String.valueOf(name), keys(value), line, self.getName())
+                    : noValue(owner instanceof Term term && term.kind() == Term.Kind.VARIABLE ? term.name() : String.valueOf(name), line, self);
+            if (jinja) {
+                return new Undefined(error);
+            }
+            throw error.get();
+        });
+    }
+
+    private enum Absent {
+        VALUE
+    }
+
+    private static RuntimeException noValue(String name, int line, PebbleTemplateImpl self) {
+        return new RootAttributeNotFoundException(null, Messages.text("ItemReader.noValue", name), name, line, self.getName());
+    }
+
+    private static @Nullable Object find(@Nullable Object value, @Nullable Object name) {
         String key = String.valueOf(name);
-        if (instance instanceof MacroAttributeProvider imported) {
-            return new ResolvedAttribute(imported.macro(context, key, args, false, line));
+        if (value instanceof Map.Entry<?, ?> entry) {
+            return key.equals("key") ? entry.getKey() : key.equals("value") ? entry.getValue() : find(entry.getKey(), name);
+        } else if (value instanceof List<?> list && isPosition(key, list.size())) {
+            return list.get(Integer.parseInt(key));
         }
-        if (args == null && instance instanceof List<?> list && isPosition(key, list.size())) {
-            return new ResolvedAttribute(list.get(Integer.parseInt(key)));
-        }
-        Map<?, ?> map = args == null ? map(instance) : Map.of();
-        if (map.containsKey(key)) {
-            return new ResolvedAttribute(map.get(key));
-        }
-        if (!context.isStrictVariables()) {
-            return new ResolvedAttribute(null);
-        }
-        if (args != null && Filters.all().containsKey(key)) {
-            throw new MistakeException(
-                    Messages.text("DataAttributes.noMethods", key),
-                    Messages.text("Jinja.write", "| " + key),
-                    line,
-                    file);
-        }
-        throw new UnknownPart(key, args == null ? keys(instance) : Set.of(), line, file);
+        Map<?, ?> map = map(value);
+        Object found = map.get(key);
+        found = found != null || map.containsKey(key) ? found : Python.item(value, name, Absent.VALUE);
+        return found instanceof Undefined ? null : found;
+    }
+
+    /** A value for an operator or a filter. In a loop over a mapping, the entry itself stands for its key. */
+    static @Nullable Object plain(@Nullable Object value) {
+        return value instanceof Map.Entry<?, ?> entry ? entry.getKey() : unwrapped(value);
+    }
+
+    /** The result of one of Pebble's macros as a string; any other value as it is. */
+    static @Nullable Object unwrapped(@Nullable Object value) {
+        return value instanceof SafeString ? value.toString() : value;
     }
 
     /** The keys of a mapping, or the indexes of a list. */
     static Set<String> keys(@Nullable Object value) {
-        Set<String> keys = new TreeSet<>();
+        Set<String> keys = new TreeSet<>(value instanceof Map.Entry ? Set.of("key", "value") : Set.of());
         if (value instanceof List<?> list) {
             IntStream.range(0, list.size()).forEach(position -> keys.add(Integer.toString(position)));
         }
@@ -72,24 +130,8 @@ final class DataAttributes implements AttributeResolver {
                 : map(value).get(key);
     }
 
-    /** The named parts of a mapping, of an entry in a loop over a mapping, or of Pebble's {@code loop}. */
     private static Map<?, ?> map(@Nullable Object instance) {
-        if (instance instanceof Map<?, ?> map) {
-            return KnownKeys.all(map);
-        } else if (instance instanceof Map.Entry<?, ?> entry) {
-            Map<String, @Nullable Object> parts = new HashMap<>();
-            parts.put("key", entry.getKey());
-            parts.put("value", entry.getValue());
-            return parts;
-        } else if (instance instanceof LoopVariables loop) {
-            return Map.of(
-                    "index", loop.getIndex(),
-                    "first", loop.isFirst(),
-                    "last", loop.isLast(),
-                    "length", Long.valueOf(loop.getLength().toString()),
-                    "revindex", Long.valueOf(loop.getRevindex().toString()));
-        }
-        return Map.of();
+        return instance instanceof Map<?, ?> map ? KnownKeys.all(map) : Map.of();
     }
 
     private static boolean isPosition(String text, int size) {
@@ -99,8 +141,19 @@ final class DataAttributes implements AttributeResolver {
                 && Integer.parseInt(text) < size;
     }
 
+    /** Thrown if Jinja uses a variable that does not exist. */
+    static final class UnknownVariable extends RootAttributeNotFoundException {
+
+        private static final long serialVersionUID = 1L;
+
+        UnknownVariable(String name, int line, String file) {
+            super(null, Messages.text("VariableNames.unknownVariable", name), name, line, file);
+        }
+    }
+
     /** Thrown if a path has no value. {@code default} and {@code is defined} catch this. */
     static final class UnknownPart extends AttributeNotFoundException {
+
         private static final long serialVersionUID = 1L;
 
         private final transient Set<String> known;

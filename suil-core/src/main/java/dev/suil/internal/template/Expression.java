@@ -18,7 +18,7 @@ public interface Expression {
      */
     Variables.Found find(Variables variables);
 
-    /** Whether it is true. A missing value counts as empty, and a secret as its digest. */
+    /** Whether it is true. A secret counts as its digest, and except in Jinja a missing value as empty. */
     boolean isTrue(Variables variables);
 
     /** Returns a problem for each name that is not in {@code known}. */
@@ -26,6 +26,11 @@ public interface Expression {
 
     /** The variables that it uses: {@code os} for {@code os.family}. */
     List<String> names();
+
+    /** The paths that it tests if it is a condition. */
+    default List<PathUse> tested() {
+        return List.of();
+    }
 
     /** The path, if the expression is only a path. */
     default Optional<KeyPath> path() {

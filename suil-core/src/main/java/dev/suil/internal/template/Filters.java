@@ -1,13 +1,10 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.template.python.Builtin;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.Quoting;
 import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.resource.Sh;
-import io.pebbletemplates.pebble.extension.Filter;
-import io.pebbletemplates.pebble.extension.core.DefaultFilter;
-import io.pebbletemplates.pebble.template.EvaluationContext;
-import io.pebbletemplates.pebble.template.PebbleTemplate;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -37,13 +34,15 @@ final class Filters {
     private static final Set<String> QUOTING =
             Set.of("sh", "quote", "cron", "systemd", "nginx", "postgresql", "mariadb", "redis", "haproxy", "logrotate");
 
-    private final Map<String, Filter> filters = new LinkedHashMap<>();
+    private final Map<String, Builtin> filters = new LinkedHashMap<>();
     private final Map<String, String> descriptions = new LinkedHashMap<>();
 
     private static final Filters ALL = new Filters();
 
     private Filters() {
-        filters.put("default", new DefaultFilter());
+        Builtin otherwise = new Builtin(List.of("default"), (x, args) -> Tests.isEmpty(x) ? args.get("default") : x);
+        filters.put("default", otherwise);
+        filters.put("d", otherwise);
         describe("default", List.of("value"), Messages.text("Filters.default"));
         on(
                 "join",
@@ -119,7 +118,7 @@ final class Filters {
     }
 
     /** All filters by name. */
-    static Map<String, Filter> all() {
+    static Map<String, Builtin> all() {
         return ALL.filters;
     }
 
@@ -143,7 +142,7 @@ final class Filters {
     }
 
     private void on(String name, List<String> arguments, String description, Rule rule) {
-        filters.put(name, new Applied(name, arguments, rule));
+        filters.put(name, new Builtin(arguments, (input, given) -> apply(name, rule, input, given)));
         describe(name, arguments, description);
     }
 
@@ -176,40 +175,17 @@ final class Filters {
     }
 
     /** Calls a filter. A null input gives null, unless the filter handles null itself. */
-    private record Applied(String name, List<String> arguments, Rule rule) implements Filter {
-        @Override
-        public List<String> getArgumentNames() {
-            return arguments;
+    private static @Nullable Object apply(String name, Rule rule, @Nullable Object input, Builtin.Arguments given) {
+        if (input == null && !QUOTING.contains(name)) {
+            return switch (name) {
+                case "length" -> 0L;
+                case "json", "yaml" -> "null";
+                default -> null;
+            };
         }
-
-        @Override
-        public @Nullable Object apply(
-                @Nullable Object input,
-                Map<String, Object> args,
-                PebbleTemplate self,
-                EvaluationContext context,
-                int line) {
-            if (input == null && !QUOTING.contains(name)) {
-                return switch (name) {
-                    case "length" -> 0L;
-                    case "json", "yaml" -> "null";
-                    default -> null;
-                };
-            }
-            try {
-                if (arguments.isEmpty() && !args.isEmpty()) {
-                    throw new IllegalArgumentException(Messages.text("Filters.noArguments"));
-                }
-                List<@Nullable Object> values = new ArrayList<>();
-                arguments.forEach(argument -> values.add(args.get(argument)));
-                Effort.checkTime(line, self.getName());
-                @Nullable Object result = rule.apply(input == null ? "" : input, new Arguments(values));
-                ValueOperator.checkSize(result);
-                return result;
-            } catch (IllegalArgumentException e) {
-                throw new MistakeException("'" + name + "': " + e.getMessage(), line, self.getName());
-            }
-        }
+        List<@Nullable Object> values = new ArrayList<>();
+        given.parameters().forEach(argument -> values.add(given.get(argument)));
+        return rule.apply(input == null ? "" : input, new Arguments(values));
     }
 
     private static String text(Object value) {

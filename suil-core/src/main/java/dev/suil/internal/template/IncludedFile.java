@@ -2,20 +2,18 @@ package dev.suil.internal.template;
 
 import dev.suil.internal.text.Messages;
 import io.pebbletemplates.pebble.extension.NodeVisitor;
-import io.pebbletemplates.pebble.lexer.Token;
-import io.pebbletemplates.pebble.lexer.TokenStream;
 import io.pebbletemplates.pebble.node.RenderableNode;
 import io.pebbletemplates.pebble.node.expression.Expression;
-import io.pebbletemplates.pebble.node.expression.MapExpression;
-import io.pebbletemplates.pebble.parser.Parser;
 import io.pebbletemplates.pebble.template.EvaluationContextImpl;
 import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
 import io.pebbletemplates.pebble.template.ScopeChain;
-import io.pebbletemplates.pebble.tokenParser.TokenParser;
 import java.io.IOException;
 import java.io.Writer;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * an error.
  *
  * @param variables more variables for the file; null for none
+ * @param optional whether the file may be missing
  */
-record IncludedFile(Expression<?> file, @Nullable MapExpression variables, int line) implements RenderableNode {
+record IncludedFile(Expression<?> file, @Nullable Term variables, boolean optional, Pebble pebble, int line) implements RenderableNode {
 
     private static final int DEEPEST = 50;
 
@@ -39,39 +38,23 @@ record IncludedFile(Expression<?> file, @Nullable MapExpression variables, int l
         if (depth > DEEPEST) {
             throw new MistakeException(Messages.text("IncludedFile.tooDeep", DEEPEST), line, self.getName());
         }
-        Map<Object, Object> given = new HashMap<>(variables == null ? Map.of() : variables.evaluate(self, context));
+        Map<Object, Object> given = new HashMap<>();
+        if (variables != null && variables.evaluate(self, context) instanceof Map<?, ?> more) {
+            given.putAll(more);
+        }
         given.put(DEPTH, depth);
-        self.includeTemplate(writer, context, Printed.text(file.evaluate(self, context)), given);
+        Object wanted = file.evaluate(self, context);
+        List<String> names = (wanted instanceof List<?> some ? some : Collections.singletonList(wanted)).stream()
+                .map(name -> pebble.near(self.getName(), Printed.text(name)))
+                .toList();
+        Optional<String> found = names.stream().filter(pebble::has).findFirst();
+        if (found.isPresent() || !optional) {
+            self.includeTemplate(writer, context, found.orElse(String.join(", ", names)), given);
+        }
     }
 
     @Override
     public void accept(NodeVisitor visitor) {
         visitor.visit(this);
-    }
-
-    static final class Parsing implements TokenParser {
-        @Override
-        public String getTag() {
-            return "include";
-        }
-
-        @Override
-        public RenderableNode parse(Token token, Parser parser) {
-            TokenStream stream = parser.getStream();
-            stream.next();
-            Expression<?> file = parser.getExpressionParser().parseExpression();
-            MapExpression variables = null;
-            if (stream.current().test(Token.Type.NAME, "with")) {
-                stream.next();
-                Expression<?> given = parser.getExpressionParser().parseExpression();
-                if (!(given instanceof MapExpression map)) {
-                    throw new MistakeException(
-                            Messages.text("IncludedFile.expectedMapping"), token.getLineNumber(), stream.getFilename());
-                }
-                variables = map;
-            }
-            stream.expect(Token.Type.EXECUTE_END);
-            return new IncludedFile(file, variables, token.getLineNumber());
-        }
     }
 }

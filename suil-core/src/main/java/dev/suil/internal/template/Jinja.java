@@ -1,43 +1,32 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.template.python.Builtins;
 import dev.suil.internal.text.Messages;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Suggests suil equivalents for Jinja syntax. */
+/** Suggests suil equivalents for the parts of Jinja and Ansible that it does not have. */
 final class Jinja {
-
-    private static final Map<String, String> FILTERS = Map.ofEntries(
-            Map.entry("d", write("default")),
-            Map.entry("to_json", write("json")),
-            Map.entry("to_nice_json", write("json")),
-            Map.entry("to_yaml", write("yaml")),
-            Map.entry("to_nice_yaml", write("yaml")),
-            Map.entry("count", write("length")),
-            Map.entry("combine", write("merge")),
-            Map.entry("bool", Messages.text("Jinja.bool")),
-            Map.entry("ternary", write("condition ? a : b")),
-            Map.entry("version", Messages.text("Jinja.versionCompare")),
-            Map.entry("dict2items", Messages.text("Jinja.dictItems")));
-
-    private static final Map<String, String> TESTS = Map.of(
-            "none", write("is null"),
-            "undefined", write("is not defined"),
-            "sameas", write("=="),
-            "iterable", write("is list"),
-            "sequence", write("is list"),
-            "version_compare", write("version"));
 
     private Jinja() {}
 
     static Optional<String> filter(String name) {
-        return Optional.ofNullable(FILTERS.get(name));
+        return Optional.ofNullable(switch (name) {
+            case "version" -> Messages.text("Jinja.versionCompare");
+            case "random", "shuffle", "password_hash", "strftime" -> Messages.text("Jinja.sameEachTime");
+            default -> name.contains(".") ? Messages.text("Jinja.collection") : null;
+        });
     }
 
-    static Optional<String> test(String name) {
-        return Optional.ofNullable(TESTS.get(name));
+    static String function(String name) {
+        return switch (name) {
+            case "lookup", "query", "q" -> Messages.text("Jinja.lookup");
+            case "now" -> Messages.text("Jinja.sameEachTime");
+            default -> Suggest.hint(name, Builtins.FUNCTIONS.keySet());
+        };
     }
 
     /** The suil equivalent of an Ansible variable. {@code part} is the name after the dot. */
@@ -54,25 +43,25 @@ final class Jinja {
                     case "ansible_kernel" -> write("host.kernel");
                     case "ansible_processor_vcpus" -> write("host.cpus");
                     case "ansible_memtotal_mb" -> write("host.memory");
-                    case "hostvars", "groups" -> Messages.text("Jinja.otherNodes");
+                    case "hostvars", "groups", "play_hosts", "ansible_play_hosts", "ansible_play_batch" -> Messages.text("Jinja.otherNodes");
                     case "item" -> Messages.text("Jinja.itemNeedsEach");
-                    case "True" -> write("true");
-                    case "False" -> write("false");
-                    case "None" -> write("null");
-                    default -> null;
+                    case "group_names" -> Messages.text("Jinja.groupNames");
+                    case "ansible_default_ipv4", "ansible_default_ipv6", "ansible_host" -> write("host.addresses");
+                    case "ansible_date_time", "template_run_date" -> Messages.text("Jinja.sameEachTime");
+                    case "omit" -> Messages.text("Jinja.omit");
+                    default ->
+                        AnsibleVariables.has(name)
+                                ? Messages.text("Jinja.setKey")
+                                : name.startsWith("ansible_") ? Messages.text("Jinja.otherFact") : null;
                 });
     }
 
     /** A hint, if Pebble's {@code message} is about something that only Jinja has; otherwise null. */
     static @Nullable String hint(String message) {
         Map<String, String> forms = new LinkedHashMap<>();
-        forms.put("\"if\" and type NAME, expected token of type EXECUTE_END", Messages.text("Jinja.conditionalInTag"));
-        forms.put("\",\" and type PUNCTUATION, expected token of type NAME", Messages.text("Jinja.loopOverMapping"));
         forms.put("value \"=\"", write("=="));
+        forms.put("character [=]", write("=="));
         forms.put("character [&]", write("and"));
-        forms.put("value \"if\"", Messages.text("Jinja.conditional"));
-        forms.put("tag name \"elif\"", write("elseif"));
-        forms.put("tag name \"raw\"", Messages.text("Jinja.raw"));
         forms.put("unclosed comment", Messages.text("Jinja.unclosedComment"));
         return forms.entrySet().stream()
                 .filter(form -> message.contains(form.getKey()))

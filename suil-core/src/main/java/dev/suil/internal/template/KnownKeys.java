@@ -1,7 +1,12 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.template.python.Python;
+import dev.suil.internal.template.python.Tuple;
+import dev.suil.internal.template.python.Undefined;
 import java.util.AbstractMap;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A data mapping that also lets templates read known keys that the data does not set. A loop over the mapping sees only
  * the keys that are set.
  */
-public final class KnownKeys extends AbstractMap<String, @Nullable Object> {
+public final class KnownKeys extends AbstractMap<String, @Nullable Object> implements Python.WithDefaults {
 
     /** The variable that holds the whole configuration, if it lacks known keys. No template can write this name. */
     static final String CONFIGURATION = "configuration with unset keys";
@@ -52,6 +57,47 @@ public final class KnownKeys extends AbstractMap<String, @Nullable Object> {
     /** Whether {@code key} is known, but has neither a value nor a default. */
     boolean isUnset(String key) {
         return all.containsKey(key) && all.get(key) == null && !present.containsKey(key);
+    }
+
+    @Override
+    public @Nullable Object absent(String key, @Nullable Object otherwise) {
+        return isUnset(key) ? Undefined.EMPTY : all.getOrDefault(key, otherwise);
+    }
+
+    /** A deep copy that a template may change. */
+    static @Nullable Object changeable(@Nullable Object value) {
+        if (value instanceof Map<?, ?> map) {
+            Map<String, @Nullable Object> copy = new LinkedHashMap<>();
+            map.forEach((key, item) -> copy.put(String.valueOf(key), changeable(item)));
+            if (!(map instanceof KnownKeys known)) {
+                return copy;
+            }
+            Map<String, @Nullable Object> all = new LinkedHashMap<>();
+            known.all.forEach((key, item) -> all.put(key, copy.containsKey(key) ? copy.get(key) : changeable(item)));
+            return new KnownKeys(copy, all);
+        } else if (value instanceof List<?> list && !(value instanceof Tuple)) {
+            List<@Nullable Object> copy = new ArrayList<>(list);
+            copy.replaceAll(KnownKeys::changeable);
+            return copy;
+        }
+        return value;
+    }
+
+    @Override
+    public @Nullable Object get(@Nullable Object key) {
+        return present.get(key);
+    }
+
+    @Override
+    public boolean containsKey(@Nullable Object key) {
+        return present.containsKey(key);
+    }
+
+    @Override
+    public @Nullable Object put(String key, @Nullable Object value) {
+        Object old = present.put(key, value);
+        all.put(key, value);
+        return old;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.text.Messages;
 import io.pebbletemplates.pebble.error.PebbleException;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,12 @@ final class MistakeException extends PebbleException {
 
     MistakeException(String message, int line, String file) {
         this(message, null, line, file);
+    }
+
+    /** The mistake for a value that cannot be used. Only suil's own messages are shown: Java's may hold the value. */
+    static MistakeException of(IllegalArgumentException e, String prefix, int line, String file) {
+        boolean own = e.getClass() == IllegalArgumentException.class;
+        return new MistakeException(prefix + (own ? e.getMessage() : Messages.text("MistakeException.badValue")), line, file);
     }
 
     @Nullable

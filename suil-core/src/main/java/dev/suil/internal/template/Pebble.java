@@ -11,36 +11,40 @@ import io.pebbletemplates.pebble.lexer.Token;
 import io.pebbletemplates.pebble.lexer.TokenStream;
 import io.pebbletemplates.pebble.loader.StringLoader;
 import io.pebbletemplates.pebble.node.RootNode;
-import io.pebbletemplates.pebble.parser.ParserImpl;
-import io.pebbletemplates.pebble.parser.ParserOptions;
 import io.pebbletemplates.pebble.template.PebbleTemplate;
 import java.io.StringReader;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The template engine for one module. Pebble's engine gets its templates from this cache, which compiles them itself:
- * suil changes the tokens between Pebble's lexer and parser, and Pebble offers no other hook for that.
+ * suil has its own grammar, and Pebble offers no other hook for that.
  */
 final class Pebble implements PebbleCache<Object, PebbleTemplate> {
 
     private static final int LONGEST = 64 * 1024 * 1024;
 
     private final PebbleEngine engine;
-    private final ParserOptions options = new ParserOptions();
+    /** The settings if templates have Jinja's meaning; null if not. */
+    private final @Nullable JinjaSettings jinja;
+    /** The engines for files with a header, whose settings also apply to the files that they include. */
+    private final Map<JinjaSettings, Pebble> variants = new ConcurrentHashMap<>();
+
     private final Function<String, Optional<String>> files;
     private final Map<String, Compiled> compiled = new ConcurrentHashMap<>();
 
     /** @param files returns the text of a template file by its name */
-    Pebble(Function<String, Optional<String>> files) {
+    Pebble(Function<String, Optional<String>> files, @Nullable JinjaSettings jinja) {
         this.files = files;
-        this.options.setLiteralNumbersAsBigDecimals(true); // they keep their text: 22.10 does not become 22.1
+        this.jinja = jinja;
         this.engine = new PebbleEngine.Builder()
                 .loader(new StringLoader())
                 .templateCache(this)
@@ -60,10 +64,29 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
         if (known == null) {
             String source = files.apply(name)
                     .orElseThrow(() -> new LoaderException(null, Messages.text("Pebble.unknownTemplate", name)));
-            known = compile(source, name);
+            JinjaSettings settings = jinja == null ? null : jinja.of(source, name);
+            known = settings == null || settings.equals(jinja)
+                    ? compile(source, name, false)
+                    : variants.computeIfAbsent(settings, other -> new Pebble(files, other)).file(name);
             compiled.put(name, known);
         }
         return known;
+    }
+
+    boolean has(String name) {
+        return compiled.containsKey(name) || files.apply(name).isPresent();
+    }
+
+    /** The file that the template {@code from} means by {@code name}. Ansible also looks beside it and in the role. */
+    String near(String from, String name) {
+        if (jinja == null) {
+            return name;
+        }
+        String plain = name.replaceFirst("^\\./", "");
+        return Stream.of(plain, plain.replaceFirst("^templates/", ""), from.substring(0, from.lastIndexOf('/') + 1) + plain)
+                .filter(this::has)
+                .findFirst()
+                .orElse(name);
     }
 
     @Override
@@ -80,37 +103,22 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
      * Compiles a template.
      *
      * @param name its name in errors
+     * @param inString whether it is a string of the module, not a file or a condition
      */
-    Compiled compile(String source, String name) {
+    Compiled compile(String source, String name, boolean inString) {
         ExtensionRegistry registry = engine.getExtensionRegistry();
-        TokenStream read = new LexerImpl(
-                        engine.getSyntax(),
-                        registry.getUnaryOperators().values(),
-                        registry.getBinaryOperators().values())
-                .tokenize(new StringReader(BlockLines.drop(source)), name);
-        RootNode root = new ParserImpl(
-                        registry.getUnaryOperators(),
-                        registry.getBinaryOperators(),
-                        registry.getTokenParsers(),
-                        options)
-                .parse(new TokenStream(TemplateTokens.adapted(read.getTokens()), name));
-        Compiled template =
-                new Compiled(engine, root, name, UsedNames.of(root.getBody(), imported(read.getTokens()), name));
+        List<Token> tokens = jinja != null
+                ? new JinjaLexer(source, jinja.of(source, name), inString, name).tokens()
+                : new LexerImpl(engine.getSyntax(), registry.getUnaryOperators().values(), registry.getBinaryOperators().values())
+                        .tokenize(new StringReader(BlockLines.drop(source)), name)
+                        .getTokens();
+        TokenStream stream = new TokenStream(tokens, name);
+        RootNode root = new TemplateParser(stream, jinja != null, this).parse(stream);
+        Compiled template = new Compiled(engine, root, name, UsedNames.of(root.getBody(), tokens, name, jinja != null), jinja == null ? -1 : Compiled.finalNewlines(source));
         for (NodeVisitorFactory visitor : registry.getNodeVisitors()) {
             visitor.createVisitor(template).visit(root);
         }
         return template;
-    }
-
-    /** The names that <code>{% import 'file' as name %}</code> gives to files. */
-    private static Set<String> imported(List<Token> tokens) {
-        Set<String> names = new HashSet<>();
-        for (int i = 1; i < tokens.size(); i++) {
-            if (tokens.get(i - 1).test(Token.Type.NAME, "as")) {
-                names.add(tokens.get(i).getValue());
-            }
-        }
-        return names;
     }
 
     /**
@@ -118,6 +126,8 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
      * line ending moves into the tag, where it is not printed and the line numbers stay correct.
      */
     private static final class BlockLines {
+
+        private static final Pattern RAW = Pattern.compile("\\{%(-?)\\s*raw\\s*(?:-%}(\\s*)|%})(.*?)(?:(\\s*)\\{%-|\\{%)\\s*endraw\\s*(-?)%}", Pattern.DOTALL);
 
         private final String source;
         private final StringBuilder out;
@@ -135,6 +145,11 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
         private String drop() {
             int open = next(0);
             while (open >= 0) {
+                Matcher raw = RAW.matcher(source).region(open, source.length());
+                if (raw.lookingAt()) {
+                    open = next(quote(raw));
+                    continue;
+                }
                 char kind = source.charAt(open + 1);
                 int close = kind == '#' ? source.indexOf("#}", open + 2) : close(open + 2, kind == '{' ? '}' : '%');
                 if (close < 0) {
@@ -146,6 +161,17 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
                 open = isVerbatim(open, close) ? source.lastIndexOf("{%", endOfVerbatim(close)) : next(close + 2);
             }
             return out.append(source, copied, source.length()).toString();
+        }
+
+        /** Writes a {@code raw} block as a string, because Pebble's {@code verbatim} trims it. Returns its end. */
+        private int quote(Matcher raw) {
+            int end = raw.end() + (source.startsWith("\r\n", raw.end()) ? 2 : source.startsWith("\n", raw.end()) ? 1 : 0);
+            String text = raw.group(3).replace("\\", "\\\\").replace("'", "\\'");
+            long lines = source.substring(raw.start(), end).chars().filter(c -> c == '\n').count() - text.chars().filter(c -> c == '\n').count();
+            out.append(source, copied, raw.start()).append("{{").append(raw.group(1)).append(" '").append(text).append("' ");
+            out.append("\n".repeat((int) lines)).append(raw.group(5)).append("}}");
+            copied = end;
+            return end;
         }
 
         /** The position of the next tag; negative if there is none. */

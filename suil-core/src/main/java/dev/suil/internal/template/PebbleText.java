@@ -3,7 +3,11 @@ package dev.suil.internal.template;
 import dev.suil.data.Origin;
 import dev.suil.internal.data.Truth;
 import dev.suil.internal.template.VariableNames.NameUse;
+import dev.suil.internal.template.python.Python;
+import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import io.pebbletemplates.pebble.node.Node;
 import io.pebbletemplates.pebble.node.expression.Expression;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,13 +57,54 @@ record PebbleText(
 
     @Override
     public boolean isTrue(Variables variables) {
-        Expression<?> only = new Condition(Objects.requireNonNull(template.expression()));
+        Expression<?> only = condition();
         return attempt(variables.unbroken(), () -> Truth.ofObject(template.evaluate(only, variables.open())));
+    }
+
+    private Expression<?> condition() {
+        return new Operators(template.isJinja()).condition(Objects.requireNonNull(template.expression()));
+    }
+
+    @Override
+    public String printed(@Nullable Object value) {
+        return template.isJinja() && value != null ? Python.str(value) : Printed.text(value);
+    }
+
+    @Override
+    public List<PathUse> tested() {
+        return paths(template, condition());
+    }
+
+    @Override
+    public List<PathUse> paths() {
+        List<PathUse> all = new ArrayList<>(paths(template, template.body()));
+        for (UsedNames.Include include : template.names().includes()) {
+            try {
+                Compiled file = files.apply(include.name());
+                paths(file, file.body()).stream().filter(use -> !include.own().contains(use.keys().get(0))).forEach(all::add);
+            } catch (RuntimeException e) {
+                // check() reports it
+            }
+        }
+        return all;
+    }
+
+    private List<PathUse> paths(Compiled from, Node node) {
+        return PathUses.of(node, from.isJinja(), line -> word -> errors.place(from.getName(), line, place, word));
+    }
+
+    /** Warnings for the places where Jinja has another meaning: {@code all} of them, or only each printed {@code or}. */
+    List<Problem> differences(boolean all, String text) {
+        return (all ? Differences.all(template.body(), text) : Differences.printedOr(template.body())).stream()
+                .map(one -> Problem.of(ProblemCode.MODULE_TEMPLATE, errors.place(template.getName(), one.line(), place, one.word().isEmpty() ? null : one.word()), one.message())
+                        .withHint(all ? Messages.text("Differences.fileHint") : Messages.text("Differences.orHint")))
+                .toList();
     }
 
     private <T> T attempt(Variables variables, Supplier<T> step) {
         List<Problem> unknown = new ArrayList<>();
         check(template, variables.names(), unknown);
+        unknownCalls(unknown);
         if (variables.isBroken()) {
             names().forEach(name -> variables.problem(name).ifPresent(unknown::add));
         }
@@ -76,8 +121,13 @@ record PebbleText(
     @Override
     public List<Problem> check(VariableNames known) {
         List<Problem> problems = new ArrayList<>();
+        unknownCalls(problems);
         check(template, known, new HashSet<>(), problems);
         return problems;
+    }
+
+    private void unknownCalls(List<Problem> problems) {
+        template.names().calls().forEach(call -> problems.add(errors.compiling(call, place).problem()));
     }
 
     /** Checks included files too. They can use the variables passed by the including file. */
@@ -86,7 +136,10 @@ record PebbleText(
         for (UsedNames.Include include : from.names().includes()) {
             if (done.add(include)) {
                 try {
-                    check(files.apply(include.name()), known.with(include.own()), done, problems);
+                    Compiled file = files.apply(include.name());
+                    if (!include.optional()) {
+                        check(file, known.with(include.own()), done, problems);
+                    }
                 } catch (RuntimeException e) {
                     problems.add(errors.compiling(e, place).problem());
                 }

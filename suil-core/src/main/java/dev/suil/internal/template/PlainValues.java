@@ -9,12 +9,12 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.data.WrittenNumber;
+import dev.suil.internal.template.python.Python;
 import dev.suil.internal.text.Messages;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -109,17 +109,7 @@ public final class PlainValues {
 
     /** The kind of a plain value, for messages, such as {@code a mapping}. */
     static String kind(@Nullable Object value) {
-        return value == null
-                ? Messages.text("Kinds.empty")
-                : value instanceof Map
-                        ? Messages.text("Kinds.mapping")
-                        : value instanceof Collection
-                                ? Messages.text("Kinds.list")
-                                : value instanceof Number
-                                        ? Messages.text("Kinds.number")
-                                        : value instanceof Boolean
-                                                ? Messages.text("Kinds.boolean")
-                                                : Messages.text("Kinds.string");
+        return Python.kind(value);
     }
 
     private static @Nullable Object of(Scalar scalar) {

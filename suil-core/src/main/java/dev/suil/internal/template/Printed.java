@@ -1,5 +1,8 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.template.python.Numbers;
+import dev.suil.internal.template.python.Python;
+import dev.suil.internal.template.python.Undefined;
 import dev.suil.internal.text.Messages;
 import io.pebbletemplates.pebble.extension.NodeVisitor;
 import io.pebbletemplates.pebble.extension.escaper.SafeString;
@@ -7,18 +10,20 @@ import io.pebbletemplates.pebble.node.expression.Expression;
 import io.pebbletemplates.pebble.template.EvaluationContextImpl;
 import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
 import java.math.BigDecimal;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value between <code>{{</code> and <code>}}</code>, as a string. A list or a mapping is an error: Java's notation
- * would end up in a configuration file.
+ * The value between <code>{{</code> and <code>}}</code>, as a string. Only Jinja prints a list or a mapping, in
+ * Python's notation. Otherwise that is an error, because few configuration files can use it.
  */
-record Printed(Expression<?> expression, int line) implements Expression<String> {
+record Printed(Expression<?> expression, boolean jinja, int line) implements Expression<String> {
 
     @Override
     public String evaluate(PebbleTemplateImpl self, EvaluationContextImpl context) {
         try {
-            return text(expression.evaluate(self, context));
+            Object value = expression.evaluate(self, context);
+            return jinja && value != null ? Python.str(value) : text(value);
         } catch (IllegalArgumentException e) {
             throw new MistakeException(
                     String.valueOf(e.getMessage()), Messages.text("Printed.notPrintableHint"), line, self.getName());
@@ -29,6 +34,12 @@ record Printed(Expression<?> expression, int line) implements Expression<String>
     static String text(@Nullable Object value) {
         if (value == null) {
             return "";
+        } else if (value instanceof String text) {
+            return text;
+        } else if (value instanceof Undefined || value instanceof Map.Entry) {
+            return text(DataAttributes.plain(Undefined.used(value)));
+        } else if (value instanceof Double number) {
+            return Numbers.text(number);
         } else if (value instanceof BigDecimal number) {
             return number.toPlainString();
         } else if (value instanceof CharSequence

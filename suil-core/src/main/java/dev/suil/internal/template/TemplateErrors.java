@@ -75,7 +75,11 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
         } else if (deepest instanceof DataAttributes.UnknownPart unknown) {
             return missing(place, String.valueOf(word), unknown.known());
         } else if (deepest instanceof RootAttributeNotFoundException) {
-            return noValue(place, String.valueOf(word));
+            String name = String.valueOf(word);
+            return variables.names().check(new VariableNames.NameUse(name, null, false, 1))
+                    .filter(wrong -> deepest instanceof DataAttributes.UnknownVariable && !AnsibleVariables.has(name))
+                    .map(wrong -> problem(place, wrong.message(), wrong.hint()))
+                    .orElseGet(() -> noValue(place, name));
         } else if (variables.confidential()) {
             return problem(
                     place, Messages.text("TemplateErrors.cannotRender"), Messages.text("TemplateErrors.hiddenReason"));
@@ -125,7 +129,7 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
                 : place(e.getFileName(), e.getLineNumber(), place, word);
     }
 
-    private Origin place(String file, int line, Origin place, @Nullable String word) {
+    Origin place(String file, int line, Origin place, @Nullable String word) {
         if (!file.equals(IN_PLACE)) {
             return new Origin(folder + file, line, line == 0 ? 0 : column(folder + file, line, word));
         }
@@ -148,7 +152,8 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
             return 1;
         }
         String text = lines.get(line - 1);
-        Matcher found = Pattern.compile("(?U)\\{[{%].*?\\b" + Pattern.quote(word) + "\\b")
+        String edge = word.matches("(?U)\\w.*") ? "\\b" : "";
+        Matcher found = Pattern.compile("(?U)\\{[{%].*?" + edge + Pattern.quote(word) + edge)
                 .matcher(text);
         return found.find() ? text.codePointCount(0, found.end() - word.length()) + 1 : 1;
     }

@@ -4,20 +4,33 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.internal.data.Truth;
 import dev.suil.internal.template.VariableNames.NameUse;
+import dev.suil.internal.template.python.Builtins;
+import dev.suil.internal.template.python.Methods;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The strings, expressions and templates of one module, each compiled once. Thread-safe. */
 public final class Templates {
 
+    private static final Pattern OR = Pattern.compile("\\bor\\b");
+
     private final Function<String, Optional<String>> files;
     private final TemplateErrors errors;
+    private final boolean jinja;
+    /** The strings that may print an {@code or}. */
+    private final List<PebbleText> withOr = Collections.synchronizedList(new ArrayList<>());
+
     private @Nullable Pebble pebble;
 
     /**
@@ -28,19 +41,61 @@ public final class Templates {
      *     strings and expressions; empty if there is none
      */
     public Templates(String folder, Function<String, Optional<String>> sources) {
+        this(folder, sources, false);
+    }
+
+    /** @param jinja whether everything has the meaning that it has in Ansible */
+    public Templates(String folder, Function<String, Optional<String>> sources, boolean jinja) {
+        this.jinja = jinja;
         this.files = name -> sources.apply(folder + "/" + name);
         this.errors = new TemplateErrors(folder + "/", sources);
     }
 
     /** The descriptions of all filters, tests and functions, for the reference documentation. */
     public static Map<String, Map<String, String>> reference() {
-        return Map.of("Filters", Filters.described(), "Tests", Tests.described(), "Functions", Tests.functions());
+        Map<String, String> jinja = new LinkedHashMap<>();
+        jinja.put("x \\| filter", listed(Builtins.FILTERS.keySet()));
+        jinja.put("x is test", listed(Builtins.TESTS.keySet()));
+        jinja.put("x.method()", listed(Methods.names()));
+        jinja.put("function()", listed(Builtins.FUNCTIONS.keySet()));
+        jinja.put("variable", listed(AnsibleVariables.names()));
+        return Map.of("Filters", Filters.described(), "Tests", Tests.described(), "Functions", Tests.functions(), "Names from Jinja and Ansible", jinja);
+    }
+
+    private static String listed(Set<String> names) {
+        return names.stream().map(name -> "`" + name + "`").collect(Collectors.joining(", "));
+    }
+
+    /** Whether everything has the meaning that it has in Ansible. */
+    public boolean isJinja() {
+        return jinja;
+    }
+
+    /**
+     * Warnings for what was probably written for Jinja but has another meaning here, in the strings compiled so far and
+     * in the template files {@code names}.
+     */
+    public List<Problem> differences(List<String> names) {
+        List<Problem> found = new ArrayList<>();
+        List.copyOf(withOr).forEach(text -> found.addAll(text.differences(false, "")));
+        for (String name : jinja ? List.<String>of() : names) {
+            String source = files.apply(name).orElse("");
+            boolean all = name.endsWith(".j2");
+            try {
+                if ((all || OR.matcher(source).find()) && file(name) instanceof PebbleText text) {
+                    found.addAll(text.differences(all, source));
+                }
+            } catch (TemplateException e) {
+                // reported where the file is used
+            }
+        }
+        return found.stream().distinct().toList();
     }
 
     /** Created when it is first needed, because a module with only plain strings does not need it. */
     private synchronized Pebble pebble() {
         if (pebble == null) {
-            pebble = new Pebble(files);
+            pebble = new Pebble(files, jinja ? JinjaSettings.OF_ANSIBLE : null);
         }
         return pebble;
     }
@@ -51,9 +106,14 @@ public final class Templates {
      * @throws TemplateException if it is not a valid template
      */
     public Text text(String source, Origin place) {
-        return source.contains("{{") || source.contains("{%") || source.contains("{#")
-                ? compiled(source, place)
-                : new Text.Literal(source);
+        if (!source.contains("{{") && !source.contains("{%") && !source.contains("{#")) {
+            return new Text.Literal(source);
+        }
+        PebbleText text = compiled(source, place, true);
+        if (!jinja && OR.matcher(source).find()) {
+            withOr.add(text);
+        }
+        return text;
     }
 
     /**
@@ -82,15 +142,16 @@ public final class Templates {
             return new Expression.Word(word);
         }
         Optional<KeyPath> path = PathExpression.parse(text);
-        if (path.isPresent() && !path.get().equals(KeyPath.of("null"))) {
-            return new PathExpression(path.get(), place, errors);
+        if (path.isPresent() && !text.matches("null|none|None")) {
+            PathExpression plain = new PathExpression(path.get(), place, errors);
+            return jinja ? jinjaPath(plain, place) : plain;
         } else if (text.contains("{{") || text.contains("{%")) {
             throw errors.problem(
                     place,
                     Messages.text("Templates.bracesInExpression"),
                     Messages.text("Jinja.write", text.replaceAll("\\{\\{\\s*|\\s*}}", "")));
         }
-        PebbleText compiled = compiled("{{ " + text + " }}", place);
+        PebbleText compiled = compiled("{{ " + text + " }}", place, false);
         if (compiled.template().expression() == null) {
             throw errors.problem(
                     place, Messages.text("Templates.notExpression"), Messages.text("Templates.expressionHint"));
@@ -98,10 +159,50 @@ public final class Templates {
         return compiled;
     }
 
-    private PebbleText compiled(String source, Origin place) {
+    private Expression jinjaPath(PathExpression path, Origin place) {
+        List<String> keys = path.keys().segments();
+        if (keys.get(0).contains("-")) {
+            return path; // Jinja cannot write this name
+        }
+        String rest = keys.stream().skip(1)
+                .map(key -> key.matches("0|[1-9]\\d*") ? "[" + key + "]" : "['" + key.replaceAll("['\\\\]", "\\\\$0") + "']")
+                .collect(Collectors.joining());
+        return new JinjaPath(compiled("{{ " + keys.get(0) + rest + " }}", place, false), path.path());
+    }
+
+    /** A dotted path with Jinja's meaning. */
+    private record JinjaPath(Expression value, Optional<KeyPath> path) implements Expression {
+
+        @Override
+        public Variables.Found find(Variables variables) {
+            return value.find(variables);
+        }
+
+        @Override
+        public boolean isTrue(Variables variables) {
+            return value.isTrue(variables);
+        }
+
+        @Override
+        public List<Problem> check(VariableNames known) {
+            return value.check(known);
+        }
+
+        @Override
+        public List<String> names() {
+            return value.names();
+        }
+
+        @Override
+        public List<PathUse> tested() {
+            return value.tested();
+        }
+    }
+
+    private PebbleText compiled(String source, Origin place, boolean inString) {
         try {
             return new PebbleText(
-                    pebble().compile(source, TemplateErrors.IN_PLACE), source, place, errors, pebble()::file);
+                    pebble().compile(source, TemplateErrors.IN_PLACE, inString), source, place, errors, pebble()::file);
         } catch (RuntimeException e) {
             throw errors.compiling(e, place);
         }
@@ -161,6 +262,11 @@ public final class Templates {
         @Override
         public List<String> names() {
             return List.of(keys.segments().get(0));
+        }
+
+        @Override
+        public List<PathUse> tested() {
+            return List.of(new PathUse(keys.segments(), false, true, word -> place));
         }
 
         @Override

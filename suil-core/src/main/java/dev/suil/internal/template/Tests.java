@@ -1,18 +1,11 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.template.python.Builtin;
 import dev.suil.internal.text.Messages;
-import io.pebbletemplates.pebble.extension.Function;
-import io.pebbletemplates.pebble.extension.Test;
-import io.pebbletemplates.pebble.extension.core.DefinedTest;
-import io.pebbletemplates.pebble.extension.core.EmptyTest;
-import io.pebbletemplates.pebble.template.EvaluationContext;
-import io.pebbletemplates.pebble.template.PebbleTemplate;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 final class Tests {
 
     private static final int LONGEST_RANGE = 100_000;
+
+    static final Builtin RANGE = new Builtin(List.of("first", "last"), (x, args) -> range(args.get("first"), args.get("last")));
+
+    private static final Map<String, Builtin> ALL = table();
 
     private Tests() {}
 
@@ -40,100 +37,57 @@ final class Tests {
         return Map.of("range(first, last)", Messages.text("Tests.range"));
     }
 
-    static Map<String, Test> all() {
-        return Map.of(
-                "defined", new DefinedTest(),
-                "empty", new EmptyTest(),
-                "null", new Asks(value -> value == null),
-                "list", new Asks(value -> value instanceof Collection),
-                "mapping", new Asks(value -> value instanceof Map),
-                "version", new VersionTest());
+    static Map<String, Builtin> all() {
+        return ALL;
     }
 
-    private record Asks(Predicate<@Nullable Object> predicate) implements Test {
-        @Override
-        public List<String> getArgumentNames() {
+    private static Map<String, Builtin> table() {
+        Builtin.Table tests = new Builtin.Table();
+        tests.add("defined", "", (x, args) -> x != null);
+        tests.add("undefined null", "", (x, args) -> x == null);
+        tests.add("empty", "", (x, args) -> isEmpty(x));
+        tests.add("list", "", (x, args) -> x instanceof Collection);
+        tests.add("mapping", "", (x, args) -> x instanceof Map);
+        tests.add("version", "other operator", Tests::version);
+        return tests.all();
+    }
+
+    static boolean isEmpty(@Nullable Object value) {
+        return value == null
+                || (value instanceof String text && text.trim().isEmpty())
+                || (value instanceof Collection<?> list && list.isEmpty())
+                || (value instanceof Map<?, ?> map && map.isEmpty());
+    }
+
+    private static boolean version(@Nullable Object input, Builtin.Arguments args) {
+        Object other = args.get("other");
+        if (input == null || other == null) {
+            return false;
+        }
+        int order = Comparison.versions(Printed.text(input), Printed.text(other));
+        return switch (args.given("operator") ? String.valueOf(args.get("operator")) : "==") {
+            case "==", "=", "eq" -> order == 0;
+            case "!=", "ne" -> order != 0;
+            case "<", "lt" -> order < 0;
+            case "<=", "le" -> order <= 0;
+            case ">", "gt" -> order > 0;
+            case ">=", "ge" -> order >= 0;
+            default -> throw new IllegalArgumentException(Messages.text("Tests.invalidOperator"));
+        };
+    }
+
+    /** The whole numbers from {@code from} to {@code to}, inclusive. */
+    static List<Long> range(@Nullable Object from, @Nullable Object to) {
+        if (!(from instanceof Number first) || !(to instanceof Number last)) {
+            throw new IllegalArgumentException(Messages.text("Tests.rangeNeedsTwoNumbers"));
+        }
+        long start = first.longValue();
+        long end = last.longValue();
+        if (start > end) {
             return List.of();
+        } else if (end - start < 0 || end - start >= LONGEST_RANGE) { // negative on overflow
+            throw new IllegalArgumentException(Messages.text("Tests.rangeTooLarge", LONGEST_RANGE));
         }
-
-        @Override
-        public boolean apply(
-                @Nullable Object input,
-                Map<String, Object> args,
-                PebbleTemplate self,
-                EvaluationContext context,
-                int line) {
-            return predicate.test(input);
-        }
-    }
-
-    private static final class VersionTest implements Test {
-        @Override
-        public List<String> getArgumentNames() {
-            return List.of("other", "operator");
-        }
-
-        @Override
-        public boolean apply(
-                @Nullable Object input,
-                Map<String, Object> args,
-                PebbleTemplate self,
-                EvaluationContext context,
-                int line) {
-            @Nullable Object other = args.get("other");
-            if (input == null || other == null) {
-                return false;
-            }
-            int order = Comparison.versions(Printed.text(input), Printed.text(other));
-            return switch (String.valueOf(args.getOrDefault("operator", "=="))) {
-                case "==", "=", "eq" -> order == 0;
-                case "!=", "ne" -> order != 0;
-                case "<", "lt" -> order < 0;
-                case "<=", "le" -> order <= 0;
-                case ">", "gt" -> order > 0;
-                case ">=", "ge" -> order >= 0;
-                default -> throw new MistakeException(Messages.text("Tests.invalidOperator"), line, self.getName());
-            };
-        }
-    }
-
-    /** Builds the value of a mapping literal, preserving its key order. */
-    static final class MappingOf implements Function {
-        @Override
-        public List<String> getArgumentNames() {
-            return List.of("entries");
-        }
-
-        @Override
-        public Object execute(Map<String, Object> args, PebbleTemplate self, EvaluationContext context, int line) {
-            List<?> entries = (List<?>) Objects.requireNonNull(args.get("entries"));
-            Map<Object, Object> mapping = new LinkedHashMap<>();
-            for (int i = 0; i < entries.size(); i += 2) {
-                mapping.put(entries.get(i), entries.get(i + 1));
-            }
-            return mapping;
-        }
-    }
-
-    static final class Range implements Function {
-        @Override
-        public List<String> getArgumentNames() {
-            return List.of("first", "last");
-        }
-
-        @Override
-        public Object execute(Map<String, Object> args, PebbleTemplate self, EvaluationContext context, int line) {
-            if (!(args.get("first") instanceof Number first) || !(args.get("last") instanceof Number last)) {
-                throw new MistakeException(Messages.text("Tests.rangeNeedsTwoNumbers"), line, self.getName());
-            }
-            long start = first.longValue();
-            long end = last.longValue();
-            if (start > end) {
-                return List.of();
-            } else if (end - start < 0 || end - start >= LONGEST_RANGE) { // negative on overflow
-                throw new MistakeException(Messages.text("Tests.rangeTooLarge", LONGEST_RANGE), line, self.getName());
-            }
-            return LongStream.rangeClosed(start, end).boxed().toList();
-        }
+        return LongStream.rangeClosed(start, end).boxed().toList();
     }
 }

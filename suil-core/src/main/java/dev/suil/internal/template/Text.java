@@ -29,6 +29,16 @@ public sealed interface Text
         return render(variables);
     }
 
+    /** A single {@link #value} as this string would print it. */
+    default String printed(@Nullable Object value) {
+        return Printed.text(value);
+    }
+
+    /** The paths that it tests, also in the files that it includes. */
+    default List<PathUse> paths() {
+        return List.of();
+    }
+
     /** The problems with names that are not {@code known}, in the string and in the files that it includes. */
     default List<Problem> check(VariableNames known) {
         return List.of();
@@ -70,6 +80,11 @@ public sealed interface Text
         @Override
         public List<String> names() {
             return condition.names();
+        }
+
+        @Override
+        public List<PathUse> paths() {
+            return condition.tested();
         }
     }
 

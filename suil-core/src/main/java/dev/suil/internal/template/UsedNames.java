@@ -2,38 +2,20 @@ package dev.suil.internal.template;
 
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.template.VariableNames.NameUse;
+import dev.suil.internal.template.python.Builtins;
+import dev.suil.internal.template.python.Methods;
 import dev.suil.internal.text.Messages;
-import io.pebbletemplates.pebble.node.ArgumentsNode;
-import io.pebbletemplates.pebble.node.AutoEscapeNode;
-import io.pebbletemplates.pebble.node.BlockNode;
-import io.pebbletemplates.pebble.node.BodyNode;
-import io.pebbletemplates.pebble.node.ExtendsNode;
-import io.pebbletemplates.pebble.node.ForNode;
+import io.pebbletemplates.pebble.lexer.Token;
 import io.pebbletemplates.pebble.node.IfNode;
-import io.pebbletemplates.pebble.node.ImportNode;
 import io.pebbletemplates.pebble.node.MacroNode;
 import io.pebbletemplates.pebble.node.Node;
-import io.pebbletemplates.pebble.node.PrintNode;
 import io.pebbletemplates.pebble.node.SetNode;
-import io.pebbletemplates.pebble.node.TestInvocationExpression;
-import io.pebbletemplates.pebble.node.expression.ArrayExpression;
-import io.pebbletemplates.pebble.node.expression.BinaryExpression;
-import io.pebbletemplates.pebble.node.expression.ContextVariableExpression;
 import io.pebbletemplates.pebble.node.expression.Expression;
-import io.pebbletemplates.pebble.node.expression.FilterInvocationExpression;
-import io.pebbletemplates.pebble.node.expression.FunctionOrMacroInvocationExpression;
-import io.pebbletemplates.pebble.node.expression.GetAttributeExpression;
-import io.pebbletemplates.pebble.node.expression.LiteralStringExpression;
-import io.pebbletemplates.pebble.node.expression.MapExpression;
-import io.pebbletemplates.pebble.node.expression.RenderableNodeExpression;
-import io.pebbletemplates.pebble.node.expression.TernaryExpression;
-import io.pebbletemplates.pebble.node.expression.UnaryExpression;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the external variables that a template needs. Excludes loop variables and variables that it sets itself. */
@@ -41,187 +23,189 @@ final class UsedNames {
 
     private final List<NameUse> uses = new ArrayList<>();
     private final List<Include> includes = new ArrayList<>();
-    private final Set<String> own;
+    private final List<MistakeException> calls = new ArrayList<>();
+    private final Set<String> own = new HashSet<>();
+    /** The names of macros and imported files. */
+    private final Set<String> callable = new HashSet<>();
+
     private final String file;
+    private final boolean jinja;
+
     /** The names that the template tests with {@code is defined}. They may be unknown everywhere in the template. */
     private final Set<String> asked = new HashSet<>();
+
+    /** Whether it can call macros that it does not name: those of its parent, or of an import without a name. */
+    private boolean inherits;
+
+    private boolean changes;
 
     /**
      * A template file that another template includes by a fixed name.
      *
      * @param name the file
      * @param own the variables that the other template passes
+     * @param optional whether it may not be needed, so that its variables may be unknown
      */
-    record Include(String name, Set<String> own) {}
+    record Include(String name, Set<String> own, boolean optional) {}
 
     /**
      * @param uses the variables, in order
      * @param includes the included files with a fixed name
+     * @param calls the calls of unknown functions and methods; only a file that includes this one could define them
+     * @param changes whether it may change a list or a mapping
      */
-    record Found(List<NameUse> uses, List<Include> includes) {}
+    record Found(List<NameUse> uses, List<Include> includes, List<MistakeException> calls, boolean changes) {}
 
-    private UsedNames(Set<String> own, String file) {
-        this.own = own;
+    private UsedNames(String file, boolean jinja) {
         this.file = file;
+        this.jinja = jinja;
     }
 
     /**
      * Finds the variables used in the syntax tree under {@code root}.
      *
-     * @param imported the names that the template gives to imported files
      * @param file the template's name in errors
-     * @throws MistakeException if a filter or a test does not exist
+     * @throws MistakeException if a function or a method cannot exist
      */
-    static Found of(Node root, Set<String> imported, String file) {
-        UsedNames names = new UsedNames(new HashSet<>(imported), file);
-        names.visit(root, false);
+    static Found of(Node root, List<Token> tokens, String file, boolean jinja) {
+        UsedNames names = new UsedNames(file, jinja);
+        names.declarations(tokens);
+        names.visit(root, false, false);
+        if (!names.calls.isEmpty() && file.equals(TemplateErrors.IN_PLACE)) {
+            throw names.calls.get(0);
+        }
         return new Found(
                 names.uses.stream()
                         .map(use -> names.asked.contains(use.name())
                                 ? new NameUse(use.name(), use.part(), true, use.line())
                                 : use)
                         .toList(),
-                List.copyOf(names.includes));
+                List.copyOf(names.includes),
+                List.copyOf(names.calls),
+                names.changes);
     }
 
-    private void all(Iterable<? extends @Nullable Node> nodes) {
-        nodes.forEach(node -> visit(node, false));
+    private void declarations(List<Token> tokens) {
+        String tag = "";
+        for (int i = 1; i < tokens.size(); i++) {
+            Token before = tokens.get(i - 1);
+            Token token = tokens.get(i);
+            if (before.test(Token.Type.EXECUTE_START)) {
+                tag = token.getValue();
+                inherits |= tag.equals("extends") || (!jinja && tag.equals("import"));
+                changes |= jinja && List.of("extends", "import", "from", "include").contains(tag);
+            } else if (token.test(Token.Type.EXECUTE_END)) {
+                tag = "";
+            } else if (token.test(Token.Type.NAME) && (tag.equals("from") || before.test(Token.Type.NAME, "as", "macro"))) {
+                callable.add(token.getValue());
+            }
+        }
     }
 
-    private void visit(@Nullable Node node, boolean optional) {
-        if (node instanceof BodyNode body) {
-            all(body.getChildren());
-        } else if (node instanceof PrintNode print) {
-            visit(print.getExpression(), false);
-        } else if (node instanceof Condition condition) {
-            visit(condition.operand(), optional);
-        } else if (node instanceof IfNode choice) {
-            choice.getConditionsWithBodies().forEach(branch -> all(List.of(branch.getLeft(), branch.getRight())));
-            visit(choice.getElseBody(), false);
-        } else if (node instanceof ForNode walk) {
-            visit(walk.getIterable(), false);
-            within(Set.of(walk.getIterationVariable(), "loop"), walk.getBody());
-            visit(walk.getElseBody(), false);
-        } else if (node instanceof SetNode set) {
-            visit(set.getValue(), false);
-            own.add(set.getName());
+    /**
+     * @param optional whether {@code node} may have no value
+     * @param guarded whether it is evaluated only under a condition
+     */
+    private void visit(Node node, boolean optional, boolean guarded) {
+        List<Node> below = Nodes.below(node);
+        if (node instanceof Term term) {
+            term(term, optional, guarded);
+        } else if (node instanceof Loop loop) {
+            visit(loop.items(), false, guarded);
+            List<String> names = new ArrayList<>(loop.target().names());
+            names.add("loop");
+            within(names, below.subList(1, below.size()), true);
+        } else if (node instanceof Statement statement) {
+            statement.values().forEach(value -> visit(value, jinja && !statement.defines().isEmpty(), guarded));
+            within(statement.locals(), below.subList(statement.values().size(), below.size()), guarded);
+            own.addAll(statement.defines());
         } else if (node instanceof MacroNode macro) {
             // a macro knows only its arguments; other names in it are reported when it is called
-            visit(macro.getArgs(), false);
-        } else if (node instanceof IncludedFile include) {
-            include(include);
-        } else if (node instanceof BlockNode block) {
-            visit(block.getBody(), false);
-        } else if (node instanceof AutoEscapeNode escape) {
-            visit(escape.getBody(), false);
-        } else if (node instanceof ImportNode imported) {
-            visit(imported.getImportExpression(), false);
-        } else if (node instanceof ExtendsNode parent) {
-            visit(parent.getParentExpression(), false);
+            changes |= Nodes.any(macro, UsedNames::changes);
         } else {
-            expression(node, optional);
-        }
-    }
-
-    private void expression(@Nullable Node node, boolean optional) {
-        if (node instanceof ContextVariableExpression variable) {
-            use(variable, null, optional);
-        } else if (node instanceof GetAttributeExpression path) {
-            boolean plain = path.getAttributeNameExpression() instanceof LiteralStringExpression;
-            if (path.getNode() instanceof ContextVariableExpression variable) {
-                use(
-                        variable,
-                        plain ? ((LiteralStringExpression) path.getAttributeNameExpression()).getValue() : null,
-                        optional);
-            } else {
-                visit(path.getNode(), optional);
+            for (int i = 0; i < below.size(); i++) {
+                visit(below.get(i), false, guarded || (node instanceof IfNode && i > 0));
             }
-            visit(path.getAttributeNameExpression(), false);
-            visit(path.getArgumentsNode(), false);
-        } else if (node instanceof BinaryExpression<?> pair) {
-            boolean defined = pair.getRightExpression() instanceof TestInvocationExpression test
-                    && test.getTestName().equals("defined");
-            if (defined && pair.getLeftExpression() instanceof ContextVariableExpression variable) {
-                asked.add(variable.getName());
-            }
-            visit(pair.getLeftExpression(), optional || defined || isDefault(pair.getRightExpression()));
-            visit(pair.getRightExpression(), false);
-        } else if (node instanceof UnaryExpression one) {
-            visit(one.getChildExpression(), optional);
-        } else if (node instanceof TernaryExpression choice) {
-            all(List.of(choice.getExpression1(), choice.getExpression2(), choice.getExpression3()));
-        } else if (node instanceof FilterInvocationExpression filter) {
-            known(
-                    "filter",
-                    filter.getFilterName(),
-                    Filters.all().keySet(),
-                    Jinja.filter(filter.getFilterName()),
-                    filter);
-            visit(filter.getArgs(), false);
-        } else if (node instanceof TestInvocationExpression test) {
-            known("test", test.getTestName(), Tests.all().keySet(), Jinja.test(test.getTestName()), test);
-            visit(test.getArgs(), false);
-        } else if (node instanceof FunctionOrMacroInvocationExpression call) {
-            visit(call.getArguments(), false);
-        } else if (node instanceof ArrayExpression list) {
-            all(list.getValues());
-        } else if (node instanceof MapExpression map) {
-            all(map.getEntries().keySet());
-            all(map.getEntries().values());
-        } else if (node instanceof RenderableNodeExpression body) {
-            visit(body.getNode(), false);
-        } else if (node instanceof ArgumentsNode arguments) {
-            if (arguments.getPositionalArgs() != null) {
-                arguments.getPositionalArgs().forEach(one -> visit(one.getValueExpression(), false));
-            }
-            if (arguments.getNamedArgs() != null) {
-                arguments.getNamedArgs().forEach(one -> visit(one.getValueExpression(), false));
+            if (node instanceof SetNode set) {
+                own.add(set.getName());
+            } else if (node instanceof IncludedFile include) {
+                include(include, guarded);
             }
         }
     }
 
-    private void known(String what, String name, Set<String> known, Optional<String> instead, Expression<?> place) {
-        if (!known.contains(name)) {
-            throw new MistakeException(
-                    Messages.text("UsedNames.unknown", what, name),
-                    instead.orElseGet(() -> Suggest.hint(name, new TreeSet<>(known))),
-                    place.getLineNumber(),
-                    file);
+    private static boolean changes(Term term) {
+        return term.kind() == Term.Kind.METHOD && Methods.CHANGING.contains(term.name());
+    }
+
+    private void term(Term term, boolean optional, boolean guarded) {
+        List<Expression<?>> parts = term.parts();
+        Term variable = !parts.isEmpty() && parts.get(0) instanceof Term first && first.kind() == Term.Kind.VARIABLE ? first : null;
+        boolean forMissing = (term.kind() == Term.Kind.FILTER || term.kind() == Term.Kind.TEST) && Calls.FOR_MISSING.contains(term.name());
+        changes |= changes(term);
+        int first = 0;
+        if (term.kind() == Term.Kind.VARIABLE) {
+            use(term, null, optional, guarded);
+        } else if (term.kind() == Term.Kind.ATTRIBUTE && variable != null) {
+            use(variable, Term.text(parts.get(1)), optional, guarded);
+            first = 1;
+        } else if (term.kind() == Term.Kind.TEST && forMissing && variable != null) {
+            asked.add(variable.name());
+        } else if (term.kind() == Term.Kind.METHOD || term.kind() == Term.Kind.FUNCTION) {
+            call(term, variable);
+        }
+        boolean branches = term.kind() == Term.Kind.LOGIC || term.kind() == Term.Kind.CHOICE;
+        for (int i = first; i < parts.size(); i++) {
+            // Jinja evaluates the arguments of these without using them.
+            boolean passed = i > 0 && (forMissing || term.name().equals("ternary") || term.kind() == Term.Kind.FUNCTION);
+            visit(parts.get(i), i == 0 && (optional || forMissing), guarded || passed || (branches && i > 0) || term.name().equals("macro"));
         }
     }
 
-    private static boolean isDefault(@Nullable Node right) {
-        return right instanceof FilterInvocationExpression filter
-                && filter.getFilterName().equals("default");
-    }
-
-    private void use(ContextVariableExpression variable, @Nullable String part, boolean optional) {
-        if (!own.contains(variable.getName())) {
-            uses.add(new NameUse(variable.getName(), part, optional, variable.getLineNumber()));
+    private void call(Term call, @Nullable Term variable) {
+        String name = call.name();
+        if (call.kind() == Term.Kind.FUNCTION) {
+            if (!inherits && !Builtins.FUNCTIONS.containsKey(name) && !callable.contains(name) && !own.contains(name)) {
+                calls.add(new MistakeException(Messages.text("UsedNames.unknown", "function", name), Jinja.function(name), call.line(), file));
+            }
+        } else if (!Methods.names().contains(name) && !name.equals("cycle") && (variable == null || !callable.contains(variable.name()))) {
+            String hint = Filters.all().containsKey(name) || Builtins.FILTERS.containsKey(name)
+                    ? Messages.text("Jinja.write", "| " + name)
+                    : Suggest.hint(name, Methods.names());
+            calls.add(new MistakeException(Messages.text("UsedNames.unknown", "method", name), hint, call.line(), file));
         }
     }
 
-    private void within(Set<String> more, Node body) {
+    /** In a Jinja file, a variable may be unknown where it is not evaluated. Otherwise rendering reports it. */
+    private boolean mayBeUnknown(boolean guarded) {
+        return guarded && jinja && !file.equals(TemplateErrors.IN_PLACE);
+    }
+
+    private void use(Term variable, @Nullable String part, boolean optional, boolean guarded) {
+        String name = variable.name();
+        if (!own.contains(name) && !(callable.contains(name) && part == null) && !(jinja && AnsibleVariables.has(name))) {
+            uses.add(new NameUse(name, part, optional || mayBeUnknown(guarded) || callable.contains(name), variable.line()));
+        }
+    }
+
+    private void within(List<String> more, List<Node> nodes, boolean guarded) {
         Set<String> added = new HashSet<>(more);
         added.removeAll(own);
         own.addAll(added);
-        visit(body, false);
+        nodes.forEach(node -> visit(node, false, guarded));
         own.removeAll(added);
     }
 
-    private void include(IncludedFile include) {
-        visit(include.file(), false);
-        visit(include.variables(), false);
-        if (include.file() instanceof LiteralStringExpression name) {
+    private void include(IncludedFile include, boolean guarded) {
+        String name = Term.text(include.file());
+        if (name != null && !include.optional()) {
             Set<String> given = new HashSet<>(own);
-            if (include.variables() != null) {
-                include.variables().getEntries().keySet().forEach(key -> {
-                    if (key instanceof LiteralStringExpression literal) {
-                        given.add(literal.getValue());
-                    }
-                });
+            given.addAll(callable);
+            List<Expression<?>> entries = include.variables() == null ? List.of() : include.variables().parts();
+            for (int i = 0; i < entries.size(); i += 2) {
+                Optional.ofNullable(Term.text(entries.get(i))).ifPresent(given::add);
             }
-            includes.add(new Include(name.getValue(), given));
+            includes.add(new Include(include.pebble().near(file, name), given, mayBeUnknown(guarded)));
         }
     }
 }

@@ -1,24 +1,17 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.template.python.Numbers;
 import dev.suil.internal.text.Messages;
-import io.pebbletemplates.pebble.node.expression.BinaryExpression;
-import io.pebbletemplates.pebble.operator.Associativity;
-import io.pebbletemplates.pebble.operator.BinaryOperator;
-import io.pebbletemplates.pebble.operator.BinaryOperatorImpl;
-import io.pebbletemplates.pebble.operator.BinaryOperatorType;
-import io.pebbletemplates.pebble.template.EvaluationContextImpl;
-import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** An operator whose result depends only on its two operands. */
-final class ValueOperator extends BinaryExpression<Object> {
+/** The operators of suil's own language whose result depends only on their two operands. */
+final class ValueOperator {
 
     /** The maximum string length. A repeated {@code s ~ s} must not exhaust memory. */
     private static final int MAX_CHARACTERS = 64 * 1024 * 1024;
@@ -29,58 +22,33 @@ final class ValueOperator extends BinaryExpression<Object> {
     /** The maximum number of digits. Calculating with more digits could take forever. */
     private static final int MAX_DIGITS = 1000;
 
-    private final Rule rule;
+    private ValueOperator() {}
 
-    private ValueOperator(Rule rule) {
-        this.rule = rule;
+    static Object apply(String symbol, @Nullable Object a, @Nullable Object b) {
+        return switch (symbol) {
+            case "==", "equals" -> Comparison.equal(a, b);
+            case "!=" -> !Comparison.equal(a, b);
+            // A comparison with a missing value is always false.
+            case "<" -> a != null && b != null && Comparison.compare(a, b) < 0;
+            case "<=" -> a != null && b != null && Comparison.compare(a, b) <= 0;
+            case ">" -> a != null && b != null && Comparison.compare(a, b) > 0;
+            case ">=" -> a != null && b != null && Comparison.compare(a, b) >= 0;
+            case "in" -> Comparison.contains(b, a);
+            case "not in" -> !Comparison.contains(b, a);
+            case "contains" -> Comparison.contains(a, b);
+            case "~" -> join(a, b);
+            case ".." -> Tests.range(a, b);
+            case "//", "**" -> Numbers.calculate(symbol, a, b);
+            default -> isForText(symbol, a) ? Numbers.calculate(symbol, a, b) : calculate(symbol.charAt(0), a, b);
+        };
     }
 
-    /** Calculates the result of an operator. */
-    private interface Rule {
-        Object apply(@Nullable Object left, @Nullable Object right);
-    }
-
-    /** All operators, with the precedence that they have in Pebble. */
-    static List<BinaryOperator> all() {
-        return List.of(
-                of("==", 30, Comparison::equal),
-                of("equals", 30, Comparison::equal),
-                of("!=", 30, (a, b) -> !Comparison.equal(a, b)),
-                of("<", 30, ordered(order -> order < 0)),
-                of("<=", 30, ordered(order -> order <= 0)),
-                of(">", 30, ordered(order -> order > 0)),
-                of(">=", 30, ordered(order -> order >= 0)),
-                of("in", 30, (a, b) -> Comparison.contains(b, a)),
-                of("not in", 30, (a, b) -> !Comparison.contains(b, a)),
-                of("contains", 30, Comparison::contains),
-                of("+", 40, (a, b) -> calculate('+', a, b)),
-                of("-", 40, (a, b) -> calculate('-', a, b)),
-                of("*", 60, (a, b) -> calculate('*', a, b)),
-                of("/", 60, (a, b) -> calculate('/', a, b)),
-                of("%", 60, (a, b) -> calculate('%', a, b)),
-                of("~", 110, ValueOperator::join));
-    }
-
-    /** A comparison with a missing value is always false. */
-    private static Rule ordered(IntPredicate wanted) {
-        return (a, b) -> a != null && b != null && wanted.test(Comparison.compare(a, b));
-    }
-
-    private static BinaryOperator of(String symbol, int precedence, Rule rule) {
-        return new BinaryOperatorImpl(
-                symbol, precedence, () -> new ValueOperator(rule), BinaryOperatorType.NORMAL, Associativity.LEFT);
-    }
-
-    @Override
-    public Object evaluate(PebbleTemplateImpl self, EvaluationContextImpl context) {
-        Effort.checkTime(getLineNumber(), self.getName());
-        try {
-            return rule.apply(
-                    getLeftExpression().evaluate(self, context),
-                    getRightExpression().evaluate(self, context));
-        } catch (IllegalArgumentException e) {
-            throw new MistakeException(String.valueOf(e.getMessage()), getLineNumber(), self.getName());
+    /** Whether the operator formats or repeats {@code left}, as in Python. A string that is a number is calculated. */
+    private static boolean isForText(String symbol, @Nullable Object left) {
+        if (symbol.equals("%")) {
+            return left instanceof String format && format.contains("%");
         }
+        return symbol.equals("*") && (left instanceof List || (left instanceof String text && !text.matches("[-+]?\\.?\\d[-+.\\deE]*")));
     }
 
     private static Object calculate(char operator, @Nullable Object a, @Nullable Object b) {

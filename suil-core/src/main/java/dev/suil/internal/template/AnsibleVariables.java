@@ -1,0 +1,105 @@
+package dev.suil.internal.template;
+
+import dev.suil.internal.template.python.Python;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Ansible's common variables and facts, derived from {@code node}, {@code os} and {@code host}. */
+final class AnsibleVariables {
+
+    private static final String PREFIX = "ansible_";
+    private static final String FACTS = "ansible_facts";
+
+    /** Ansible's spelling of the families and distributions that it does not just capitalise. */
+    private static final Map<String, String> SPELLINGS = Map.ofEntries(
+            Map.entry("redhat", "RedHat"),
+            Map.entry("rhel", "RedHat"),
+            Map.entry("centos", "CentOS"),
+            Map.entry("almalinux", "AlmaLinux"),
+            Map.entry("ol", "OracleLinux"),
+            Map.entry("amzn", "Amazon"),
+            Map.entry("arch", "Archlinux"),
+            Map.entry("sles", "SLES"),
+            Map.entry("raspbian", "Debian"),
+            Map.entry("linuxmint", "Linux Mint"),
+            Map.entry("opensuse-leap", "openSUSE Leap"),
+            Map.entry("opensuse-tumbleweed", "openSUSE Tumbleweed"));
+
+    private static final Map<String, String> PACKAGE_MANAGERS = Map.of("debian", "apt", "redhat", "dnf", "suse", "zypper", "alpine", "apk", "arch", "pacman");
+
+    /** A value at {@code variable.key}, and how Ansible writes it. */
+    private record Source(String variable, String key, Function<Object, @Nullable Object> form) {
+
+        Source(String variable, String key) {
+            this(variable, key, value -> value);
+        }
+    }
+
+    private static final Map<String, Source> ALL = new TreeMap<>(Map.ofEntries(
+            Map.entry("ansible_managed", new Source("node", "name", name -> "Ansible managed")),
+            Map.entry("inventory_hostname", new Source("node", "name")),
+            Map.entry("inventory_hostname_short", new Source("node", "name", name -> name.toString().matches("[\\d.]+") ? name : firstPart(name))),
+            Map.entry("ansible_hostname", new Source("host", "hostname", AnsibleVariables::firstPart)),
+            Map.entry("ansible_nodename", new Source("host", "hostname")),
+            Map.entry("ansible_kernel", new Source("host", "kernel")),
+            Map.entry("ansible_processor_vcpus", new Source("host", "cpus")),
+            Map.entry("ansible_processor_nproc", new Source("host", "cpus")),
+            Map.entry("ansible_memtotal_mb", new Source("host", "memory")),
+            Map.entry("ansible_service_mgr", new Source("host", "init")),
+            Map.entry("ansible_all_ipv4_addresses", new Source("host", "addresses", all -> addresses(all, false))),
+            Map.entry("ansible_all_ipv6_addresses", new Source("host", "addresses", all -> addresses(all, true))),
+            Map.entry("ansible_system", new Source("os", "family", family -> "Linux")),
+            Map.entry("ansible_os_family", new Source("os", "family", AnsibleVariables::spelled)),
+            Map.entry("ansible_pkg_mgr", new Source("os", "family", family -> PACKAGE_MANAGERS.get(family.toString()))),
+            Map.entry("ansible_distribution", new Source("os", "distribution", AnsibleVariables::spelled)),
+            Map.entry("ansible_distribution_version", new Source("os", "release")),
+            Map.entry("ansible_distribution_major_version", new Source("os", "release", AnsibleVariables::firstPart)),
+            Map.entry("ansible_distribution_release", new Source("os", "codename")),
+            Map.entry("ansible_architecture", new Source("os", "arch")),
+            Map.entry("ansible_machine", new Source("os", "arch"))));
+
+    private AnsibleVariables() {}
+
+    static Set<String> names() {
+        return ALL.keySet();
+    }
+
+    static boolean has(String name) {
+        return ALL.containsKey(name) || name.equals(FACTS);
+    }
+
+    /** The value of {@code name}; null if suil does not know it. */
+    static @Nullable Object value(String name, Function<String, @Nullable Object> variables) {
+        if (name.equals(FACTS)) {
+            Map<String, Object> facts = new LinkedHashMap<>();
+            for (String fact : ALL.keySet()) {
+                Object value = value(fact, variables);
+                if (value != null && fact.startsWith(PREFIX) && !fact.equals("ansible_managed")) {
+                    facts.put(fact.substring(PREFIX.length()), value);
+                }
+            }
+            return facts;
+        }
+        Source source = ALL.get(name);
+        Object value = source == null ? null : Python.item(variables.apply(source.variable()), source.key(), null);
+        return source == null || value == null ? null : source.form().apply(value);
+    }
+
+    private static String firstPart(Object dotted) {
+        return dotted.toString().split("\\.", 2)[0];
+    }
+
+    private static String spelled(Object value) {
+        String name = value.toString();
+        return name.isEmpty() ? name : SPELLINGS.getOrDefault(name, Character.toUpperCase(name.charAt(0)) + name.substring(1));
+    }
+
+    private static List<?> addresses(Object all, boolean six) {
+        return Python.list(all).stream().filter(address -> Python.str(address).contains(":") == six).toList();
+    }
+}
