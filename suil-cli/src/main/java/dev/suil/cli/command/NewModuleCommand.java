@@ -8,6 +8,7 @@ import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TemporaryFiles;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.NewFiles;
 import dev.suil.internal.workspace.ReadyModules;
@@ -101,7 +102,7 @@ final class NewModuleCommand implements Subcommand {
         }
         Map<String, Bytes> copy = new LinkedHashMap<>();
         try (Stream<Path> files = Files.walk(source)) {
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+            for (Path file : files.filter(Files::isRegularFile).filter(one -> !TemporaryFiles.matches(one.getFileName().toString())).sorted().toList()) {
                 String path = source.relativize(file).toString();
                 copy.put(
                         path,

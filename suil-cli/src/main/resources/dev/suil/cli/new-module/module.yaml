@@ -1,4 +1,5 @@
 description: Writes a file with the contact for the node
+templates: jinja
 resources:
   - file: "{{ file }}"
     template: page.txt

@@ -1,13 +1,17 @@
 package dev.suil.internal.module;
 
+import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.template.JoinedLines;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Variables;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TextFiles;
 import dev.suil.internal.workspace.Names;
+import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.ModuleFiles;
@@ -36,15 +40,41 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
             } catch (IOException e) {
                 return Optional.empty();
             }
-        });
+        }, isJinja(folder));
+    }
+
+    private static boolean isJinja(ModuleFolder folder) {
+        try {
+            byte[] bytes = folder.read(".", ModuleFolder.YAML).orElse(new byte[0]);
+            return new String(bytes, StandardCharsets.UTF_8).contains("jinja")
+                    && YamlReader.readPlain(bytes, ModuleFolder.YAML).root() instanceof Mapping root
+                    && root.entries().get("templates") instanceof Scalar value
+                    && value.text().equals("jinja");
+        } catch (IOException e) {
+            return false; // loading the module reports it
+        }
+    }
+
+    /** Warnings about templates that were written for an older suil or for Jinja. */
+    public static List<Problem> warnings(ModuleFolder folder, Templates templates) {
+        if (templates.isJinja()) {
+            return List.of();
+        }
+        List<Problem> found = joinedLines(folder);
+        try {
+            found.addAll(templates.differences(folder.names("templates")));
+        } catch (IOException e) {
+            // Loading the module has read the same files, and reports the error.
+        }
+        return found;
     }
 
     /** Finds the tags that join two lines, in the templates and in {@code module.yaml}. */
-    public static List<Problem> joinedLines(ModuleFolder folder) {
+    private static List<Problem> joinedLines(ModuleFolder folder) {
         List<Problem> found = new ArrayList<>();
         try {
             for (String path : folder.code()) {
-                boolean yaml = path.equals(ModuleFolder.YAML);
+                boolean yaml = path.equals(folder.stored(ModuleFolder.YAML));
                 if (yaml || path.startsWith("templates/")) {
                     folder.read("", path)
                             .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
@@ -99,6 +129,9 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
     @Override
     public String template(String name) {
         byte[] bytes = read("templates", name);
+        if (TextFiles.isUtf16(bytes)) {
+            throw new BadResource(Messages.text("ModuleContent.templateIsUtf16", shown(name)));
+        }
         try {
             StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
             return templates.file(name).render(variables);

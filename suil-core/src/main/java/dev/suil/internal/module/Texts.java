@@ -63,7 +63,7 @@ public record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) 
                     isList = true;
                     add(items, texts, problems);
                 } else {
-                    texts.add(value instanceof Map ? part.render(variables) : PlainValues.text(value));
+                    texts.add(value instanceof Map ? part.render(variables) : part.printed(value));
                 }
             }
         } catch (TemplateException e) {
@@ -87,7 +87,7 @@ public record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) 
                 problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, Messages.text("Texts.itemNotString"))
                         .withPath(path));
             } else {
-                texts.add(item.toString());
+                texts.add(item instanceof Double ? PlainValues.text(item) : item.toString());
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.suil.internal.phase;
 import dev.suil.NodeView;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
+import dev.suil.internal.data.LabelMap;
 import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.template.VariableNames;
 import dev.suil.internal.template.Variables;
@@ -52,7 +53,7 @@ public final class NodeVariables {
         Map<String, @Nullable Object> values = new HashMap<>();
         names.forEach(name ->
                 node.get(KeyPath.of(name)).ifPresent(value -> values.put(name, PlainValues.of(value, reveal))));
-        values.put("node", Map.of("name", node.name(), "role", node.role(), "labels", node.labels()));
+        values.put("node", Map.of("name", node.name(), "role", node.role(), "labels", LabelMap.written(node.labels())));
         values.put("os", node.osValues());
         return values;
     }

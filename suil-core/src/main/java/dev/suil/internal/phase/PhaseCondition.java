@@ -6,6 +6,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.internal.data.Glob;
+import dev.suil.internal.data.LabelMap;
 import dev.suil.internal.template.Expression;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.VariableNames;
@@ -73,8 +74,7 @@ public sealed interface PhaseCondition extends Predicate<NodeView> {
     record Label(String name, List<String> any) implements PhaseCondition {
         @Override
         public boolean test(NodeView node) {
-            String label = node.labels().get(name);
-            return label != null && any.contains(label);
+            return LabelMap.values(node.labels(), name).stream().anyMatch(any::contains);
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ final class AnsibleVariables {
 
     private static final Map<String, String> PACKAGE_MANAGERS = Map.of("debian", "apt", "redhat", "dnf", "suse", "zypper", "alpine", "apk", "arch", "pacman");
 
-    /** A value at {@code variable.key}, and how Ansible writes it. */
+    /** A value at {@code variable.key}, or the whole variable for an empty key, and how Ansible writes it. */
     private record Source(String variable, String key, Function<Object, @Nullable Object> form) {
 
         Source(String variable, String key) {
@@ -44,6 +45,7 @@ final class AnsibleVariables {
             Map.entry("ansible_managed", new Source("node", "name", name -> "Ansible managed")),
             Map.entry("inventory_hostname", new Source("node", "name")),
             Map.entry("inventory_hostname_short", new Source("node", "name", name -> name.toString().matches("[\\d.]+") ? name : firstPart(name))),
+            Map.entry("group_names", new Source("node", "", AnsibleVariables::groups)),
             Map.entry("ansible_hostname", new Source("host", "hostname", AnsibleVariables::firstPart)),
             Map.entry("ansible_nodename", new Source("host", "hostname")),
             Map.entry("ansible_kernel", new Source("host", "kernel")),
@@ -86,8 +88,18 @@ final class AnsibleVariables {
             return facts;
         }
         Source source = ALL.get(name);
-        Object value = source == null ? null : Python.item(variables.apply(source.variable()), source.key(), null);
+        Object value = source == null ? null : variables.apply(source.variable());
+        value = source == null || source.key().isEmpty() ? value : Python.item(value, source.key(), null);
         return source == null || value == null ? null : source.form().apply(value);
+    }
+
+    /** The role and the values of all labels, which is where the import puts Ansible's groups. */
+    private static List<String> groups(Object node) {
+        Set<String> groups = new TreeSet<>(Set.of(Python.str(Python.item(node, "role", ""))));
+        if (Python.item(node, "labels", null) instanceof Map<?, ?> labels) {
+            labels.values().forEach(value -> (value instanceof List<?> all ? all : List.of(value)).forEach(one -> groups.add(Python.str(one))));
+        }
+        return List.copyOf(groups);
     }
 
     private static String firstPart(Object dotted) {

@@ -303,8 +303,7 @@ final class ExpressionReader extends ExpressionParser {
             } else {
                 return Objects.requireNonNull(all);
             }
-            Expression<?> joined = new ConcatenateExpression(all, part);
-            all = all == null ? part : new Term(Term.Kind.OTHER, "", List.of(all, part), line, joined::evaluate);
+            all = all == null ? part : new Term(Term.Kind.OTHER, "", List.of(all, part), line, new ConcatenateExpression(all, part)::evaluate);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.suil.internal.template;
 import dev.suil.internal.template.python.Builtin;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.Quoting;
+import dev.suil.internal.text.Sha512Crypt;
 import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -114,6 +115,7 @@ final class Filters {
                 "b64encode",
                 Messages.text("Filters.base64"),
                 x -> Base64.getEncoder().encodeToString(text(x).getBytes(StandardCharsets.UTF_8)));
+        on("password_hash", List.of("algorithm", "salt"), Messages.text("Filters.passwordHash"), Filters::passwordHash);
         on("hash", List.of("algorithm"), Messages.text("Filters.hash"), Filters::hash);
     }
 
@@ -322,6 +324,17 @@ final class Filters {
 
     private static String nginx(Object value, Arguments arguments) {
         return words(value, arguments.text(0, "").equals("true") ? Quoting::nginxWithVariables : Quoting::nginx);
+    }
+
+    private static String passwordHash(Object value, Arguments arguments) {
+        if (!arguments.text(0, "sha512").equals("sha512")) {
+            throw new IllegalArgumentException(Messages.text("Filters.onlySha512"));
+        } else if (!arguments.has(1)) {
+            throw new IllegalArgumentException(Messages.text("Filters.needsSalt"));
+        } else if (!Sha512Crypt.isSalt(arguments.text(1, ""))) {
+            throw new IllegalArgumentException(Messages.text("Filters.invalidSalt"));
+        }
+        return Sha512Crypt.hash(text(value), arguments.text(1, ""));
     }
 
     private static String hash(Object value, Arguments arguments) {

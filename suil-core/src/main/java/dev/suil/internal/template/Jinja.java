@@ -16,7 +16,7 @@ final class Jinja {
     static Optional<String> filter(String name) {
         return Optional.ofNullable(switch (name) {
             case "version" -> Messages.text("Jinja.versionCompare");
-            case "random", "shuffle", "password_hash", "strftime" -> Messages.text("Jinja.sameEachTime");
+            case "random", "shuffle", "strftime" -> Messages.text("Jinja.sameEachTime");
             default -> name.contains(".") ? Messages.text("Jinja.collection") : null;
         });
     }
@@ -45,7 +45,6 @@ final class Jinja {
                     case "ansible_memtotal_mb" -> write("host.memory");
                     case "hostvars", "groups", "play_hosts", "ansible_play_hosts", "ansible_play_batch" -> Messages.text("Jinja.otherNodes");
                     case "item" -> Messages.text("Jinja.itemNeedsEach");
-                    case "group_names" -> Messages.text("Jinja.groupNames");
                     case "ansible_default_ipv4", "ansible_default_ipv6", "ansible_host" -> write("host.addresses");
                     case "ansible_date_time", "template_run_date" -> Messages.text("Jinja.sameEachTime");
                     case "omit" -> Messages.text("Jinja.omit");

@@ -175,7 +175,7 @@ class TemplateFilesTest {
                 "{% if name is nosuch %}{% endif %} | unknown test 'nosuch' | ",
                 "{% nosuch %} | unexpected tag name \"nosuch\" | ",
                 "{{ name - 1 }} | '-' needs two numbers, not a string and a number | ",
-                "{{ name.length() }} | cannot call 'length': values have no methods | ",
+                "{{ name.length() }} | unknown method 'length' | ",
                 "{{ locale }} | unknown variable 'locale' | ",
                 "{{ template }} | unknown variable 'template' | ",
                 "{% include 'nosuch' %} | there is no template 'nosuch' | ",

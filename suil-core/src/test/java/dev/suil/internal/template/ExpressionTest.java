@@ -209,10 +209,8 @@ class ExpressionTest {
             quoteCharacter = '`',
             value = {
                 "{{ port }}; write 'port'",
-                "'a' if port else 'b'; for 'a if x else b' write 'x ? a : b'",
-                "port | bool; leave it out: a condition takes yes and no as they are",
+                "port.upcase(); ",
                 "port | uper; did you mean 'upper'?",
-                "port is none; write 'is null'",
                 "port >; ",
                 "port }} {{ ring;"
             })

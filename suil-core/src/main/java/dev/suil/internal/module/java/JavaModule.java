@@ -59,7 +59,7 @@ record JavaModule(
 
     @Override
     public List<Problem> warnings() {
-        return ModuleContent.joinedLines(folder);
+        return ModuleContent.warnings(folder, templates);
     }
 
     @Override

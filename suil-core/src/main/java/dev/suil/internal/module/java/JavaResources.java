@@ -4,6 +4,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
+import dev.suil.internal.module.ItemOptions;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.Notifications;
 import dev.suil.internal.module.ResourceList;
@@ -242,7 +243,7 @@ final class JavaResources implements Resources {
                 List<String> all =
                         known.fields().stream().map(RecordField::name).toList();
                 List<String> unknown = fields.keySet().stream()
-                        .filter(field -> !all.contains(field))
+                        .filter(field -> !all.contains(field) && !ItemOptions.KEYS.contains(field))
                         .toList();
                 unknown.forEach(field ->
                         refuse(list, Messages.text("JavaResources.noField", type, field), Suggest.hint(field, all)));

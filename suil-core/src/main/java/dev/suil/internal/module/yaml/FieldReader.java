@@ -75,7 +75,7 @@ record FieldReader(Templates templates, Problems problems) {
                             value.origin(),
                             Messages.text("FieldReader.expectedExpression", key, Kinds.one(value)))
                     .withPath(parent.child(key))
-                    .withHint(expressionHint(key, value)));
+                    .withHint(expressionHint(value)));
             return Optional.empty();
         } else {
             try {
@@ -87,13 +87,10 @@ record FieldReader(Templates templates, Problems problems) {
         }
     }
 
-    private static String expressionHint(String key, Value value) {
-        if (!(value instanceof Sequence)) {
-            return Messages.text("FieldReader.expressionHint");
-        }
-        return !key.equals("each")
+    private static String expressionHint(Value value) {
+        return value instanceof Sequence
                 ? Messages.text("FieldReader.joinConditions")
-                : Messages.text("FieldReader.quoteList");
+                : Messages.text("FieldReader.expressionHint");
     }
 
     /** Whether {@code value} results from unquoted double braces, which have already been reported. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class LastDeclared {
 
     /** The ways in which the ready modules read a value of one node. */
-    private static final Pattern OF_ONE_NODE = Pattern.compile("node\\.(name|role|labels)|host\\.[a-z]");
+    private static final Pattern OF_ONE_NODE = Pattern.compile("node\\.(name|role|labels)|host\\.[a-z]|templates: jinja");
 
     private final boolean usable;
     private volatile @Nullable Entry last;
@@ -40,7 +40,7 @@ final class LastDeclared {
     private static boolean readsNode(ModuleFolder folder) {
         try {
             for (String path : folder.code()) {
-                if (path.equals(ModuleFolder.YAML) || path.startsWith("templates/")) {
+                if (path.equals(folder.stored(ModuleFolder.YAML)) || path.startsWith("templates/")) {
                     String text = new String(folder.read("", path).orElse(new byte[0]), StandardCharsets.UTF_8);
                     if (OF_ONE_NODE.matcher(text).find()) {
                         return true;

@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class ModuleKeys {
 
     /** The keys at the top level of the file. */
-    public static final List<String> FILE = List.of("description", "facts", "vars", "resources", "handlers");
+    public static final List<String> FILE = List.of("description", "templates", "facts", "vars", "resources", "handlers");
 
     /** The kinds of fact, each with a description of its value. */
     public static final Map<String, String> FACTS = facts();
@@ -49,7 +49,7 @@ public final class ModuleKeys {
             @Description("Their mode.") Optional<Mode> mode) {}
 
     /** The keys of a handler. */
-    public static final List<String> HANDLER = List.of("command", "as", "environment", "stdin");
+    public static final List<String> HANDLER = List.of("command", "as", "environment", "stdin", "chdir");
 
     private ModuleKeys() {}
 }

@@ -58,12 +58,14 @@ record ModuleYaml(
      * @param as the user that it runs as; null for root
      * @param environment its environment variables; null for none
      * @param stdin its standard input; null for none
+     * @param chdir the folder that it runs in; null for /
      */
     record Handler(
             Texts command,
             @Nullable Texts as,
             @Nullable Texts environment,
-            @Nullable Texts stdin) {}
+            @Nullable Texts stdin,
+            @Nullable Texts chdir) {}
 
     /**
      * Reads the file. If there are problems, it returns everything that could be read.
@@ -92,6 +94,12 @@ record ModuleYaml(
             return new ModuleYaml(List.of(), List.of(), List.of(), Map.of());
         }
         unknownKeys(mapping.entries(), problems);
+        Value dialect = mapping.entries().get("templates");
+        if (dialect != null && !templates.isJinja()) {
+            problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, dialect.origin(), Messages.text("ModuleYaml.invalidTemplates"))
+                    .withPath(KeyPath.of("templates"))
+                    .withHint(Messages.text("ModuleYaml.templatesHint")));
+        }
         FieldReader fields = new FieldReader(templates, problems);
         Map<String, Handler> handlers = handlers(mapping.entries(), fields, problems);
         Notifications notifications = new Notifications(handlers.keySet());
@@ -169,7 +177,8 @@ record ModuleYaml(
                         command,
                         fields.texts(entries, "as", path).orElse(null),
                         fields.variables(entries, "environment", path).orElse(null),
-                        fields.texts(entries, "stdin", path).orElse(null));
+                        fields.texts(entries, "stdin", path).orElse(null),
+                        fields.texts(entries, "chdir", path).orElse(null));
     }
 
     static boolean isNull(Value value) {

@@ -53,6 +53,7 @@ final class NameCheck {
             yaml.handlers().values().forEach(handler -> {
                 texts(handler.command(), names);
                 texts(handler.as(), names);
+                texts(handler.chdir(), names);
             });
             return List.copyOf(problems);
         }
@@ -62,6 +63,10 @@ final class NameCheck {
             VariableNames inside = common.each() == null ? outside : outside.with(ModuleScope.OF_EACH);
             if (common.each() != null) {
                 expression(common.each().items(), "each", outside);
+                @Nullable ModuleVariable written = common.each().written();
+                if (written != null) {
+                    written.check(outside).forEach(problem -> problems.add(problem.withPath(ItemReader.RESOURCES.child("each"))));
+                }
             }
             expression(common.when(), "when", inside);
             texts(common.notifies(), inside);

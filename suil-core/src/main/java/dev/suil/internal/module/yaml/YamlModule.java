@@ -3,6 +3,7 @@ package dev.suil.internal.module.yaml;
 import dev.suil.SuilException;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
+import dev.suil.data.Value;
 import dev.suil.internal.module.Configuration;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.LoadedModule.Rendering;
@@ -17,6 +18,7 @@ import dev.suil.internal.problem.Problems;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Variables;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.command.CommandRun;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -45,6 +47,7 @@ record YamlModule(
         Templates templates,
         ModuleYaml yaml,
         NameCheck names,
+        KeyCheck keys,
         Definitions definitions,
         Configuration rules,
         LastDeclared last)
@@ -75,7 +78,29 @@ record YamlModule(
 
     @Override
     public List<Problem> warnings() {
-        return ModuleContent.joinedLines(folder);
+        if (folder.ready()) {
+            return List.of(); // a run must not compile the templates that it does not use
+        }
+        List<Problem> warnings = new ArrayList<>(ModuleContent.warnings(folder, templates));
+        warnings.addAll(templates.isJinja() ? List.of() : keys.misspelt());
+        return warnings;
+    }
+
+    @Override
+    public List<Problem> warnings(Mapping configuration) {
+        List<Problem> warnings = new ArrayList<>(templates.isJinja() ? keys.trueWords(configuration) : List.of());
+        List<String> read = new ArrayList<>();
+        for (ModuleVariable one : folder.ready() ? List.<ModuleVariable>of() : yaml.vars()) {
+            one.texts().values().forEach(text -> read.addAll(text.names()));
+            Value hidden = configuration.entries().get(one.name());
+            if (hidden != null && !read.contains(one.name())) {
+                warnings.add(Problem.of(ProblemCode.MODULE_TEMPLATE, one.value().origin(), Messages.text("YamlModule.hidesData", one.name()))
+                        .withPath(one.path())
+                        .withOther(hidden.origin())
+                        .withHint(Messages.text("YamlModule.hidesDataHint")));
+            }
+        }
+        return warnings;
     }
 
     @Override
@@ -93,6 +118,7 @@ record YamlModule(
     private List<Problem> unknownNames(Mapping configuration) {
         List<Problem> problems = new ArrayList<>(definitions.check(configuration));
         problems.addAll(names.with(definitions.names(configuration)));
+        problems.addAll(templates.isJinja() ? keys.misspelt() : List.of());
         return problems;
     }
 
@@ -114,6 +140,7 @@ record YamlModule(
                 templates,
                 yaml,
                 names,
+                keys,
                 new Definitions(definitions.scope(), definitions.facts(), definitions.vars(), facts),
                 rules,
                 last);
@@ -217,7 +244,7 @@ record YamlModule(
         Optional<Texts.Rendered> command = texts.render(variables, problems);
         if (command.isEmpty()) {
             return Optional.empty();
-        } else if (holdsSecret(texts, scope)) {
+        } else if (holdsSecret(texts, scope) || (handler.chdir() != null && holdsSecret(handler.chdir(), scope))) {
             problems.add(
                     Problem.of(ProblemCode.MODULE_RESOURCE, texts.place(), Messages.text("YamlModule.secretInCommand"))
                             .withPath(texts.path())
@@ -233,7 +260,7 @@ record YamlModule(
             Command line = new Command(command.get().texts(), !command.get().list());
             Operation operation = new CommandRun(
                             line,
-                            null,
+                            given(handler.chdir(), variables, problems).stream().filter(path -> !path.isEmpty()).findFirst().map(Check::path).orElse(null),
                             CommandRun.environment(environment(handler.environment(), variables, problems)),
                             given(handler.stdin(), variables, problems).stream()
                                     .findFirst()

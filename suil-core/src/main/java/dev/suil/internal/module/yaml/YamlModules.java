@@ -25,6 +25,7 @@ public record YamlModules(ModuleFolder folder, String digest, ModuleScope scope,
                 templates,
                 yaml,
                 new NameCheck(folder, templates, yaml),
+                new KeyCheck(templates, yaml, scope),
                 new Definitions(scope, yaml.facts(), yaml.vars(), null),
                 configuration,
                 new LastDeclared(folder));
