@@ -30,9 +30,9 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks runs that are only displayed, without loading Java module code. suil caches a check without findings, and checks the
- * run again only after its data, the modules or suil itself have changed, because loading the modules takes longer than
- * everything else.
+ * Checks runs that are only displayed, without loading Java module code. suil caches a check without findings, and
+ * checks the run again only after its data, the modules or suil itself have changed, because loading the modules takes
+ * longer than everything else.
  */
 public final class CheckedRuns {
 

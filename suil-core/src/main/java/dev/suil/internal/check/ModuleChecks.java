@@ -112,7 +112,8 @@ public final class ModuleChecks {
 
     private void checkScripts(Desired module, String node) {
         for (Desired.Item item : module.resources()) {
-            if (item.declared().resource() instanceof FileResource file && file.wanted() instanceof GivenContent given) {
+            if (item.declared().resource() instanceof FileResource file
+                    && file.wanted() instanceof GivenContent given) {
                 given.scriptWarning().ifPresent(text -> scripts.computeIfAbsent(node, name -> new LinkedHashSet<>())
                         .add(Problem.of(
                                         ProblemCode.MODULE_RESOURCE,

@@ -74,7 +74,7 @@ final class WorkspaceWarnings {
         return withIgnored(nix);
     }
 
-    /** Adds what {@link IgnoredInput} finds. It knows more about a cause, so it replaces a warning at the same place. */
+    /** Adds what {@link IgnoredInput} finds. It knows the cause, so it replaces a warning at the same place. */
     private List<Problem> withIgnored(boolean nix) {
         Map<Object, Problem> all = new LinkedHashMap<>();
         for (int i = 0; i < warnings.size(); i++) {

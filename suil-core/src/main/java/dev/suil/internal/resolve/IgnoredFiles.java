@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the files under {@code data/} that seem to be meant for a run, but are not read. A run of one node does not list
- * the folder of the node files, which may be large.
+ * Finds the files under {@code data/} that seem to be meant for a run, but are not read. A run of one node does not
+ * list the folder of the node files, which may be large.
  */
 final class IgnoredFiles {
 

@@ -85,7 +85,9 @@ final class IgnoredKeys {
 
     /** Whether {@code key} is a module whose settings only come from layers that other roles share. */
     private boolean isShared(LoadedNode node, String key) {
-        return data.modules().has(key) && !has(data.roleFile(node.role()), key) && !has(data.nodeFile(node.name()), key);
+        return data.modules().has(key)
+                && !has(data.roleFile(node.role()), key)
+                && !has(data.nodeFile(node.name()), key);
     }
 
     private boolean has(String path, String key) {
@@ -148,7 +150,8 @@ final class IgnoredKeys {
                     .withPath(KeyPath.of(key))
                     .withHint(unused.hint()));
         } else {
-            warnings.add(owner == null ? unused : unused.withHint(Messages.text("IgnoredKeys.belowModule", owner, key)));
+            warnings.add(
+                    owner == null ? unused : unused.withHint(Messages.text("IgnoredKeys.belowModule", owner, key)));
         }
     }
 
@@ -197,7 +200,9 @@ final class IgnoredKeys {
         try (Cancellation cancellation = new Cancellation()) {
             NodeLoader loader = new NodeLoader(data, Map.of(), List.of(), cancellation);
             if (complete) {
-                data.nodeNames().stream().filter(Names::isNode).forEach(name -> all.computeIfAbsent(name, loader::load));
+                data.nodeNames().stream()
+                        .filter(Names::isNode)
+                        .forEach(name -> all.computeIfAbsent(name, loader::load));
             }
         }
         for (LoadedNode node : all.values()) {

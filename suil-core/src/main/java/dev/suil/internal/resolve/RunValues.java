@@ -112,7 +112,7 @@ final class RunValues {
                 };
     }
 
-    /** The release of a system that has {@code written} as its codename, or as a point release that it never reports. */
+    /** The release of a system with the codename {@code written}, or with that point release of Debian. */
     private Optional<String> release(String written) {
         return systems.stream()
                 .filter(os -> written.equalsIgnoreCase(os.codename())

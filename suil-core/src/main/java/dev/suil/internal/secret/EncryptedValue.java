@@ -17,7 +17,7 @@ public final class EncryptedValue {
         return START + Base64.getEncoder().encodeToString(ciphertext) + END;
     }
 
-    /** Reads {@code !ENC[payload]} or a bare payload, which may be folded in its brackets; empty if it is not base64. */
+    /** Reads {@code !ENC[payload]}, which may be folded, or a bare payload; empty if it is not base64. */
     public static Optional<byte[]> read(String text) {
         String payload = TextFiles.withoutMark(text).strip();
         if (payload.startsWith(START) && payload.endsWith(END)) {

@@ -4,7 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Finds a YAML file under either ending. Code asks for {@code NAME.yaml}, and gets {@code NAME.yml} if only that exists.
+ * Finds a YAML file under either ending. Code asks for {@code NAME.yaml}, and gets {@code NAME.yml} if only that
+ * exists.
  *
  * <pre>{@code
  * Path file = workspace.resolve(YamlFiles.stored(workspace, "modules.yaml"));

@@ -19,7 +19,6 @@ import dev.suil.internal.merge.References;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.module.tests.ModuleTests.Outcome;
-import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.plan.DeclarationChecks;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.plan.Desired;
@@ -29,7 +28,6 @@ import dev.suil.internal.problem.Problems;
 import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.TemporaryFiles;
-import dev.suil.internal.text.TextFiles;
 import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.ModuleHomes;
@@ -44,11 +42,8 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -302,82 +297,6 @@ public final class ModuleTests {
         }
         return new Sequence(
                 Contents.items(value).stream().map(item -> plain(item, found)).toList(), value.origin());
-    }
-
-    /**
-     * The golden file for a test file, with a section for each case. Cases without {@code want} are compared with it.
-     *
-     * @param plans the plans by test case name
-     */
-    private record Golden(Path file, Map<String, String> plans) {
-
-        private static final String SECTION = "== ";
-
-        static Golden read(Path file) throws IOException {
-            Map<String, String> plans = new LinkedHashMap<>();
-            if (Files.isRegularFile(file)) {
-                String name = "";
-                for (String line : text(file).split("\n", -1)) {
-                    if (line.startsWith(SECTION)) {
-                        name = line.substring(SECTION.length());
-                        plans.put(name, "");
-                    } else if (!name.isEmpty()) {
-                        plans.merge(name, line + "\n", String::concat);
-                    }
-                }
-                plans.replaceAll((key, text) -> text.stripTrailing() + "\n");
-            }
-            return new Golden(file, plans);
-        }
-
-        /** Keeps a CR that belongs to a plan, unless the file itself was saved with CRLF. */
-        private static String text(Path file) throws IOException {
-            byte[] bytes = Files.readAllBytes(file);
-            String plain;
-            try {
-                plain = TextFiles.decode(bytes);
-            } catch (TextFiles.NotUtf8Exception e) {
-                throw new IOException(file.getFileName() + ": " + e.getMessage(), e);
-            }
-            String text = TextFiles.withoutMark(new String(bytes, StandardCharsets.UTF_8));
-            return text.startsWith("\r", plain.indexOf('\n')) ? plain : text;
-        }
-
-        List<String> failures(String name, String came) {
-            String wanted = plans.get(name);
-            if (wanted == null) {
-                return List.of(Messages.text("ModuleTests.noExpectation", file.getFileName()));
-            }
-            return wanted.equals(came.stripTrailing() + "\n")
-                    ? List.of()
-                    : List.of(Messages.text(
-                            "ModuleTests.differsFromGolden",
-                            file.getFileName(),
-                            ContentDiff.unified(
-                                    wanted.getBytes(StandardCharsets.UTF_8), came.getBytes(StandardCharsets.UTF_8))));
-        }
-
-        /** Writes the current plans. If there are none, the file is deleted. */
-        void write(Map<String, String> now) throws IOException {
-            if (now.isEmpty()) {
-                Files.deleteIfExists(file);
-                return;
-            }
-            StringBuilder text = new StringBuilder();
-            now.forEach((name, plan) -> text.append(text.isEmpty() ? "" : "\n")
-                    .append(SECTION)
-                    .append(name)
-                    .append('\n')
-                    .append(plan));
-            Path made = Files.createTempFile(file.getParent(), ".golden-", "");
-            try {
-                Files.writeString(made, text.toString());
-                Files.setPosixFilePermissions(made, PosixFilePermissions.fromString("rw-r--r--"));
-                Files.move(made, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            } finally {
-                Files.deleteIfExists(made);
-            }
-        }
     }
 
     private static List<String> failures(TestCase.Want want, Outcome outcome) {

@@ -49,11 +49,11 @@ public final class FactsFolder {
         Map<String, Object> values = new LinkedHashMap<>(os.asMap());
         values.put("format", StoredFormat.NUMBER);
         values.put("suil", StoredFormat.VERSION);
-        PrivateFiles.write(folder.resolve(node).resolve("suil.yaml"), YamlWriter.write(values));
+        PrivateFiles.write(file(node, "suil.yaml"), YamlWriter.write(values));
     }
 
     public void writeHost(String node, Map<String, Object> host) throws IOException {
-        PrivateFiles.write(folder.resolve(node).resolve("host.yaml"), YamlWriter.write(host));
+        PrivateFiles.write(file(node, "host.yaml"), YamlWriter.write(host));
     }
 
     /**
@@ -67,7 +67,7 @@ public final class FactsFolder {
 
     /** Writes each module's named facts. */
     public void writeNamed(String node, Map<String, Map<String, @Nullable Object>> facts) throws IOException {
-        PrivateFiles.write(folder.resolve(node).resolve(NAMED), YamlWriter.write(facts));
+        PrivateFiles.write(file(node, NAMED), YamlWriter.write(facts));
     }
 
     /** Returns each module's cached named facts, or an empty map if they are missing or unreadable. */
@@ -88,8 +88,12 @@ public final class FactsFolder {
         return read(node, "host.yaml").map(FactsFolder::plain).orElse(Map.of());
     }
 
+    private Path file(String node, String name) {
+        return folder.resolve(YamlFiles.stored(folder, node + "/" + name));
+    }
+
     private Optional<Mapping> read(String node, String name) {
-        Path file = folder.resolve(YamlFiles.stored(folder, node + "/" + name));
+        Path file = file(node, name);
         try {
             ReadFile read = YamlReader.readPlain(Files.readAllBytes(file), file.toString());
             return read.problems().isEmpty() && read.root() instanceof Mapping mapping

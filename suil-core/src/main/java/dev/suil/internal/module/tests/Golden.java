@@ -1,0 +1,90 @@
+package dev.suil.internal.module.tests;
+
+import dev.suil.internal.plan.ContentDiff;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TextFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The golden file for a test file, with a section for each case. Cases without {@code want} are compared with it.
+ *
+ * @param plans the plans by test case name
+ */
+record Golden(Path file, Map<String, String> plans) {
+
+    private static final String SECTION = "== ";
+
+    static Golden read(Path file) throws IOException {
+        Map<String, String> plans = new LinkedHashMap<>();
+        if (Files.isRegularFile(file)) {
+            String name = "";
+            for (String line : text(file).split("\n", -1)) {
+                if (line.startsWith(SECTION)) {
+                    name = line.substring(SECTION.length());
+                    plans.put(name, "");
+                } else if (!name.isEmpty()) {
+                    plans.merge(name, line + "\n", String::concat);
+                }
+            }
+            plans.replaceAll((key, text) -> text.stripTrailing() + "\n");
+        }
+        return new Golden(file, plans);
+    }
+
+    /** Keeps a CR that belongs to a plan, unless the file itself was saved with CRLF. */
+    private static String text(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        String plain;
+        try {
+            plain = TextFiles.decode(bytes);
+        } catch (TextFiles.NotUtf8Exception e) {
+            throw new IOException(file.getFileName() + ": " + e.getMessage(), e);
+        }
+        String text = TextFiles.withoutMark(new String(bytes, StandardCharsets.UTF_8));
+        return text.startsWith("\r", plain.indexOf('\n')) ? plain : text;
+    }
+
+    List<String> failures(String name, String came) {
+        String wanted = plans.get(name);
+        if (wanted == null) {
+            return List.of(Messages.text("ModuleTests.noExpectation", file.getFileName()));
+        }
+        return wanted.equals(came.stripTrailing() + "\n")
+                ? List.of()
+                : List.of(Messages.text(
+                        "ModuleTests.differsFromGolden",
+                        file.getFileName(),
+                        ContentDiff.unified(
+                                wanted.getBytes(StandardCharsets.UTF_8), came.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    /** Writes the current plans. If there are none, the file is deleted. */
+    void write(Map<String, String> now) throws IOException {
+        if (now.isEmpty()) {
+            Files.deleteIfExists(file);
+            return;
+        }
+        StringBuilder text = new StringBuilder();
+        now.forEach((name, plan) -> text.append(text.isEmpty() ? "" : "\n")
+                .append(SECTION)
+                .append(name)
+                .append('\n')
+                .append(plan));
+        Path made = Files.createTempFile(file.getParent(), ".golden-", "");
+        try {
+            Files.writeString(made, text.toString());
+            Files.setPosixFilePermissions(made, PosixFilePermissions.fromString("rw-r--r--"));
+            Files.move(made, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(made);
+        }
+    }
+}
