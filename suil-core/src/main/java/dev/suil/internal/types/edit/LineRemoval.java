@@ -75,26 +75,21 @@ record LineRemoval(String path, String written, String how, String match, boolea
             return Verdict.keep(Messages.text("FileRemoval.limits"));
         } else if (found == null || AccessFiles.isGrant(path, line) || how.equals("none")) {
             return Verdict.remove(new LineResource(file(), line, null, Anchor.END, true).plan(facts, false));
+        } else if (!matching(content).map(LineRemoval::text).equals(Optional.of(line))) {
+            return Verdict.keep(Messages.text("FileRemoval.changed"));
         }
         return Optional.ofNullable(facts.get(Originals.of(path)).content())
                 .flatMap(original -> marked(original, found))
                 .map(LineRemoval::text)
                 .map(old -> AccessFiles.limits(path, old) || AccessFiles.grants(path)
                         ? Verdict.keep(Messages.text("FileRemoval.limits"))
-                        : Verdict.remove(restored(line, old, past).plan(facts, false)))
+                        : Verdict.remove(restored(old).plan(facts, false)))
                 .orElse(Verdict.keep(Messages.text("FileRemoval.noOriginal")));
     }
 
-    /** A line that may hold a secret is found by its match, because a script can be seen on the host. */
-    private Resource restored(String line, String old, Past past) {
-        return past.left().isEmpty()
-                ? new LineResource(file(), old, exactly(line), Anchor.END, false)
-                : new LineResource(
-                        file(), new LineEdit(old, match, new LineEdit.Search(how.equals("plain"), first), Anchor.END, false));
-    }
-
-    private static String exactly(String line) {
-        return "^" + line.replaceAll("[.\\\\+*?()|\\[\\]{}^$]", "\\\\$0") + "$";
+    private Resource restored(String old) {
+        LineEdit.Search search = new LineEdit.Search(how.equals("plain"), first);
+        return new LineResource(file(), new LineEdit(old, match, search, Anchor.END, false));
     }
 
     private static String text(String bytes) {
