@@ -1,7 +1,8 @@
 description: An encrypted backup of files and databases every night, and a command to restore them
 vars:
   place: "{{ repository | replace('{node}', node.name) }}"
-  variables: "{{ environment | merge({'RESTIC_REPOSITORY': place, 'RESTIC_PASSWORD': password}) }}"
+  for_ssh: "{{ ssh_key or host_key ? {'SUIL_RESTIC': 'yes'} : {} }}"
+  variables: "{{ environment | merge(for_ssh) | merge({'RESTIC_REPOSITORY': place, 'RESTIC_PASSWORD': password}) }}"
 resources:
   - risk: restic starts an empty repository
     command: |
