@@ -88,7 +88,7 @@ final class BootstrapTest {
         Result result = apply("--dry-run");
 
         assertThat(result.exit()).as(result.all()).isZero();
-        assertThat(result.all()).contains("next is ann");
+        assertThat(result.all()).contains("next is ann", "logged in with deployment.bootstrap");
     }
 
     @Test

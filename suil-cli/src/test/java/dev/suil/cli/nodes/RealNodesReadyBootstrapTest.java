@@ -93,6 +93,9 @@ final class RealNodesReadyBootstrapTest {
         site.node(host, "server", "ann", "  ssh_port: 2223");
         assertThat(failedApply(site)).contains("set the old one in deployment.bootstrap");
 
+        // The key is known only for the old port, so suil must save it for the new one.
+        String hostKey = nodes.shell(host.name(), "cat /etc/ssh/ssh_host_ecdsa_key.pub");
+        Files.writeString(scratch.resolve("known_hosts"), "[" + host.address() + "]:2222 " + hostKey + "\n");
         site.apply("--all", "--set", "deployment.bootstrap.ssh_port=2222");
         assertOnlyLogin(host, 2223);
         assertThat(ssh(host, "ann", 2222)).contains("timed out");

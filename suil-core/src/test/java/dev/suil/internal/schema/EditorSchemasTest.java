@@ -225,6 +225,18 @@ class EditorSchemasTest {
             "auto", "AUTO", "ssh", "Local", "[a]", "[]", "[[a]]", "{a: b}", "");
 
     @ParameterizedTest
+    @ValueSource(strings = {"22", "a", "yes", "{}"})
+    void schemaAcceptsTheSameBootstrapAsSuil(String value) {
+        for (String key : DeploymentKey.keys()) {
+            String settings = "{bootstrap: {" + key + ": " + value + "}}";
+            assertThat(flaws("common", KnownNames.NONE, "deployment: " + settings)
+                            .isEmpty())
+                    .as(settings)
+                    .isEqualTo(DeploymentReader.check((Mapping) read(settings)).isEmpty());
+        }
+    }
+
+    @ParameterizedTest
     @FieldSource("VALUES")
     void schemaAcceptsTheSameDeploymentsAsSuil(String value) {
         for (String key : DeploymentKey.keys()) {
