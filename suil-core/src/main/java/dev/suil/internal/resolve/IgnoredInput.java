@@ -52,7 +52,7 @@ public final class IgnoredInput {
                             .ifPresent(warnings::add));
         }
         warnings.addAll(new IgnoredModules(data, values, everything).of(nodes));
-        warnings.addAll(new IgnoredKeys(data, run, nodes, files.shared()).find());
+        warnings.addAll(new IgnoredKeys(data, run, nodes, files.shared()).find(everything));
         return warnings;
     }
 }

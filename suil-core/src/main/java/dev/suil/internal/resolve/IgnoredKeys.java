@@ -1,7 +1,6 @@
 package dev.suil.internal.resolve;
 
 import dev.suil.Node.NodeModule;
-import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -9,15 +8,18 @@ import dev.suil.data.Origin;
 import dev.suil.data.Written;
 import dev.suil.internal.explain.Explainer.ExplainedLayer;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.Names;
+import dev.suil.internal.workspace.WorkspaceFiles;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +36,9 @@ final class IgnoredKeys {
     /** A run of one node reads the other nodes only up to this number. Above it, it leaves doubtful keys to others. */
     private static final int MOST_OTHER_NODES = 300;
 
+    /** A run reports one key in at most this many node files. */
+    private static final int MOST_NODE_FILES = 5;
+
     private final WorkspaceData data;
     private final Run run;
     private final Collection<LoadedNode> nodes;
@@ -42,9 +47,25 @@ final class IgnoredKeys {
     private final Lazy<Boolean> nix;
     private final Map<String, Boolean> read = new HashMap<>();
     private final Set<Kind> seen = new HashSet<>();
+    private final Set<String> reported = new HashSet<>();
     private final List<Problem> warnings = new ArrayList<>();
 
-    private record Kind(String key, String role, @Nullable OsFacts os, List<NodeModule> modules) {}
+    /** Compares module lists by their identity, which is much faster and at worst repeats a check. */
+    private record Kind(String key, String role, List<NodeModule> modules) {
+        @Override
+        @SuppressWarnings("ReferenceEquality")
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Kind that
+                    && key.equals(that.key)
+                    && role.equals(that.role)
+                    && modules == that.modules;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * (31 * key.hashCode() + role.hashCode()) + System.identityHashCode(modules);
+        }
+    }
 
     /**
      * What the nodes of the workspace have and read.
@@ -64,23 +85,39 @@ final class IgnoredKeys {
         this.nix = new Lazy<>(this::goesToNix);
     }
 
-    List<Problem> find() {
-        List<NodeModule> last = List.of();
-        List<String> modules = List.of();
+    /** @param everyFile whether to report a key in each node file that has it, and not only in the first few */
+    List<Problem> find(boolean everyFile) {
+        Map<String, Integer> inNodeFiles = new HashMap<>();
+        // Nodes with the same modules and OS share their list.
+        IdentityHashMap<List<NodeModule>, Map<String, Boolean>> unused = new IdentityHashMap<>();
         for (LoadedNode node : nodes) {
-            if (!last.equals(node.modules())) {
-                last = node.modules();
-                modules = last.stream().map(NodeModule::name).toList();
-            }
+            Map<String, Boolean> known = unused.computeIfAbsent(node.modules(), IgnoredKeys::usedByModules);
             Entries<Written> keys = node.data();
             for (int i = 0; i < keys.size(); i++) {
                 String key = keys.key(i);
-                if (!modules.contains(key) && !Names.RESERVED.contains(key) && !isShared(node, key) && !isRead(key)) {
-                    check(node, key, modules);
+                if (Boolean.FALSE.equals(known.get(key))
+                        || isShared(node, key)
+                        || !known.computeIfAbsent(key, unknown -> isUnused(node, key))) {
+                    continue;
+                }
+                OwnFile own = data.layers().own(data.nodeFile(node.name()));
+                if (own != null
+                        && own.layer().data().has(key)
+                        && (everyFile || inNodeFiles.merge(key, 1, Integer::sum) <= MOST_NODE_FILES)) {
+                    report(node, key, own.layer(), isModule(key), null);
+                }
+                if (seen.add(new Kind(key, node.role(), node.modules()))) {
+                    checkShared(node, key, isModule(key));
                 }
             }
         }
         return warnings;
+    }
+
+    private static Map<String, Boolean> usedByModules(List<NodeModule> modules) {
+        Map<String, Boolean> unused = new HashMap<>();
+        modules.forEach(module -> unused.put(module.name(), false));
+        return unused;
     }
 
     /** Whether {@code key} is a module whose settings only come from layers that other roles share. */
@@ -103,20 +140,21 @@ final class IgnoredKeys {
                         || others.get().read().has(key));
     }
 
-    private void check(LoadedNode node, String key, List<String> modules) {
-        boolean module = data.modules().has(key)
+    /** A misspelt key does not count, because {@link RunWarnings} reports it. */
+    private boolean isUnused(LoadedNode node, String key) {
+        Set<String> modules = mayHave(node);
+        return !modules.contains(key)
+                && !Names.RESERVED.contains(key)
+                && !isRead(key)
+                && (isModule(key) || UsedKeys.meant(key, modules).isEmpty());
+    }
+
+    private boolean isModule(String key) {
+        return data.modules().has(key)
                 || others.get().modules().values().stream().anyMatch(names -> names.contains(key));
-        if (mayHave(node).contains(key)
-                || !module && UsedKeys.meant(key, modules).isPresent()) {
-            return; // RunWarnings reports a misspelt key
-        }
-        OwnFile own = data.layers().own(data.nodeFile(node.name()));
-        if (own != null && own.layer().data().has(key)) {
-            report(node, key, own.layer(), module, null);
-        }
-        if (!seen.add(new Kind(key, node.role(), node.os(), node.modules()))) {
-            return;
-        }
+    }
+
+    private void checkShared(LoadedNode node, String key, boolean module) {
         for (ExplainedLayer found : data.nodeLayers().explain(node.files(), List.of())) {
             Layer layer = found.layer();
             if (layer == null || !layer.data().has(key) || layer.file().equals(data.nodeFile(node.name()))) {
@@ -140,7 +178,7 @@ final class IgnoredKeys {
     /** @param owner the module whose data file does not have its key; null for any other file */
     private void report(LoadedNode node, String key, Layer layer, boolean module, @Nullable String owner) {
         Origin place = layer.data().keyOrigin(layer.data().indexOf(key));
-        if (UsedKeys.isForOthers(place)) {
+        if (UsedKeys.isForOthers(place) || !module && !reported.add(layer.file() + ":" + key)) {
             return;
         }
         Problem unused = UsedKeys.unused(key, place, Optional.empty());
@@ -175,19 +213,23 @@ final class IgnoredKeys {
                 .flatMap(path -> Stream.ofNullable(files.own(path)))
                 .forEach(file -> layers.add(file.layer()));
         data.modules().names().stream()
-                .flatMap(module -> files.moduleData(module).stream())
+                .flatMap(module -> Stream.concat(files.moduleData(module).stream(), osData(module)))
                 .flatMap(path -> Stream.ofNullable(files.ofModule(path)))
                 .forEach(layers::add);
         return new UsedKeys(data.common(), List.of(), layers);
     }
 
+    private Stream<String> osData(String module) {
+        WorkspaceFiles files = data.layers().files();
+        String folder = "modules/" + module + "/data/os";
+        return files.names(folder).stream().flatMap(family -> files.layerNames(folder + "/" + family).stream()
+                .filter(name -> name.endsWith(YamlFiles.YAML))
+                .map(name -> folder + "/" + family + "/" + name));
+    }
+
     private Others readOthers() {
         boolean complete = run.kind() != Run.Kind.NODE
-                || data.layers()
-                                .files()
-                                .layerNames(data.common().hierarchy().nodesFolder())
-                                .size()
-                        <= MOST_OTHER_NODES;
+                || !data.layers().files().hasMore(data.common().hierarchy().nodesFolder(), MOST_OTHER_NODES);
         Map<String, LoadedNode> all = new HashMap<>();
         nodes.forEach(node -> all.put(node.name(), node));
         Map<String, Set<String>> modules = new HashMap<>();
@@ -206,9 +248,11 @@ final class IgnoredKeys {
             }
         }
         for (LoadedNode node : all.values()) {
-            if (kinds.add(new Kind("", node.role(), node.os(), node.modules())) || moreOwnLayers) {
+            if (kinds.add(new Kind("", node.role(), node.modules()))) {
                 modules.computeIfAbsent(node.role(), role -> new HashSet<>()).addAll(mayHave(node));
-                layers.addAll(node.role().isEmpty() ? List.of() : data.nodeLayers().found(node.files()));
+            }
+            if (moreOwnLayers && !node.role().isEmpty()) {
+                layers.addAll(data.nodeLayers().found(node.files()));
             }
             Stream.ofNullable(data.layers().own(data.nodeFile(node.name()))).forEach(own -> layers.add(own.layer()));
         }

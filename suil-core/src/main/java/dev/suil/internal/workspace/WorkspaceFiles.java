@@ -56,6 +56,8 @@ public final class WorkspaceFiles {
     /** The {@code .yaml} paths for which a {@code .yml} file was read. */
     private final Set<String> fromYml = ConcurrentHashMap.newKeySet();
 
+    private final Map<String, String> stored = new ConcurrentHashMap<>();
+
     /**
      * Creates a reader for a workspace's files.
      *
@@ -160,8 +162,13 @@ public final class WorkspaceFiles {
 
     /** The path of the file that is read for {@code path}: the {@code .yml} file, or else {@code path} itself. */
     public String stored(String path) {
+        return stored.computeIfAbsent(path, this::findStored);
+    }
+
+    private String findStored(String path) {
         String yml = YamlFiles.asYml(path);
-        return !yml.equals(path) && isFile(yml) && !isFile(path) && !sources.has(path) ? yml : path;
+        boolean other = !yml.equals(path) && isFile(yml) && !isFile(path) && !sources.has(path);
+        return other ? yml : path;
     }
 
     /** Whether the file {@code path}, which was read before, came from a {@code .yml} file. Reads nothing. */
@@ -370,6 +377,18 @@ public final class WorkspaceFiles {
         List<String> sorted = List.copyOf(names);
         inputs.folder(folder, sorted);
         return sorted;
+    }
+
+    /** Whether a folder has more than {@code limit} files or layers. Does not list all files of a large folder. */
+    public boolean hasMore(String folder, int limit) {
+        try (Stream<Path> entries = Files.list(resolve(folder, checkout(folder)))) {
+            if (entries.skip(limit).findAny().isPresent()) {
+                return true;
+            }
+        } catch (IOException e) {
+            endIfInterrupted(e);
+        }
+        return layerNames(folder).size() > limit;
     }
 
     /** The names in a folder, including the layers from other sources, sorted. A {@code .yml} file has both names. */
