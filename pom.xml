@@ -66,6 +66,7 @@
     <!-- The hosts.json that the nodes script of suil-testkit writes. If it is empty, tests on real nodes are
          skipped. -->
     <suil.nodes/>
+    <suil.forks>2</suil.forks>
   </properties>
 
   <dependencyManagement>
@@ -260,7 +261,11 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <forkCount>${suil.forks}</forkCount>
+            <!-- Most tests are short, so the optimizing compiler costs more than it saves. -->
+            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
             <systemPropertyVariables>
+              <jqwik.database>${project.build.directory}/jqwik-${surefire.forkNumber}</jqwik.database>
               <suil.corpora>${suil.corpora}</suil.corpora>
               <suil.nodes>${suil.nodes}</suil.nodes>
             </systemPropertyVariables>
@@ -386,16 +391,25 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <excludedGroups>slow</excludedGroups>
-              <forkCount>2</forkCount>
-              <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
               <systemPropertyVariables>
                 <jqwik.tries.default>100</jqwik.tries.default>
-                <jqwik.database>${project.build.directory}/jqwik-${surefire.forkNumber}</jqwik.database>
               </systemPropertyVariables>
             </configuration>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Tests on real hosts share them, so they run one after the other. -->
+      <id>hosts</id>
+      <activation>
+        <property>
+          <name>suil.nodes</name>
+        </property>
+      </activation>
+      <properties>
+        <suil.forks>1</suil.forks>
+      </properties>
     </profile>
     <profile>
       <!-- Active unless -Dquick: slow steps that are not needed during development. -->

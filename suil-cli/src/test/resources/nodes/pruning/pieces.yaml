@@ -49,14 +49,15 @@ types:
   key-of-found: |
     - {authorized_key: found, key: "KEY"}
 ready:
-  chrony: {servers: [VALUE.example.com]}
   haproxy: {}
   logs: {files: {NAME: {paths: [/var/log/VALUE.log]}}}
   nginx: {sites: {NAME.example.com: {redirect: "https://VALUE.example.com"}}}
   node-exporter: {}
   postgresql: {databases: {shop: {}}, users: {NAME: {password: secret, privileges: {shop: read}}}}
-  mariadb: {databases: {shop: {}}, users: {NAME: {password: secret, privileges: {shop: read}}}}
+  mariadb: {databases: {shop: {}}, users: {NAME: {password: secret, privileges: {"shop.*": select}}}}
   prometheus: {}
   redis: {}
   fail2ban: {}
   upgrades: {}
+  unbound: {settings: {port: 5353}}
+  restic: {repository: /srv/backup, password: secret, paths: [/etc/VALUE.conf]}

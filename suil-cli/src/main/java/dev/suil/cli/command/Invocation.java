@@ -18,6 +18,7 @@ import dev.suil.cli.render.Times;
 import dev.suil.cli.render.Wrapping;
 import dev.suil.cli.render.WrappingStream;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.problem.Problem;
 import java.io.IOException;
@@ -57,7 +58,7 @@ public record Invocation(
     /** The workspace that contains {@code directory}; {@code directory} itself if there is none. */
     static Path workspace(Path directory) {
         for (@Nullable Path folder = directory; folder != null; folder = folder.getParent()) {
-            if (Files.isRegularFile(folder.resolve(CommonFile.FILE))) {
+            if (YamlFiles.exists(folder, CommonFile.FILE)) {
                 return folder;
             }
         }

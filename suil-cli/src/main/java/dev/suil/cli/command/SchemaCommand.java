@@ -6,6 +6,7 @@ import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import java.nio.file.Files;
 import java.util.List;
@@ -50,7 +51,7 @@ final class SchemaCommand implements Subcommand {
                             .toList()));
         } else {
             WorkspaceSchema schema = WorkspaceSchema.named(name.get());
-            boolean inWorkspace = Files.isRegularFile(invocation.workspace().resolve(CommonFile.FILE));
+            boolean inWorkspace = YamlFiles.exists(invocation.workspace(), CommonFile.FILE);
             invocation.print(inWorkspace ? out -> schema.write(invocation.open(), out) : schema::write);
         }
         return ExitCode.OK;

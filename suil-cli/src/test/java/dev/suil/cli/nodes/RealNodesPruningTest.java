@@ -149,6 +149,7 @@ final class RealNodesPruningTest {
         List<String> arguments = new ArrayList<>(List.of("apply", "--confirm", "--prune", "--json", "--node", host));
         arguments.addAll(List.of(more));
         SuilCommand.Result result = site.suil().run(arguments.toArray(String[]::new));
+        assertThat(result.exit()).as(result.all()).isLessThan(2);
         listed.clear();
         StringBuilder failures = new StringBuilder(result.err());
         for (String line : result.out().lines().toList()) {

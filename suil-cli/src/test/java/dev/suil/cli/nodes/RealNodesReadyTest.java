@@ -56,7 +56,7 @@ final class RealNodesReadyTest {
 
     @ParameterizedTest
     @MethodSource("modules")
-    void moduleWorksAndFollowsDataChangesAndItsLeftoversAreListed(String module) throws IOException {
+    void moduleWorksAndFollowsDataChangesAndIsUninstalledByPruning(String module) throws IOException {
         Map<String, Node> test = TypeSteps.read(Files.readString(FILES.resolve(module + ".yaml")));
         assertThat(KEYS).containsAll(test.keySet());
         List<String> hosts = HOSTS.entrySet().stream()
@@ -69,7 +69,7 @@ final class RealNodesReadyTest {
         ExampleSite site = ExampleSite.copy(FILES.resolve("empty"), scratch, nodes.host(hosts.get(0)))
                 .file("modules.yaml", "modules: {" + module + ": {builtin: true}}\n");
         for (String host : hosts) {
-            site.node(nodes.host(host), "server", "deploy");
+            site.node(nodes.host(host), "server", "deploy", "  workspace: ours");
             List<String> packages = TypeSteps.list(test, "packages");
             nodes.shell(host, "apt-get -q update && apt-get -q -y install " + String.join(" ", packages));
             nodes.shell(host, "set -e\n" + TypeSteps.scalar(test, "before"));
@@ -95,7 +95,14 @@ final class RealNodesReadyTest {
 
         site.file("data/roles/server.yaml", "modules: []\n");
         SuilCommand.Result without = site.apply("--role", "server", "-v");
-        assertThat(without.all()).contains("no longer declared").contains(TypeSteps.list(test, "left"));
+        assertThat(without.all()).contains("leftover of").contains(TypeSteps.list(test, "left"));
+
+        site.apply("--role", "server", "--prune");
+        assertThat(site.apply("--role", "server", "--prune").all()).contains("nothing to do");
+        if (test.containsKey("service") && !module.matches("firewall|upgrades")) {
+            String active = "systemctl is-active " + TypeSteps.scalar(test, "service") + " || :";
+            hosts.forEach(host -> assertThat(nodes.shell(host, active)).isNotEqualTo("active"));
+        }
     }
 
     /** Applies the role's data. The dry run must predict the same changes, and a second run must have nothing to do. */

@@ -6,16 +6,12 @@ import dev.suil.internal.types.removal.Verdict;
 /**
  * A thing that is no longer declared and still exists.
  *
- * @param listed false if a plan does not mention it
+ * @param givesAccess whether it lets a user log in or gives a right
  * @param pruned whether this run carries out the verdict
- * @param note why nothing is removed, if the verdict changes nothing and gives no reason; empty if the run
- *     has not asked
+ * @param note why nothing is removed, if the verdict changes nothing and gives no reason; empty if the run has not asked
  */
-public record Leftover(Holding holding, Removable thing, Verdict verdict, boolean listed, boolean pruned, String note) {
-
-    public boolean givesAccess() {
-        return holding.removal().access() || thing.givesAccess();
-    }
+public record Leftover(
+        Holding holding, Removable thing, Verdict verdict, boolean givesAccess, boolean pruned, String note) {
 
     /** Whether the host stops tracking it after this run. */
     public boolean ends() {

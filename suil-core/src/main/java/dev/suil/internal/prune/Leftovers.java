@@ -33,7 +33,7 @@ public final class Leftovers {
     private final Set<String> modules = new HashSet<>();
 
     /** In the order of their removal. */
-    private final List<Candidate> candidates = new ArrayList<>();
+    private final List<Unclaimed> candidates = new ArrayList<>();
 
     /** The keys of things that a declared resource deals with. */
     private final Set<String> cleared = new HashSet<>();
@@ -43,8 +43,6 @@ public final class Leftovers {
     private final Set<String> gone = new HashSet<>();
     private final Map<String, Removing> removals = new LinkedHashMap<>();
     private final Set<String> first = new HashSet<>();
-
-    private record Candidate(Holding holding, Removable thing, Claims.Cover cover, Inquiry inquiry) {}
 
     public Leftovers(Ledger ledger, List<Desired> desired, Circumstances run) {
         this.ledger = ledger;
@@ -60,15 +58,8 @@ public final class Leftovers {
             }
         }
         if (candidates.size() > 1) {
-            candidates.sort(Comparator.comparing(Leftovers::folder, Comparator.nullsFirst(Comparator.reverseOrder())));
+            candidates.sort(Comparator.comparing(Unclaimed::folder, Comparator.nullsFirst(Comparator.reverseOrder())));
         }
-    }
-
-    /** The path of a folder, which goes after everything in it; null for other things. */
-    private static @Nullable String folder(Candidate candidate) {
-        return candidate.holding.removal().kind().equals("directory")
-                ? candidate.thing.wholePath().orElse(null)
-                : null;
     }
 
     private void undeclared(Holding holding) {
@@ -88,8 +79,10 @@ public final class Leftovers {
         } else {
             boolean touched =
                     holding.beginning() == Holding.Beginning.CREATED || holding.beginning() == Holding.Beginning.CHANGED;
-            boolean deep = touched && cover != Claims.Cover.HIDDEN && (!thing.isCostly() || run.prunes());
-            candidates.add(new Candidate(holding, thing, cover, new Inquiry(holding.removal(), deep, folders(thing))));
+            boolean revoked = holding.removal().revoked() && claims.declares(holding.resource());
+            boolean deep = touched && cover != Claims.Cover.HIDDEN && (!thing.isCostly() || run.prunes() || revoked);
+            Inquiry inquiry = new Inquiry(holding.removal(), deep, folders(thing));
+            candidates.add(new Unclaimed(holding, thing, cover, inquiry, revoked));
         }
     }
 
@@ -103,14 +96,14 @@ public final class Leftovers {
 
     /** The facts that {@link #judge} needs, in one set for each leftover. */
     public List<Set<Fact<?, ?>>> reads() {
-        return candidates.stream().map(candidate -> candidate.inquiry.reads(candidate.thing)).toList();
+        return candidates.stream().map(Unclaimed::reads).toList();
     }
 
     /** What the next run will have to read too. */
     public List<Inquiry> expected() {
         return candidates.stream()
-                .filter(candidate -> !gone.contains(candidate.holding.key()))
-                .map(Candidate::inquiry)
+                .filter(candidate -> !gone.contains(candidate.key()))
+                .map(Unclaimed::inquiry)
                 .toList();
     }
 
@@ -126,47 +119,56 @@ public final class Leftovers {
         }
         Map<String, String> doubts = new HashMap<>();
         Set<String> going = new HashSet<>();
-        for (Candidate candidate : candidates) {
-            Holding holding = candidate.holding;
-            Optional<String> doubt = doubt(candidate, facts);
-            doubt.ifPresent(why -> doubts.put(holding.key(), why));
-            if (doubt.isEmpty() && holding.beginning() == Holding.Beginning.CREATED) {
-                going.add(holding.key());
+        Set<String> present = new HashSet<>();
+        for (Unclaimed candidate : candidates) {
+            (candidate.mayExist(facts) ? present : gone).add(candidate.key());
+            Optional<String> doubt = new Doubts(run, modules).of(candidate, facts);
+            doubt.ifPresent(why -> doubts.put(candidate.key(), why));
+            if (doubt.isEmpty() && candidate.holding().beginning() == Holding.Beginning.CREATED) {
+                going.add(candidate.key());
             }
         }
         Set<String> declared = claims.keys();
+        List<Leftover> listed = new ArrayList<>();
         Facts then = facts;
-        for (Candidate candidate : candidates) {
-            Holding holding = candidate.holding;
+        for (Unclaimed candidate : candidates) {
+            Holding holding = candidate.holding();
             boolean created = holding.beginning() == Holding.Beginning.CREATED;
             Past past = new Past(created ? null : holding.found(), holding.left(), going, declared);
-            Optional<Leftover> leftover = judge(candidate, past, doubts.get(holding.key()), then);
-            if (leftover.isEmpty()) {
-                gone.add(holding.key());
+            Leftover leftover = present.contains(candidate.key())
+                    ? judge(candidate, past, doubts.get(candidate.key()), then).orElse(null)
+                    : null;
+            if (leftover == null) {
+                gone.add(candidate.key());
                 continue;
             }
-            judged.add(leftover.get());
-            Verdict verdict = leftover.get().verdict();
-            if (verdict.changes()) {
-                then = then.with(verdict.plan().predicted());
-                if (leftover.get().pruned()) {
-                    removals.put(holding.key(), new Removing(holding, candidate.thing, past));
-                }
-                if (candidate.thing.goesFirst() || candidate.cover == Claims.Cover.IN_THE_WAY) {
-                    first.add(holding.key());
-                }
+            judged.add(leftover);
+            if (leftover.verdict().changes()) {
+                then = then.with(leftover.verdict().plan().predicted());
+                plan(candidate, leftover, past);
+                listed.add(leftover);
+            } else if (candidate.cover() != Claims.Cover.HIDDEN
+                    && candidate.thing().inside().stream().noneMatch(whole -> present.contains(whole.toString()))) {
+                listed.add(leftover);
             }
         }
-        candidates.stream().filter(candidate -> removals.containsKey(candidate.holding.key())).forEach(this::emptyFirst);
-        return judged.stream()
-                .filter(Leftover::listed)
-                .sorted(Comparator.comparing(leftover -> !leftover.givesAccess()))
-                .toList();
+        candidates.stream().filter(candidate -> removals.containsKey(candidate.key())).forEach(this::emptyFirst);
+        listed.sort(Comparator.comparing(leftover -> !leftover.givesAccess()));
+        return listed;
+    }
+
+    private void plan(Unclaimed candidate, Leftover leftover, Past past) {
+        if (leftover.pruned()) {
+            removals.put(candidate.key(), new Removing(candidate.holding(), candidate.thing(), past));
+        }
+        if (candidate.thing().goesFirst() || candidate.cover() == Claims.Cover.IN_THE_WAY) {
+            first.add(candidate.key());
+        }
     }
 
     /** If a folder and its content are not in one place of the plan, both go before the first module. */
-    private void emptyFirst(Candidate folder) {
-        String path = folder(folder);
+    private void emptyFirst(Unclaimed folder) {
+        String path = folder.folder();
         if (path == null) {
             return;
         }
@@ -174,125 +176,63 @@ public final class Leftovers {
                 .filter(removal -> removal.thing().wholePath().orElse("").startsWith(path + "/"))
                 .map(Removing::holding)
                 .toList();
-        String module = folder.holding.applied().module();
-        if (first.contains(folder.holding.key())
+        String module = folder.holding().applied().module();
+        if (first.contains(folder.key())
                 || content.stream().anyMatch(holding -> !holding.applied().module().equals(module))) {
-            first.add(folder.holding.key());
+            first.add(folder.key());
             content.forEach(holding -> first.add(holding.key()));
         }
     }
 
-    /** Empty if the thing no longer exists. */
-    private Optional<Leftover> judge(Candidate candidate, Past past, @Nullable String doubt, Facts facts) {
-        Holding holding = candidate.holding;
-        Removable thing = candidate.thing;
+    /** Empty if it is not worth tracking. */
+    private Optional<Leftover> judge(Unclaimed candidate, Past past, @Nullable String doubt, Facts facts) {
+        Holding holding = candidate.holding();
+        Removable thing = candidate.thing();
+        boolean pruned = run.isWhole() && (run.prunes() || candidate.revoked());
+        boolean access = candidate.givesAccess(facts);
         if (holding.removal().equals(Removal.IMPOSSIBLE)) {
+            String impossible = Messages.text("Removables.impossible");
             return holding.beginning() == Holding.Beginning.FOUND || holding.doubt().equals(Holding.UNFINISHED)
                     ? Optional.empty()
-                    : Optional.of(new Leftover(
-                            holding, thing, Verdict.DONE, true, run.isWhole(), Messages.text("Removables.impossible")));
-        } else if (!candidate.inquiry.reads(thing).stream().allMatch(facts::has)) {
-            return Optional.of(kept(candidate, Messages.text("Leftovers.unreadable")));
+                    : Optional.of(new Leftover(holding, thing, Verdict.DONE, false, run.isWhole(), impossible));
+        } else if (!candidate.reads().stream().allMatch(facts::has)) {
+            return kept(candidate, access, Messages.text("Leftovers.unreadable"));
+        } else if (!candidate.mayExist(facts)) {
+            String along = Messages.text("Leftovers.along");
+            return Optional.of(new Leftover(holding, thing, Verdict.DONE, access, pruned, along));
         }
         String note;
         try {
-            Optional<String> exists = thing.note(facts);
-            if (exists.isEmpty() || !thing.exists(facts)) {
-                return Optional.empty();
-            }
-            note = exists.get();
+            note = thing.note(facts).orElse("");
         } catch (PlanException e) {
-            return Optional.of(kept(candidate, String.valueOf(e.getMessage())));
+            return kept(candidate, access, String.valueOf(e.getMessage()));
         }
-        if (doubt != null) {
-            return Optional.of(kept(candidate, doubt));
-        }
-        boolean pruned = run.isWhole() && (run.prunes() || isRevoked(holding));
-        if (holding.beginning() == Holding.Beginning.FOUND || note.equals(past.found())) {
-            if (thing.wholePath().isPresent() && !holding.name().equals(holding.resource()) && !thing.staysListed()) {
-                return Optional.empty(); // a file or folder that its resource would only have created if it was missing
-            }
+        if (holding.beginning() == Holding.Beginning.FOUND
+                || holding.beginning() == Holding.Beginning.CHANGED && note.equals(past.found())) {
             String found = Messages.text("Leftovers.asFound");
-            return Optional.of(
-                    thing.staysListed() || holding.removal().access()
-                            ? kept(candidate, found)
-                            : new Leftover(holding, thing, Verdict.DONE, true, pruned, found));
+            if (doubt != null || thing.staysListed() || holding.removal().access()) {
+                return kept(candidate, access, doubt != null ? doubt : found);
+            }
+            // A resource claims a file or folder beside its own thing if it would create a missing one.
+            return thing.wholePath().isPresent() && !holding.name().equals(holding.resource())
+                    ? Optional.empty()
+                    : Optional.of(new Leftover(holding, thing, Verdict.DONE, access, pruned, found));
+        } else if (doubt != null) {
+            return kept(candidate, access, doubt);
+        } else if (!candidate.inquiry().deep()) {
+            return Optional.of(new Leftover(holding, thing, Verdict.DONE, access, false, ""));
         }
-        if (!candidate.inquiry.deep()) {
-            return Optional.of(new Leftover(holding, thing, Verdict.DONE, true, false, ""));
-        }
+        String nothing = Messages.text("Leftovers.nothing");
         return new Removing(holding, thing, past)
                 .verdict(facts)
-                .map(verdict -> new Leftover(holding, thing, verdict, true, pruned, Messages.text("Leftovers.nothing")));
+                .map(verdict -> new Leftover(holding, thing, verdict, access, pruned, nothing));
     }
 
-    private Leftover kept(Candidate candidate, String why) {
-        Holding holding = candidate.holding;
-        return new Leftover(
-                holding.doubt().isEmpty() && run.isNarrowed(holding.applied().module())
-                        ? holding.doubted(Holding.LOOKUP)
-                        : holding,
-                candidate.thing,
-                Verdict.keep(why),
-                candidate.cover != Claims.Cover.HIDDEN,
-                false,
-                "");
-    }
-
-    private boolean isRevoked(Holding holding) {
-        return holding.removal().revoked() && claims.declares(holding.resource());
-    }
-
-    /** Why the thing is only listed, whatever it is. */
-    private Optional<String> doubt(Candidate candidate, Facts facts) {
-        Holding holding = candidate.holding;
-        Applied applied = holding.applied();
-        if (candidate.cover == Claims.Cover.HIDDEN || candidate.cover == Claims.Cover.USED || isAlias(candidate, facts)) {
-            return Optional.of(Messages.text("Leftovers.used"));
-        } else if (holding.beginning() == Holding.Beginning.UNKNOWN) {
-            return Optional.of(Messages.text("Leftovers.unknown"));
-        } else if (!applied.workspace().equals(run.workspace()) && !isRevoked(holding)) {
-            return Optional.of(Messages.text("Leftovers.unnamed"));
-        } else if (!applied.node().equals(run.host().name())) {
-            return Optional.of(Messages.text("Leftovers.otherNode", applied.node()));
-        } else if (!holding.others().isEmpty()) {
-            return Optional.of(Messages.text("Leftovers.shared", String.join(", ", holding.others())));
-        } else if (holding.doubt().equals(Holding.ONCE)) {
-            return Optional.of(Messages.text("Leftovers.once"));
-        } else if (holding.doubt().equals(Holding.UNFINISHED)) {
-            return Optional.of(Messages.text("Leftovers.unfinished"));
-        } else if (!holding.doubt().isEmpty() || run.isNarrowed(applied.module())) {
-            return Optional.of(Messages.text("Leftovers.lookup"));
-        } else if (run.isOverridden()) {
-            return Optional.of(Messages.text("Leftovers.overridden"));
-        }
-        return doubt(applied);
-    }
-
-    private Optional<String> doubt(Applied applied) {
-        List<String> nullFacts = new ArrayList<>(run.nullFacts(applied.module()));
-        nullFacts.removeAll(applied.nullFacts());
-        // A module without code also loses the modules that it required.
-        List<String> dataOnly = new ArrayList<>(run.dataOnly());
-        dataOnly.removeAll(applied.dataOnly());
-        if (!nullFacts.isEmpty()) {
-            return Optional.of(Messages.text("Leftovers.nullFact", nullFacts.get(0)));
-        } else if (!dataOnly.isEmpty() && !modules.contains(applied.module())) {
-            return Optional.of(Messages.text("Leftovers.dataOnly", dataOnly.get(0)));
-        } else if (!applied.commit().isEmpty() && !run.contains(applied.commit())) {
-            String commit = applied.commit();
-            return Optional.of(Messages.text("Leftovers.commit", commit.substring(0, Math.min(7, commit.length()))));
-        }
-        return Optional.empty();
-    }
-
-    private static boolean isAlias(Candidate candidate, Facts facts) {
-        List<String> real = candidate.inquiry.folders().stream()
-                .map(RealPaths::of)
-                .filter(facts::has)
-                .map(fact -> facts.get(fact).real())
-                .toList();
-        return !real.isEmpty() && real.lastIndexOf(real.get(0)) > 0;
+    private Optional<Leftover> kept(Unclaimed candidate, boolean access, String why) {
+        Holding holding = candidate.holding();
+        boolean narrowed = holding.doubt().isEmpty() && run.isNarrowed(holding.applied().module());
+        return Optional.of(new Leftover(
+                narrowed ? holding.doubted(Holding.LOOKUP) : holding, candidate.thing(), Verdict.keep(why), access, false, ""));
     }
 
     /** How many undeclared things each other workspace has applied. */

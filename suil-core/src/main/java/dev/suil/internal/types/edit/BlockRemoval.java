@@ -6,10 +6,12 @@ import dev.suil.internal.types.file.AccessFiles;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
+import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Removes a block that suil added, with its markers. */
 record BlockRemoval(String path, BlockEdit absent) implements EditRemoval {
@@ -28,9 +30,16 @@ record BlockRemoval(String path, BlockEdit absent) implements EditRemoval {
     }
 
     @Override
+    public Set<Fact<?, ?>> readsToPrune() {
+        return AccessFiles.ownLogin(path);
+    }
+
+    @Override
     public Verdict prune(Past past, Facts facts) {
         List<String> lines = lines(facts);
-        if (lines.stream().noneMatch(line -> AccessFiles.isGrant(path, line))) {
+        if (lines.stream().anyMatch(line -> AccessFiles.isOwnRule(path, line, facts))) {
+            return Verdict.keep(Messages.text("FileRemoval.ownRule"));
+        } else if (lines.stream().noneMatch(line -> AccessFiles.isGrant(path, line))) {
             if (lines.stream().anyMatch(line -> AccessFiles.isLimit(path, line))) {
                 return Verdict.keep(Messages.text("FileRemoval.limits"));
             } else if (!past.created()) {

@@ -11,6 +11,7 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -58,7 +59,11 @@ record LineRemoval(String path, String written, String how, String match, boolea
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        return how.equals("none") ? Set.of() : Set.of(Originals.of(path));
+        Set<Fact<?, ?>> reads = new HashSet<>(AccessFiles.ownLogin(path));
+        if (!how.equals("none")) {
+            reads.add(Originals.of(path));
+        }
+        return reads;
     }
 
     @Override
@@ -71,6 +76,8 @@ record LineRemoval(String path, String written, String how, String match, boolea
         String found = past.found();
         if (line == null) {
             return Verdict.DONE;
+        } else if (AccessFiles.isOwnRule(path, line, facts)) {
+            return Verdict.keep(Messages.text("FileRemoval.ownRule"));
         } else if (AccessFiles.isLimit(path, line)) {
             return Verdict.keep(Messages.text("FileRemoval.limits"));
         } else if (found == null || AccessFiles.isGrant(path, line) || how.equals("none")) {

@@ -104,7 +104,9 @@ public record FileRemoval(String path, Part part, String written, List<String> m
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        return Set.of(whole(), Originals.of(path));
+        Set<Fact<?, ?>> reads = new HashSet<>(AccessFiles.ownLogin(path));
+        reads.addAll(List.of(whole(), Originals.of(path)));
+        return reads;
     }
 
     @Override
@@ -142,8 +144,11 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         }
         String now = PathNote.digest(is.sha256());
         boolean asWritten = part == Part.ATTRIBUTES ? is.size() == 0 : now.equals(written) || now.equals(past.left());
-        if (AccessFiles.grants(path) && (found != null || !asWritten)) {
-            return withoutGrants(is, found, facts);
+        List<String> own = AccessFiles.rules(content).stream()
+                .filter(rule -> AccessFiles.isOwnRule(path, rule, facts))
+                .toList();
+        if (AccessFiles.grants(path) && (found != null || !asWritten || !own.isEmpty())) {
+            return withoutGrants(is, found, own, facts);
         } else if (found == null) {
             return asWritten ? removed(past, facts) : Verdict.keep(Messages.text("FileRemoval.changed"));
         } else if (found.type() == Type.FILE && (found.detail().equals(now) || part != Part.CONTENT && part != Part.TARGET)) {
@@ -210,8 +215,9 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     }
 
     /** The keys and rules that suil added go. Those that it replaced do not come back. */
-    private Verdict withoutGrants(FileState is, @Nullable PathNote found, Facts facts) {
+    private Verdict withoutGrants(FileState is, @Nullable PathNote found, List<String> own, Facts facts) {
         Set<String> added = new HashSet<>(marks);
+        own.forEach(rule -> added.remove(AccessFiles.mark(rule)));
         Bytes original = facts.get(Originals.of(path)).content();
         if (found != null && (original != null || found.detail().equals(PathNote.digest(is.sha256())))) {
             Bytes before = original != null ? original : is.bytes().orElse(Bytes.of(""));
@@ -219,7 +225,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         } else if (found != null && !marks.isEmpty()) {
             return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
         }
-        String stays = Messages.text("FileRemoval.otherGrants");
+        String stays = own.isEmpty() ? Messages.text("FileRemoval.otherGrants") : Messages.text("FileRemoval.ownRule");
         String content = is.bytes().map(bytes -> new String(bytes.toArray(), StandardCharsets.ISO_8859_1)).orElse("");
         String rest = AccessFiles.rules(content).stream()
                 .filter(line -> !added.contains(AccessFiles.mark(text(Bytes.of(line.getBytes(StandardCharsets.ISO_8859_1))))))

@@ -157,6 +157,11 @@ public record FileResource(
         return existing.follow() ? FileRemoval.Part.TARGET : FileRemoval.Part.CONTENT;
     }
 
+    @Override
+    public List<String> warnings(Facts facts) {
+        return wanted instanceof GivenContent given ? given.scriptWarning().stream().toList() : List.of();
+    }
+
     private Fact<FileKey, FileState> fact() {
         FileKey key = wanted == null || existing.keep() ? FileKey.attributes(path) : wanted.key(path);
         return new Fact<>(existing.follow() ? FollowedFiles.INSTANCE : FilesSource.INSTANCE, key);

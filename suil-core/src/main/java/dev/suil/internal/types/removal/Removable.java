@@ -73,6 +73,11 @@ public interface Removable {
         return false;
     }
 
+    /** Whether it still does. It may throw like {@link #note}. */
+    default boolean givesAccess(Facts facts) {
+        return givesAccess();
+    }
+
     /** Whether it stays listed after pruning even if it is as suil found it, because it gives access or holds data. */
     default boolean staysListed() {
         return givesAccess();

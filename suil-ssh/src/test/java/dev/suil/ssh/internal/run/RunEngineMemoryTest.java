@@ -43,27 +43,12 @@ final class RunEngineMemoryTest extends RunEngineFixture {
         anotherMachine();
         inputs.module("m", () -> declare(file("motd", "hello\n")));
         apply();
-        assertThat(notices()).anyMatch(notice -> notice.contains("old is no longer declared"));
+        assertThat(leftovers()).containsExactly("file " + root.resolve("old"));
 
+        nodes.reset();
         apply();
-        assertThat(notices()).noneMatch(notice -> notice.contains("no longer declared"));
-    }
-
-    @Test
-    void manyResourcesThatAreNoLongerDeclaredGiveOneNotice() throws IOException {
-        Resource[] many =
-                IntStream.range(0, 12).mapToObj(i -> file("old-" + i, "x\n")).toArray(Resource[]::new);
-        inputs.node("a", null).module("m", () -> declare(many));
-        apply();
-
-        inputs.module("m", () -> declare(file("motd", "hello\n")));
-        apply();
-
-        assertThat(notices())
-                .filteredOn(notice -> notice.contains("no longer declared"))
-                .singleElement(InstanceOfAssertFactories.STRING)
-                .startsWith("12 resources are no longer declared by m")
-                .hasLineCount(13);
+        assertThat(leftovers()).containsExactly("file " + root.resolve("old"));
+        assertThat(nodes.execs.get()).isEqualTo(1);
     }
 
     @Test
@@ -74,7 +59,11 @@ final class RunEngineMemoryTest extends RunEngineFixture {
         inputs.module("m", () -> declare(file("motd", "hello\n")));
         apply();
 
-        assertThat(notices()).anyMatch(notice -> notice.contains("old is no longer declared"));
+        assertThat(leftovers()).containsExactly("command broken", "file " + root.resolve("old"));
+    }
+
+    private List<String> leftovers() {
+        return of(RunEvent.LeftoverFound.class).stream().map(event -> event.leftover().name()).toList();
     }
 
     @Test

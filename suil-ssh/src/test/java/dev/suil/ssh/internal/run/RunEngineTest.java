@@ -311,9 +311,9 @@ final class RunEngineTest extends RunEngineFixture {
 
         apply();
 
-        assertThat(of(RunEvent.Notice.class))
-                .extracting(RunEvent.Notice::message)
-                .anyMatch(text -> text.contains(root.resolve("old") + " is no longer declared"));
+        assertThat(of(RunEvent.LeftoverFound.class))
+                .extracting(event -> event.leftover().name())
+                .containsExactly("file " + root.resolve("old"));
         assertThat(root.resolve("old")).exists();
     }
 

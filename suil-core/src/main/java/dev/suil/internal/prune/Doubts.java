@@ -1,0 +1,70 @@
+package dev.suil.internal.prune;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.RealPaths;
+import dev.suil.resource.Facts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the reasons why a leftover is only listed, whatever it is: it may have left the data by accident, or be
+ * someone else's.
+ *
+ * @param modules the node's modules that have code
+ */
+record Doubts(Circumstances run, Set<String> modules) {
+
+    /** Empty if nothing speaks against pruning. */
+    Optional<String> of(Unclaimed candidate, Facts facts) {
+        Holding holding = candidate.holding();
+        Applied applied = holding.applied();
+        if (candidate.cover() == Claims.Cover.HIDDEN || candidate.cover() == Claims.Cover.USED || isAlias(candidate, facts)) {
+            return Optional.of(Messages.text("Leftovers.used"));
+        } else if (holding.beginning() == Holding.Beginning.UNKNOWN) {
+            return Optional.of(Messages.text("Leftovers.unknown"));
+        } else if (!applied.workspace().equals(run.workspace()) && !candidate.revoked()) {
+            return Optional.of(Messages.text("Leftovers.unnamed"));
+        } else if (!applied.node().equals(run.host().name())) {
+            return Optional.of(Messages.text("Leftovers.otherNode", applied.node()));
+        } else if (!holding.others().isEmpty()) {
+            return Optional.of(Messages.text("Leftovers.shared", String.join(", ", holding.others())));
+        } else if (holding.doubt().equals(Holding.ONCE)) {
+            return Optional.of(Messages.text("Leftovers.once"));
+        } else if (holding.doubt().equals(Holding.UNFINISHED)) {
+            return Optional.of(Messages.text("Leftovers.unfinished"));
+        } else if (!holding.doubt().isEmpty() || run.isNarrowed(applied.module())) {
+            return Optional.of(Messages.text("Leftovers.lookup"));
+        } else if (run.isOverridden()) {
+            return Optional.of(Messages.text("Leftovers.overridden"));
+        }
+        return of(applied);
+    }
+
+    private Optional<String> of(Applied applied) {
+        List<String> nullFacts = new ArrayList<>(run.nullFacts(applied.module()));
+        nullFacts.removeAll(applied.nullFacts());
+        // A module without code also loses the modules that it required.
+        List<String> dataOnly = new ArrayList<>(run.dataOnly());
+        dataOnly.removeAll(applied.dataOnly());
+        if (!nullFacts.isEmpty()) {
+            return Optional.of(Messages.text("Leftovers.nullFact", nullFacts.get(0)));
+        } else if (!dataOnly.isEmpty() && !modules.contains(applied.module())) {
+            return Optional.of(Messages.text("Leftovers.dataOnly", dataOnly.get(0)));
+        } else if (!applied.commit().isEmpty() && !run.contains(applied.commit())) {
+            String commit = applied.commit();
+            return Optional.of(Messages.text("Leftovers.commit", commit.substring(0, Math.min(7, commit.length()))));
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isAlias(Unclaimed candidate, Facts facts) {
+        List<String> real = candidate.inquiry().folders().stream()
+                .map(RealPaths::of)
+                .filter(facts::has)
+                .map(fact -> facts.get(fact).real())
+                .toList();
+        return !real.isEmpty() && real.lastIndexOf(real.get(0)) > 0;
+    }
+}
