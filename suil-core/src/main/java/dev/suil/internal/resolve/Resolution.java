@@ -68,7 +68,7 @@ final class Resolution {
 
         static final Tolerance NONE = new Tolerance(problem -> false, false, false);
 
-        /** Ignores references that need an OS layer, so that a workspace can be checked before it has any facts. */
+        /** Ignores references that need an OS layer, so that a workspace can be checked without facts. */
         static final Tolerance WAITING_REFERENCES = new Tolerance(problem -> false, false, true);
 
         /** Ignores lookups without a result, because the value may be in an OS layer. */

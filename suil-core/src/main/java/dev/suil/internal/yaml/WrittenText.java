@@ -45,7 +45,7 @@ public final class WrittenText {
                 add(text.append(' '), tagged.value());
             }
         } else if (value instanceof Reference reference) {
-            text.append("!REF ").append(YamlScalars.text(reference.text()));
+            text.append("!REF ").append(YamlScalars.quoted(reference.text()));
         } else if (value instanceof LookupMarker marker) {
             text.append("!LOOKUP ").append(marker.field());
         } else if (value instanceof Mapping mapping) {

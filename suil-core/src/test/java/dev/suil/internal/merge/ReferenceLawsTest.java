@@ -59,8 +59,9 @@ class ReferenceLawsTest {
             expected.put(key, List.of(7L, expected.get(other)));
             return "\n  - 7\n  - !REF '{" + other + "}'";
         } else if (kind == 2 || !(expected.get(other) instanceof String)) {
-            boolean inner = expected.get(other) instanceof List && random.nextBoolean();
-            expected.put(key, inner ? ((List<?>) expected.get(other)).get(1) : expected.get(other));
+            Object value = Objects.requireNonNull(expected.get(other));
+            boolean inner = value instanceof List && random.nextBoolean();
+            expected.put(key, inner ? ((List<?>) value).get(1) : value);
             return "!REF '{" + other + (inner ? ".1" : "") + "}'";
         }
         String text = TEXTS.get(random.nextInt(TEXTS.size()));

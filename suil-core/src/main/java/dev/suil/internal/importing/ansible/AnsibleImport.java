@@ -26,7 +26,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -127,20 +126,21 @@ public final class AnsibleImport {
         Map<Host, String> names = names();
         names.forEach((host, node) -> {
             List<String> own = Inventory.groupsOf(host).stream().map(Group::name).toList();
-            HostValues.Owner owner = new HostValues.Owner(host.name(), node, own);
-            values.put(host.name(), new HostValues(owner, effective(host), files::isUnsafe, values::get));
+            HostIdentity owner = new HostIdentity(host.name(), node, own);
+            Map<String, Value> effective = variables.effective(host, inventory.all());
+            values.put(host.name(), new HostValues(owner, effective, files::isUnsafe, values::get));
         });
         Map<String, Value> defaults = configuration.variables(source.workspace());
         if (!names.isEmpty()) {
             all.values().putAll(data.ofGroup(defaults, values(inventory.hosts()), all));
-            all.values().putAll(data.ofGroup(own(inventory.all()), values(inventory.hosts()), all));
+            all.values().putAll(data.ofGroup(variables.own(inventory.all()), values(inventory.hosts()), all));
         }
         for (String kind : groups.kinds()) {
             for (Group group : groups.groups(kind)) {
                 LayerDraft layer = kind.equals(RolesAndLabels.ROLE)
                         ? role(name(group))
                         : new LayerDraft("data/groups/" + name(group) + ".yaml");
-                layer.values().putAll(data.ofGroup(own(group), values(groups.members(group)), layer));
+                layer.values().putAll(data.ofGroup(variables.own(group), values(groups.members(group)), layer));
                 byGroup.put(group, layer);
             }
         }
@@ -176,13 +176,6 @@ public final class AnsibleImport {
 
     private HostValues values(Host host) {
         return Objects.requireNonNull(values.get(host.name()));
-    }
-
-    /** Returns a group's variables from all sources. Later sources win. */
-    private Map<String, Value> own(Group group) {
-        Map<String, Value> own = new LinkedHashMap<>(group.variables());
-        variables.of(VariableFiles.GROUPS, group.name()).forEach(more -> configuration.override(own, more));
-        return own;
     }
 
     private LayerDraft role(String name) {
@@ -222,27 +215,6 @@ public final class AnsibleImport {
         });
         layer.head().add("role: " + name(groups.role(host)));
         return layer;
-    }
-
-    /** The variables of a host, in the order of precedence that Ansible documents. */
-    private Map<String, Value> effective(Host host) {
-        List<Group> ordered = Inventory.groupsOf(host);
-        Map<String, Value> effective = new LinkedHashMap<>(inventory.all().variables());
-        Consumer<Map<String, Value>> add = more -> configuration.override(effective, more);
-        ordered.forEach(group -> add.accept(group.variables()));
-        variables.of(VariableFiles.GROUPS, Inventory.ALL).forEach(add);
-        List<List<Map<String, Value>>> ofGroups = ordered.stream()
-                .map(group -> variables.of(VariableFiles.GROUPS, group.name()))
-                .toList();
-        List<Map<String, Value>> ofHost = variables.of(VariableFiles.HOSTS, host.name());
-        for (int i = 0; i < ofHost.size(); i++) {
-            for (List<Map<String, Value>> ofGroup : ofGroups) {
-                add.accept(ofGroup.get(i));
-            }
-        }
-        add.accept(host.variables());
-        ofHost.forEach(add);
-        return effective;
     }
 
     /** Writes each label into the node's file, or into the role's if the role is a subgroup of all its values. */
@@ -327,7 +299,7 @@ public final class AnsibleImport {
 
     private void notePassedOver() {
         for (Group group : inventory.groups()) {
-            if (!groups.groups().contains(group) && !own(group).isEmpty()) {
+            if (!groups.groups().contains(group) && !variables.own(group).isEmpty()) {
                 data.note(Note.Kind.UNUSED, group.place(), KeyPath.of(group.name()), "");
             } else if (groups.isPartialRole(group)) {
                 data.note(Note.Kind.PARTIAL_ROLE, group.place(), KeyPath.of(group.name()), role(name(group)).file());

@@ -42,17 +42,11 @@ final class HostValues {
     private static final Pattern SAME_NUMBER =
             Pattern.compile("0|-?[1-9][0-9]*|-?(0|[1-9][0-9]{0,8})\\.(0|(?!0000)[0-9]{0,5}[1-9])");
 
+    /** The variables that Ansible sets itself, and that have no equivalent. */
+    private static final Set<String> OF_ANSIBLE = Set.of("groups", "hostvars", "inventory_dir", "playbook_dir", "omit");
+
     /** The connection variables whose values are in {@code deployment} unchanged. */
     private static final Set<String> SETTINGS = Set.of("ansible_host", "ansible_user", "ansible_port");
-
-    /**
-     * The host that the variables belong to.
-     *
-     * @param name its name in the inventory
-     * @param node its name in the workspace
-     * @param groups the names of its groups
-     */
-    record Owner(String name, String node, List<String> groups) {}
 
     /**
      * A converted value.
@@ -93,7 +87,7 @@ final class HostValues {
         }
     }
 
-    private final Owner owner;
+    private final HostIdentity owner;
     private final Map<String, Value> variables;
     private final Predicate<Origin> unsafe;
     private final Function<String, @Nullable HostValues> hosts;
@@ -105,7 +99,7 @@ final class HostValues {
      * @param hosts finds another host by its name in the inventory
      */
     HostValues(
-            Owner owner,
+            HostIdentity owner,
             Map<String, Value> variables,
             Predicate<Origin> unsafe,
             Function<String, @Nullable HostValues> hosts) {
@@ -214,7 +208,8 @@ final class HostValues {
             throw new Kept(Note.Kind.EXPRESSION);
         }
         // Only the reference is written, so the secret needs no content.
-        return new Converted(refers ? reference : text, secret ? new Secret(List.of(), place) : text, note, result.length());
+        Value value = secret ? new Secret(List.of(), place) : text;
+        return new Converted(refers ? reference : text, value, note, result.length());
     }
 
     /** The text that Jinja prints for a value. */
@@ -277,14 +272,14 @@ final class HostValues {
                     other.find(new KeyPath(keys.subList(2, keys.size())), place).converted(), null);
         }
         Value variable = variables.get(name);
-        Value own = ofHost(name, variable == null, place);
+        Value own = owner.variable(name, variable == null, place);
         if (own != null) {
             boolean isNode = keys.size() == 1
                     && !name.equals("inventory_hostname_short")
                     && own.toString().equals(owner.node());
             return new Found(inside(own, keys), isNode ? KeyPath.of("node") : null);
         } else if (variable == null) {
-            throw new Kept(name.equals("groups") || name.equals("hostvars") ? Note.Kind.EXPRESSION : Note.Kind.UNDEFINED);
+            throw new Kept(OF_ANSIBLE.contains(name) ? Note.Kind.EXPRESSION : Note.Kind.UNDEFINED);
         }
         Converted converted = inside(variable, keys);
         if (!ConnectionSettings.isSetting(name)) {
@@ -311,24 +306,6 @@ final class HostValues {
                 && ConnectionSettings.of(other, value)
                         .keys()
                         .containsKey(DeploymentKey.ofAnsible(name).orElseThrow());
-    }
-
-    /** The value of a variable that Ansible sets itself; null for other names. */
-    private @Nullable Value ofHost(String name, boolean unset, Origin place) {
-        return switch (name) {
-            case "inventory_hostname" -> Scalar.text(owner.name(), place);
-            case "ansible_host" -> unset ? Scalar.text(owner.name(), place) : null;
-            case "inventory_hostname_short" ->
-                Scalar.text(owner.name().matches("[0-9.]+") ? owner.name() : owner.name().split("\\.", 2)[0], place);
-            case "group_names" ->
-                new Sequence(
-                        owner.groups().stream()
-                                .sorted()
-                                .<Value>map(group -> Scalar.text(group, place))
-                                .toList(),
-                        place);
-            default -> null;
-        };
     }
 
     /** Converts the value that the keys after the first one lead to. */
@@ -396,7 +373,8 @@ final class HostValues {
                 }
             }
         }
-        Value result = keys != null ? new Mapping(entries.build(), value.origin()) : new Sequence(items, value.origin());
+        Value result =
+                keys != null ? new Mapping(entries.build(), value.origin()) : new Sequence(items, value.origin());
         return new Converted(value, result, exact ? null : Note.Kind.DEPENDENT, size);
     }
 }

@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -68,9 +67,10 @@ final class Project {
 
     /** The nearest folder that is marked as a project, else the nearest with playbooks, else {@code folder}. */
     private static Path root(Path folder, Path workspace, SourceFiles files) {
-        List<Path> above = Stream.iterate(folder, Objects::nonNull, Path::getParent)
-                .limit(LEVELS + 1)
-                .toList();
+        List<Path> above = new ArrayList<>();
+        for (Path next = folder; next != null && above.size() <= LEVELS; next = next.getParent()) {
+            above.add(next);
+        }
         return above.stream()
                 .filter(one -> Files.exists(one.resolve(AnsibleSettings.FILE)) || Files.exists(one.resolve(".git")))
                 .findFirst()

@@ -2,6 +2,8 @@ package dev.suil.internal.importing.ansible;
 
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
+import dev.suil.internal.importing.ansible.Inventory.Group;
+import dev.suil.internal.importing.ansible.Inventory.Host;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** The variables in the folders {@code group_vars} and {@code host_vars}. */
 final class VariableFiles {
@@ -35,12 +38,40 @@ final class VariableFiles {
         this.files = files;
     }
 
+    /** Returns a group's variables from all sources. Later sources win. */
+    Map<String, Value> own(Group group) {
+        Map<String, Value> own = new LinkedHashMap<>(group.variables());
+        of(GROUPS, group.name()).forEach(more -> configuration.override(own, more));
+        return own;
+    }
+
+    /** The variables of a host, in the order of precedence that Ansible documents. */
+    Map<String, Value> effective(Host host, Group all) {
+        List<Group> ordered = Inventory.groupsOf(host);
+        Map<String, Value> effective = new LinkedHashMap<>(all.variables());
+        Consumer<Map<String, Value>> add = more -> configuration.override(effective, more);
+        ordered.forEach(group -> add.accept(group.variables()));
+        of(GROUPS, Inventory.ALL).forEach(add);
+        List<List<Map<String, Value>>> ofGroups = ordered.stream()
+                .map(group -> of(GROUPS, group.name()))
+                .toList();
+        List<Map<String, Value>> ofHost = of(HOSTS, host.name());
+        for (int i = 0; i < ofHost.size(); i++) {
+            for (List<Map<String, Value>> ofGroup : ofGroups) {
+                add.accept(ofGroup.get(i));
+            }
+        }
+        add.accept(host.variables());
+        ofHost.forEach(add);
+        return effective;
+    }
+
     /**
      * The variables of a group or host, from each folder.
      *
      * @param kind {@link #GROUPS} or {@link #HOSTS}
      */
-    List<Map<String, Value>> of(String kind, String name) {
+    private List<Map<String, Value>> of(String kind, String name) {
         return folders.stream()
                 .map(folder -> read.computeIfAbsent(folder.resolve(kind).resolve(name), this::read))
                 .toList();
