@@ -55,6 +55,7 @@ resources:
     mariadb_user: "{{ hosts | lines(key ~ '@{value}') | split }}"
     password: "{{ item.password }}"
     privileges: "{{ item.privileges }}"
+    revoke: yes
     absent: "{{ item.absent }}"
   # Hosts that no longer ask for access lose it.
   - mariadb_user: "{{ facts.accounts | default([]) | without(accounts | split) }}"

@@ -80,6 +80,7 @@ resources:
     attributes: "{{ item.attributes }}"
     member_of: "{{ item.member_of }}"
     privileges: "{{ item.privileges }}"
+    revoke: yes
     absent: "{{ item.absent }}"
   - &database
     each: databases

@@ -11,6 +11,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ public record AuthorizedKeyResource(
     static final String DEFAULT = "authorized_keys";
 
     /** By default, sshd reads this file too. */
-    private static final String SECOND = "authorized_keys2";
+    static final String SECOND = "authorized_keys2";
 
     public AuthorizedKeyResource {
         keys = List.copyOf(keys);
@@ -73,9 +74,21 @@ public record AuthorizedKeyResource(
 
     @Override
     public Footprint footprint() {
-        return limitsSecond()
-                ? file.footprint().and(Claim.path(second().shown()).shared())
-                : file.footprint();
+        List<Claim> claims = new ArrayList<>(file.footprint().claims());
+        if (limitsSecond()) {
+            claims.add(Claim.path(second().shown()).shared());
+        }
+        for (SshKey key : keys) {
+            Claim claim = AuthorizedKeyRemoval.claim(file, key);
+            claims.add(absent ? claim.removed(Removal.CLEARED) : claim);
+        }
+        if (exact) {
+            claims.add(AuthorizedKeyRemoval.exact(file));
+        }
+        if (!absent && !keys.isEmpty()) {
+            claims.add(UserRemoval.loginOf(file.user()));
+        }
+        return new Footprint(claims);
     }
 
     @Override

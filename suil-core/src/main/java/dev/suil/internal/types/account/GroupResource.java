@@ -15,6 +15,7 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
@@ -57,7 +58,7 @@ public record GroupResource(
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.group(name));
+        return Footprint.of(absent ? Claim.group(name).removed(Removal.CLEARED) : Claim.group(name));
     }
 
     @Override

@@ -23,6 +23,7 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,28 @@ public record KeyFile(String user, String path) {
     }
 
     Footprint footprint() {
-        return Footprint.of(Claim.partOf(shown()).saved(isInHome() ? Backup.Copy.PATH_AND_FOLDER : Backup.Copy.PATH));
+        Footprint file = Footprint.of(Claim.partOf(shown())
+                .saved(isInHome() ? Backup.Copy.PATH_AND_FOLDER : Backup.Copy.PATH)
+                .removed(Removal.NONE));
+        return isInHome() ? file : file.and(KeyFileRemoval.claim(path));
+    }
+
+    /** The lines that are not comments. Fails if the facts do not have them. */
+    List<String> lines(Facts facts) {
+        if (isInHome()) {
+            return lines(readable(facts).bytes());
+        }
+        FileState is = facts.get(FilesSource.content(path, null));
+        if (is.exists() && is.bytes().isEmpty()) {
+            throw new PlanException(Messages.text("Leftovers.unreadable"));
+        }
+        return lines(is.bytes().orElse(Bytes.of("")));
+    }
+
+    private static List<String> lines(Bytes content) {
+        return TextLines.of(content).all().stream()
+                .filter(line -> !KeysEdit.isComment(line))
+                .toList();
     }
 
     /** The prerequisites for adding keys. Removing keys has none. */
@@ -73,16 +95,10 @@ public record KeyFile(String user, String path) {
         return isInHome() ? planInHome(edit, facts, force) : planAtPath(edit, facts, force);
     }
 
-    private static KeysEdit edit(Function<List<String>, KeysEdit> edit, Bytes content) {
-        return edit.apply(TextLines.of(content).all().stream()
-                .filter(line -> !KeysEdit.isComment(line))
-                .toList());
-    }
-
     private Plan planAtPath(Function<List<String>, KeysEdit> wanted, Facts facts, boolean force) {
         FileState is = facts.get(FilesSource.content(path, null));
         Bytes content = is.content() == null ? Bytes.of("") : is.content();
-        KeysEdit edit = edit(wanted, content);
+        KeysEdit edit = wanted.apply(lines(content));
         Plan plan = new EditedFile(path, true, null, false).plan(edit, facts, force);
         boolean known = plan.changes().stream().anyMatch(Change.Content.class::isInstance);
         Parts parts = new Parts(facts, force)
@@ -100,14 +116,19 @@ public record KeyFile(String user, String path) {
         return (is.mode() & 022) != 0 || !is.owner().is("root") && !is.owner().is(user);
     }
 
-    private Plan planInHome(Function<List<String>, KeysEdit> wanted, Facts facts, boolean force) {
+    private SshFiles.Content readable(Facts facts) {
         SshFiles.Content is = facts.get(inHome());
         if (is.link()) {
             throw new PlanException(Messages.text("KeyFile.isLink", shown()));
         } else if (is.bytes().size() > SshFiles.LIMIT) {
             throw new PlanException(Messages.text("EditedFile.tooLarge", shown(), SshFiles.LIMIT / 1024));
         }
-        KeysEdit edit = edit(wanted, is.bytes());
+        return is;
+    }
+
+    private Plan planInHome(Function<List<String>, KeysEdit> wanted, Facts facts, boolean force) {
+        SshFiles.Content is = readable(facts);
+        KeysEdit edit = wanted.apply(lines(is.bytes()));
         UserAccount account = facts.get(UsersSource.of(user, false));
         if (edit.removes() && !account.exists()) {
             return Plan.nothing();

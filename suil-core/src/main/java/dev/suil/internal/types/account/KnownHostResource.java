@@ -49,7 +49,7 @@ public record KnownHostResource(KeyFile file, String host, List<SshKey> keys) im
 
     @Override
     public Footprint footprint() {
-        return file.footprint();
+        return file.footprint().and(new Footprint(KnownHostRemoval.claims(file, host, keys)));
     }
 
     @Override
@@ -62,7 +62,7 @@ public record KnownHostResource(KeyFile file, String host, List<SshKey> keys) im
         return file.plan(this::edit, facts, force);
     }
 
-    private KeysEdit edit(List<String> lines) {
+    KeysEdit edit(List<String> lines) {
         Set<String> types = keys.stream().map(SshKey::type).collect(Collectors.toSet());
         List<SshKey> missing = new ArrayList<>(keys);
         List<String> removed = new ArrayList<>();

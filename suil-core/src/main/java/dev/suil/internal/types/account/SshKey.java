@@ -1,7 +1,10 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.ResourceType.BadResource;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -66,6 +69,18 @@ public record SshKey(String blob, String line) {
     /** The key as shown to the user: its type, its last characters, and its comment. */
     String shown() {
         return (type() + " ..." + blob.substring(Math.max(0, blob.length() - 8)) + " " + part(COMMENT)).strip();
+    }
+
+    /** As {@code ssh-keygen -l} and sshd print it. */
+    String fingerprint() {
+        Bytes key;
+        try {
+            key = Bytes.of(Base64.getDecoder().decode(blob));
+        } catch (IllegalArgumentException e) {
+            key = Bytes.of(blob); // a damaged line on the host
+        }
+        return "SHA256:"
+                + Base64.getEncoder().withoutPadding().encodeToString(HexFormat.of().parseHex(key.sha256()));
     }
 
     /** The last characters of the key: short enough to read, but still unique. */

@@ -17,6 +17,7 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
@@ -56,7 +57,8 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses) 
     @Override
     public Footprint footprint() {
         Footprint user = Footprint.of(
-                Claim.user(name),
+                Claim.user(name).removed(Removal.CLEARED),
+                AuthorizedKeyRemoval.exact(new KeyFile(name, AuthorizedKeyResource.DEFAULT)),
                 Claim.path("/var/spool/cron/crontabs/" + name).shared(),
                 Claim.path("/var/lib/systemd/linger/" + name).shared());
         return removeHome ? user.and(Claim.path("~" + name).shared().saved(Backup.Copy.TREE)) : user;

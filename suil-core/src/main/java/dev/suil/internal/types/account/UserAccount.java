@@ -46,6 +46,16 @@ public record UserAccount(
         this(exists, uid, group, groups, comment, home, shell, passwordDigest, false);
     }
 
+    UserAccount withoutGroup(String other) {
+        Set<String> rest = new TreeSet<>(groups);
+        rest.remove(other);
+        return new UserAccount(exists, uid, group, rest, comment, home, shell, passwordDigest, directory);
+    }
+
+    UserAccount withPassword(String digest) {
+        return new UserAccount(exists, uid, group, groups, comment, home, shell, digest, directory);
+    }
+
     /** Does not show the password's digest. */
     @Override
     public String toString() {

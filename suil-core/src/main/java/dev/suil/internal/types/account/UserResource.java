@@ -9,6 +9,7 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Ident;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -155,13 +156,24 @@ public record UserResource(
     public Set<Fact<?, ?>> reads() {
         Set<Fact<?, ?>> reads = new HashSet<>(expiry.reads(name));
         reads.add(fact());
+        reads.add(UsersSource.of(name, false));
         return reads;
     }
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(
-                Claim.user(name).saved(new Backup.NewUser(home == null ? "" : home)), Claim.uses("~" + name));
+        // Pruning starts at the end: the rights go, then the account is closed, which settles its fields.
+        List<Claim> claims = new ArrayList<>(UserFieldRemoval.claims(this));
+        claims.add(Claim.user(name).saved(new Backup.NewUser(home == null ? "" : home)));
+        claims.add(Claim.uses("~" + name));
+        groups.forEach(other -> claims.add(MembershipRemoval.claim(name, other)));
+        if (exact) {
+            claims.add(MembershipRemoval.exact(name));
+        }
+        if (password != null) {
+            claims.add(UserPasswordRemoval.claim(name));
+        }
+        return new Footprint(claims);
     }
 
     @Override
@@ -193,7 +205,26 @@ public record UserResource(
 
     @Override
     public Plan plan(Facts facts, boolean force) {
+        return UserRemoval.isClosed(facts.get(fact())) ? reopening(facts, force) : plan(facts, force, false);
+    }
+
+    /** Opens an account that pruning has closed. It is then like a new one, with its old ID and home. */
+    private Plan reopening(Facts facts, boolean force) {
+        Map<Fact<?, ?>, Object> opened = new HashMap<>(UsersSource.known(
+                name,
+                facts,
+                is -> new UserAccount(true, is.uid(), is.group(), is.groups(), "", is.home(), null, null)));
+        opened.putAll(facts.known(List.of(ShadowSource.of(name)), is -> ShadowSource.Entry.ABSENT));
+        Change change = new Change.Attribute("account", "closed", "open");
+        return new Parts(facts, force)
+                .add("", new Plan(List.of(change), List.of(UserRemoval.reopen(name)), opened))
+                .add("", plan(facts.with(opened), force, true))
+                .plan();
+    }
+
+    private Plan plan(Facts facts, boolean force, boolean reopened) {
         UserAccount is = facts.get(fact());
+        boolean isNew = !is.exists() || reopened;
         List<Change> changes = changes(is);
         if (is.directory()) {
             DirectoryUser.check(this, changes);
@@ -211,9 +242,9 @@ public record UserResource(
         boolean otherPassword = password != null && !password.sha256().equals(is.passwordDigest());
         if (otherPassword) {
             changes.add(new Change.Attribute(
-                    "password", is.exists() ? "another" : null, Messages.text("Change.asDeclared")));
+                    "password", isNew ? null : "another", Messages.text("Change.asDeclared")));
         }
-        Bytes toSet = password != null && (otherPassword || force) ? password : is.exists() ? null : create.password();
+        Bytes toSet = password != null && (otherPassword || force) ? password : isNew ? create.password() : null;
         if (toSet != null) {
             operations.add(Operation.of(Messages.text("UserResource.setPassword", name), UserScripts.PASSWORD)
                     .withInput(UserScripts.passwordLine(name, toSet)));

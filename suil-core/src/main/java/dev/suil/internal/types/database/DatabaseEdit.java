@@ -11,6 +11,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
 import dev.suil.resource.PlanException;
+import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,14 +75,21 @@ final class DatabaseEdit {
 
     /** Requires a PostgreSQL server to accept changes. */
     static Need writable(DatabaseServer server) {
-        return Need.of(
-                fact(
-                        Messages.text("DatabaseEdit.recovery"),
-                        server,
-                        null,
-                        "SELECT 'name', 'standby' WHERE pg_is_in_recovery()"),
-                standby -> !standby.exists(),
-                Messages.text("DatabaseEdit.standby", server));
+        return Need.of(standby(server), standby -> !standby.exists(), Messages.text("DatabaseEdit.standby", server));
+    }
+
+    /** Exists if a PostgreSQL server accepts no changes. */
+    static Fact<Question, Entry> standby(DatabaseServer server) {
+        return fact(
+                Messages.text("DatabaseEdit.recovery"),
+                server,
+                null,
+                "SELECT 'name', 'standby' WHERE pg_is_in_recovery()");
+    }
+
+    /** The risk of taking a right away. */
+    static String accessEnds(String right, ResourceId user) {
+        return Messages.text("Removing.accessEnds", right + " of " + user);
     }
 
     /** Requires {@code thing}, the subject of {@code fact}, to exist. */
@@ -104,6 +113,11 @@ final class DatabaseEdit {
     void create(String statement) {
         Change change = new Change.Attribute(what, presence(), Check.presence(true));
         step(!before.exists(), change, statement, before.exists() ? then : then.with("name", List.of(name)));
+    }
+
+    /** Opens a user that pruning has closed. */
+    void reopen(String statement, UnaryOperator<Entry> change) {
+        step(true, new Change.Attribute(what, DatabaseThing.CLOSED, "open"), statement, change.apply(then));
     }
 
     /** Sets all values with the name {@code field}. */

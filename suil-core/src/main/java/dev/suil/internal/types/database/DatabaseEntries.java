@@ -33,6 +33,9 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
     /** These are neither shown nor recorded: a password could be guessed from them. */
     private static final Set<String> HIDDEN = Set.of("digest", "salt", "seed");
 
+    /** These matter only to pruning. */
+    private static final Set<String> UNSHOWN = Set.of("held", "holds", "loses", "own");
+
     /**
      * A query for a server.
      *
@@ -93,6 +96,11 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
             Map<String, Set<String>> changed = new HashMap<>(values);
             changed.put(name, new TreeSet<>(all));
             return new Entry(Server.ANSWERS, changed);
+        }
+
+        /** Returns a copy without one of the values for {@code name}. */
+        Entry without(String name, String value) {
+            return with(name, all(name).stream().filter(one -> !one.equals(value)).toList());
         }
 
         /** Does not show the password digest. */
@@ -202,7 +210,7 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
         Map<String, Object> shown = new TreeMap<>();
         shown.put("exists", isKnown(entry) ? entry.exists() : Messages.text("Change.unknown"));
         entry.values().forEach((name, all) -> {
-            if (!HIDDEN.contains(name)) {
+            if (!HIDDEN.contains(name) && !UNSHOWN.contains(name)) {
                 shown.put(name, List.copyOf(all));
             }
         });

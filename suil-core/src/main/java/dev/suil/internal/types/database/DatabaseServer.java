@@ -4,6 +4,7 @@ import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.resource.Operation;
+import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -91,6 +92,15 @@ public record DatabaseServer(String product, String instance) {
         return isMariadb()
                 ? Messages.text("DatabaseServer.atSocket", this, reported)
                 : new DatabaseServer(product, reported).toString();
+    }
+
+    /**
+     * The cluster {@code main} is not part of the ID, so its objects keep their IDs from one version to the next.
+     *
+     * @param kind {@code user} or {@code database}
+     */
+    ResourceId id(String kind, String name) {
+        return new ResourceId(product + "_" + kind, instance.endsWith("/main") ? name : name + suffix());
     }
 
     /** The words after a name that identify the instance, with a space before them. */

@@ -4,7 +4,6 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
-import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -60,6 +59,10 @@ public record MariadbDatabaseType(
     }
 
     private Fact<Question, Entry> fact() {
+        return fact(name);
+    }
+
+    static Fact<Question, Entry> fact(String name) {
         return DatabaseEdit.fact(
                 "mariadb_database " + name, SERVER, null, QUERY.replace("@name@", SERVER.literal(name)));
     }
@@ -76,7 +79,7 @@ public record MariadbDatabaseType(
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.of(id()));
+        return Footprint.of(KeptDatabase.claim(SERVER, name, removal.absent()));
     }
 
     @Override

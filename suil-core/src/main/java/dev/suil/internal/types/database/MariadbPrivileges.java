@@ -90,8 +90,21 @@ final class MariadbPrivileges {
         }
     }
 
+    /** The levels on which {@link #set} takes a privilege away. */
+    static List<String> reduced(Entry is, Map<String, String> wanted) {
+        return is.values().keySet().stream()
+                .filter(level -> level.startsWith(MariadbGrants.ON))
+                .filter(level -> is.all(level).stream()
+                        .anyMatch(word -> !includes(MariadbGrants.words(wanted.getOrDefault(level, "")), word)))
+                .toList();
+    }
+
+    static boolean includes(Set<String> words, String word) {
+        return words.contains(word) || words.contains(ALL) && !word.equals(GRANT_OPTION);
+    }
+
     /** Grants before revoking, so retained privileges are never lost, except briefly when {@code ALL} is reduced. */
-    private static String change(String name, String user, Set<String> is, Set<String> wanted) {
+    static String change(String name, String user, Set<String> is, Set<String> wanted) {
         String on = " ON " + name.substring(MariadbGrants.ON.length());
         Set<String> granted = new TreeSet<>(wanted);
         String option = granted.remove(GRANT_OPTION) ? " WITH " + GRANT_OPTION : "";

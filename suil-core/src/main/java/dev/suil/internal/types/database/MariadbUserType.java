@@ -12,6 +12,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import java.util.ArrayList;
@@ -35,6 +36,12 @@ public record MariadbUserType(
                         + " server.")
         Optional<Map<String, String>> privileges,
 
+        @Description(
+                value = "Take back a password or right that suil gave as soon as the item no longer has it, also without"
+                        + " pruning. Default: no, so it is a leftover.",
+                withAbsent = true)
+        boolean revoke,
+
         @Description("Remove the user. Default: no.") boolean absent)
         implements ResourceType, BuiltInResource {
 
@@ -46,8 +53,8 @@ public record MariadbUserType(
     /** Keeps password hashes out of the server log. */
     private static final String NO_LOG = "SET sql_log_off = 1;\n";
 
-    private static final String NATIVE = "mysql_native_password";
-    private static final String SOCKET = "unix_socket";
+    static final String NATIVE = "mysql_native_password";
+    static final String SOCKET = "unix_socket";
 
     /** A user can have several login methods since version 10.4. */
     private static final String QUERY = """
@@ -58,6 +65,7 @@ public record MariadbUserType(
             SELECT 'server', @@socket FROM mysql.user WHERE User = @user@ AND Host = @host@
             /*M!100400 UNION ALL SELECT 'also', 'unix_socket' FROM mysql.global_priv
               WHERE User = @user@ AND Host = @host@ AND JSON_SEARCH(Priv, 'one', 'unix_socket') IS NOT NULL */;
+            SELECT 'own', 'yes' FROM DUAL WHERE CURRENT_USER() = CONCAT(@user@, '@', @host@);
             SET @suil = IF(EXISTS (SELECT * FROM mysql.user WHERE User = @user@ AND Host = @host@), @grants@, 'DO 0');
             PREPARE suil FROM @suil;
             EXECUTE suil""";
@@ -74,17 +82,25 @@ public record MariadbUserType(
     }
 
     private String quoted() {
+        return quoted(name);
+    }
+
+    static String quoted(String name) {
         int at = name.lastIndexOf('@');
         return SERVER.literal(name.substring(0, at)) + "@" + SERVER.literal(name.substring(at + 1));
     }
 
     private Fact<Question, Entry> fact() {
+        return fact(name);
+    }
+
+    static Fact<Question, Entry> fact(String name) {
         int at = name.lastIndexOf('@');
         return DatabaseEdit.fact(
                 "mariadb_user " + name,
                 SERVER,
                 null,
-                QUERY.replace("@grants@", SERVER.literal("SHOW GRANTS FOR " + quoted()))
+                QUERY.replace("@grants@", SERVER.literal("SHOW GRANTS FOR " + quoted(name)))
                         .replace("@user@", SERVER.literal(name.substring(0, at)))
                         .replace("@host@", SERVER.literal(name.substring(at + 1))));
     }
@@ -101,7 +117,17 @@ public record MariadbUserType(
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.of(id()));
+        if (absent) {
+            return Footprint.of(Claim.of(id()).removed(Removal.CLEARED));
+        }
+        MariadbUserRemoval user = new MariadbUserRemoval(name);
+        List<Claim> claims = new ArrayList<>(List.of(Claim.of(id()).removed(Removal.of("mariadb user", name))));
+        password.ifPresent(any -> claims.add(new MariadbPasswordRemoval(user).claim(revoke)));
+        privileges.ifPresent(all -> {
+            claims.add(MariadbGrantsRemoval.exact(id()));
+            all.forEach((level, words) -> claims.add(new MariadbGrantsRemoval(user, level, words).claim(revoke)));
+        });
+        return new Footprint(claims);
     }
 
     @Override
@@ -121,6 +147,15 @@ public record MariadbUserType(
         Optional<String> hash = password.flatMap(secret -> DatabasePassword.mariadb(secret, is));
         String login = hash.map(other -> "BY PASSWORD '" + other + "'").orElse("VIA unix_socket");
         edit.create(NO_LOG + "CREATE USER IF NOT EXISTS " + quoted() + " IDENTIFIED " + login + ";");
+        if (MariadbUserRemoval.isClosed(is)) {
+            edit.reopen(
+                    NO_LOG + "ALTER USER " + quoted() + " IDENTIFIED " + login + " /*M!100402 ACCOUNT UNLOCK */;",
+                    then -> then.with("digest", Set.of()).with("plugin", Set.of(hash.isEmpty() ? SOCKET : NATIVE)));
+        }
+        if (revoke && privileges.isPresent()) {
+            MariadbPrivileges.reduced(is, privileges.get())
+                    .forEach(level -> edit.risk(DatabaseEdit.accessEnds(level, id())));
+        }
         hash.ifPresent(other -> setPassword(edit, is, other));
         privileges.ifPresent(all -> MariadbPrivileges.set(edit, is, quoted(), all));
         return edit.plan();

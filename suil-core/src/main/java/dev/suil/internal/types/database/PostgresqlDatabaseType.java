@@ -86,7 +86,7 @@ public record PostgresqlDatabaseType(
 
     @Override
     public ResourceId id() {
-        return port.id("postgresql_database", name);
+        return server().id("database", name);
     }
 
     @Override
@@ -96,7 +96,16 @@ public record PostgresqlDatabaseType(
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.of(id()));
+        List<Claim> claims = new ArrayList<>(List.of(KeptDatabase.claim(server(), name, removal.absent())));
+        if (!removal.absent()) {
+            owner.filter(role -> !role.equals("postgres")).ifPresent(role -> claims.add(kept("owner", "owner", role)));
+            extensions.orElse(List.of()).forEach(one -> claims.add(kept("extension " + one, "extensions", one)));
+        }
+        return new Footprint(claims);
+    }
+
+    private Claim kept(String what, String field, String value) {
+        return DatabaseThing.part(what, id(), new KeptDatabase(server(), name, field, value).removal());
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.suil.internal.types.database;
 
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Description;
-import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.Optional;
 
@@ -28,10 +27,5 @@ public record PostgresqlPort(
 
     DatabaseServer server() {
         return new DatabaseServer("postgresql", port.map(String::valueOf).orElse(cluster.orElse("")));
-    }
-
-    /** The cluster {@code main} is not part of the ID, so its objects keep their IDs from one version to the next. */
-    ResourceId id(String type, String name) {
-        return new ResourceId(type, cluster.orElse("").endsWith("/main") ? name : name + server().suffix());
     }
 }

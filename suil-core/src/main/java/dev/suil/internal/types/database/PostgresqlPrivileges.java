@@ -28,6 +28,16 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
     private static final List<String> OF_DATABASE = List.of("CONNECT", "CREATE", "TEMPORARY");
 
     private static final String MISSING = Bundled.text(PostgresqlPrivileges.class, "missing-privileges.sql");
+    private static final String HELD = Bundled.text(PostgresqlPrivileges.class, "held-privileges.sql");
+
+    private static final String QUERY = """
+            SELECT 'name', current_database()::text
+            UNION ALL SELECT 'missing', count(*)::text FROM missing HAVING count(*) > 0
+            UNION ALL (SELECT 'holds', 'some' FROM held LIMIT 1)
+            UNION ALL SELECT 'held', mark FROM held WHERE EXISTS (SELECT FROM wrong)
+            UNION ALL (SELECT 'loses', 'some' FROM wrong, aclexplode(acl)
+              WHERE grantee = wrong.oid AND privilege_type <> ALL (string_to_array(wanted, ', ')) LIMIT 1)
+            UNION SELECT 'passed on', unnest(losers) FROM missing""";
 
     /** Validates the privilege level for each database and returns it in canonical form. */
     static Map<String, String> levels(Map<String, String> given) {
@@ -65,10 +75,23 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
      */
     Fact<Question, Entry> fact() {
         return DatabaseEdit.fact(
-                Messages.text("PostgresqlPrivileges.fact", role, database, level), server, database, missing() + """
-                        SELECT 'name', current_database()::text
-                        UNION ALL SELECT 'missing', count(*)::text FROM missing HAVING count(*) > 0
-                        UNION SELECT 'passed on', unnest(losers) FROM missing""");
+                Messages.text("PostgresqlPrivileges.fact", role, database, level), server, database, missing() + HELD + QUERY);
+    }
+
+    /** The marks of all privileges of the level that the role has. {@link #fact} has them only if one is wrong. */
+    Fact<Question, Entry> held() {
+        return DatabaseEdit.fact(
+                Messages.text("PostgresqlPrivileges.held", role, database, level),
+                server,
+                database,
+                missing() + HELD + "SELECT 'held', mark FROM held");
+    }
+
+    /** The SQL that revokes the privileges of the level, except those with these marks. */
+    String revokeExcept(Set<String> marks) {
+        return DatabaseServer.connect(database) + "BEGIN;\n" + missing() + HELD
+                + "SELECT revoking FROM held WHERE mark <> ALL (string_to_array("
+                + server.literal(String.join(" ", marks)) + ", ' ')) \\gexec\nCOMMIT;\n";
     }
 
     /** The risk if other roles have their privileges from this one. */

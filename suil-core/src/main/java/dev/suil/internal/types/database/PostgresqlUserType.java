@@ -13,10 +13,12 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,6 +46,12 @@ public record PostgresqlUserType(
                         + " its owner adds later; `none`; or only some of `CONNECT`, `CREATE` and `TEMPORARY`.")
         Optional<Map<String, String>> privileges,
 
+        @Description(
+                value = "Take back a password or right that suil gave as soon as the item no longer has it, also without"
+                        + " pruning. Default: no, so it is a leftover.",
+                withAbsent = true)
+        boolean revoke,
+
         PostgresqlPort port,
 
         @Description("Remove the role. Its privileges are removed too. Default: no.")
@@ -61,6 +69,7 @@ public record PostgresqlUserType(
             SELECT 'seed', system_identifier::text FROM pg_control_system()
             UNION ALL SELECT 'name', rolname FROM role
             UNION ALL SELECT 'server', current_setting('port') FROM role
+            UNION ALL SELECT 'closed', 'yes' FROM role WHERE shobj_description(oid, 'pg_authid') ~ '^closed by suil(: |$)'
             UNION ALL SELECT 'digest', encode(sha256(convert_to(rolpassword, 'UTF8')), 'hex') FROM role WHERE rolpassword <> ''
             UNION ALL SELECT 'salt', split_part(rolpassword, '$', 2) FROM role WHERE rolpassword LIKE 'SCRAM-SHA-256$%%'
             UNION ALL SELECT 'attributes', word FROM role, LATERAL (VALUES
@@ -125,7 +134,7 @@ public record PostgresqlUserType(
 
     @Override
     public ResourceId id() {
-        return port.id("postgresql_user", name);
+        return server().id("user", name);
     }
 
     @Override
@@ -137,7 +146,31 @@ public record PostgresqlUserType(
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.of(id()));
+        if (absent) {
+            return Footprint.of(Claim.of(id()).removed(Removal.CLEARED));
+        }
+        PostgresqlRoleRemoval role = new PostgresqlRoleRemoval(server(), name);
+        List<Claim> claims = new ArrayList<>();
+        claims.add(Claim.of(id()).removed(Removal.of("postgresql role", server().instance(), name)));
+        claims.add(PostgresqlRoleRemoval.declared(server(), name));
+        lists().forEach((field, all) -> {
+            claims.add(PostgresqlRightRemoval.exact(id(), field));
+            all.forEach(one -> claims.add(new PostgresqlRightRemoval(role, field, one).claim(revoke)));
+        });
+        if (password.isPresent()) {
+            claims.add(new PostgresqlRightRemoval(role, PostgresqlRightRemoval.PASSWORD, "").claim(revoke));
+        }
+        inDatabases()
+                .forEach(one -> claims.add(new PostgresqlGrantsRemoval(role, one.database(), one.level()).claim(revoke)));
+        return new Footprint(claims);
+    }
+
+    /** The complete lists that the item has, by field. */
+    private Map<String, List<String>> lists() {
+        Map<String, List<String>> lists = new LinkedHashMap<>();
+        attributes.ifPresent(all -> lists.put(PostgresqlRightRemoval.ATTRIBUTES, all));
+        memberOf.ifPresent(all -> lists.put(PostgresqlRightRemoval.MEMBER_OF, all));
+        return lists;
     }
 
     @Override
@@ -173,7 +206,17 @@ public record PostgresqlUserType(
         edit.create("SELECT " + server().literal("CREATE ROLE " + role)
                 + " WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = " + server().literal(name)
                 + ") \\gexec");
-        Optional<List<String>> words = is.exists() ? attributes : attributes.or(() -> Optional.of(List.of("login")));
+        boolean closed = PostgresqlRoleRemoval.isClosed(is);
+        if (closed) {
+            edit.reopen(PostgresqlRoleRemoval.unmark(server(), name), then -> then.with(DatabaseThing.CLOSED, Set.of()));
+        }
+        if (revoke) {
+            lists().forEach((field, all) -> is.all(field).stream()
+                    .filter(one -> !all.contains(one))
+                    .forEach(one -> edit.risk(DatabaseEdit.accessEnds(PostgresqlRightRemoval.what(field, one), id()))));
+        }
+        Optional<List<String>> words =
+                is.exists() && !closed ? attributes : attributes.or(() -> Optional.of(List.of("login")));
         words.ifPresent(all -> edit.set("attributes", all, "ALTER ROLE " + role + flags(all) + ";"));
         memberOf.ifPresent(all -> edit.set("member_of", all, membership(role, is.all("member_of"), all)));
         password.flatMap(secret -> DatabasePassword.postgresql(secret, name, is))
@@ -183,6 +226,9 @@ public record PostgresqlUserType(
         Plan plan = parts.plan();
         for (PostgresqlPrivileges one : inDatabases()) {
             plan = one.risk(facts).map(plan::withRisk).orElse(plan);
+            if (revoke && !facts.get(one.fact()).all("loses").isEmpty()) {
+                plan = plan.withRisk(DatabaseEdit.accessEnds("privileges in " + one.database(), id()));
+            }
         }
         return plan;
     }

@@ -32,6 +32,7 @@ final class DatabaseCases implements TypeCases {
                                 Optional.of(List.of("createdb")),
                                 Optional.empty(),
                                 Optional.of(Map.of("a", "CONNECT, TEMPORARY", "b", "read")),
+                                false,
                                 new PostgresqlPort(Optional.empty(), Optional.empty()),
                                 false))),
                 new Good(
@@ -47,6 +48,7 @@ final class DatabaseCases implements TypeCases {
                                         name,
                                         Optional.empty(),
                                         Optional.of(Map.of("my_shop.*", "ALL", "*.*", "GRANT, REPLICATION CLIENT")),
+                                        false,
                                         false))
                                 .toList()));
     }
@@ -136,17 +138,18 @@ final class DatabaseCases implements TypeCases {
         Optional<String> none = Optional.empty();
         return List.of(
                 new PostgresqlUserType(
-                        "x", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), port, false),
+                        "x", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false, port, false),
                 new PostgresqlUserType(
                         "x",
                         password,
                         Optional.of(List.of("createdb")),
                         Optional.of(List.of("readers")),
                         Optional.of(Map.of("shop", "read", "old", "none")),
+                        false,
                         port,
                         false),
                 new PostgresqlUserType(
-                        "x", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), port, true),
+                        "x", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false, port, true),
                 new PostgresqlDatabaseType(
                         "x",
                         Optional.of("shop"),
@@ -161,8 +164,9 @@ final class DatabaseCases implements TypeCases {
                         "x",
                         password,
                         Optional.of(Map.of("shop.*", "SELECT, INSERT", "shop.orders", "ALL, GRANT OPTION")),
+                        false,
                         false),
-                new MariadbUserType("x", Optional.empty(), Optional.empty(), true),
+                new MariadbUserType("x", Optional.empty(), Optional.empty(), false, true),
                 new MariadbDatabaseType("x", Optional.of("utf8"), none, new DatabaseRemoval(false, false)),
                 new MariadbDatabaseType("x", none, none, new DatabaseRemoval(true, true)));
     }
@@ -210,6 +214,7 @@ final class DatabaseCases implements TypeCases {
                 Optional.empty(),
                 Optional.ofNullable(memberOf).map(List::of),
                 Optional.empty(),
+                false,
                 new PostgresqlPort(Optional.empty(), Optional.empty()),
                 false);
     }

@@ -1,0 +1,67 @@
+package dev.suil.internal.types.account;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactSource;
+import dev.suil.resource.Sh;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What still needs a group. It searches the local disks, which can take long. */
+final class GroupUses implements FactSource<String, GroupUses.Uses> {
+
+    /** The script prints no more files than this. */
+    static final int MOST_FILES = 100;
+
+    private static final GroupUses INSTANCE = new GroupUses();
+
+    private GroupUses() {}
+
+    /** @param primary the users whose primary group it is */
+    record Uses(List<String> members, List<String> primary, List<String> files) {}
+
+    static Fact<String, Uses> of(String group) {
+        return new Fact<>(INSTANCE, group);
+    }
+
+    @Override
+    public String name() {
+        return "group.uses";
+    }
+
+    @Override
+    public String script(List<String> keys) {
+        return "set -- " + Sh.words(keys) + "\n" + Bundled.script(GroupUses.class, "group-uses.sh");
+    }
+
+    @Override
+    public Map<String, Uses> parse(byte[] output, List<String> keys) {
+        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
+        Map<String, Uses> all = new HashMap<>();
+        for (String key : keys) {
+            List<String> members = names(answer.next("members:"));
+            List<String> primary = names(answer.next("primary:"));
+            List<String> files = new ArrayList<>();
+            for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
+                files.add(line.substring(line.indexOf(':') + 1));
+            }
+            all.put(key, new Uses(members, primary, List.copyOf(files)));
+        }
+        answer.end();
+        return all;
+    }
+
+    private static List<String> names(String list) {
+        return Stream.of(list.split(",")).filter(name -> !name.isEmpty()).toList();
+    }
+
+    @Override
+    public Object shown(Uses uses) {
+        return Map.of("members", uses.members());
+    }
+}

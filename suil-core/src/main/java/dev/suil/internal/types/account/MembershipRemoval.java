@@ -1,0 +1,81 @@
+package dev.suil.internal.types.account;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
+import dev.suil.resource.Sh;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Takes a user out of a group into which suil put it. */
+public record MembershipRemoval(String user, String group) implements Removable {
+
+    /** The usual names of the groups that may use sudo or SSH. */
+    private static final String FOR_LOGIN = ".*(sudo|wheel|admin|ssh).*";
+
+    static Claim claim(String user, String group) {
+        return Claim.thing(
+                "membership of", Claim.user(user) + " in " + group, Removal.of("membership", user, group));
+    }
+
+    /** For a resource that removes the user from all other groups. */
+    static Claim exact(String user) {
+        return Claim.thing("groups of", user, Removal.CLEARED);
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(UsersSource.of(user, false));
+    }
+
+    @Override
+    public Optional<String> note(Facts facts) {
+        return facts.get(UsersSource.of(user, false)).groups().contains(group)
+                ? Optional.of("member")
+                : Optional.empty();
+    }
+
+    @Override
+    public Set<Fact<?, ?>> readsToPrune() {
+        return Set.of(OwnLogin.FACT);
+    }
+
+    @Override
+    public Verdict prune(Past past, Facts facts) {
+        boolean declared = past.declared().contains(Claim.user(user).toString());
+        if (OwnLogin.is(user, facts) && (!declared || group.matches(FOR_LOGIN))) {
+            return OwnLogin.refusal();
+        }
+        return Verdict.remove(new Plan(
+                List.of(new Change.Attribute("group", group, null)),
+                List.of(Operation.of(
+                        Messages.text("MembershipRemoval.remove", user, group),
+                        Sh.words(List.of("gpasswd", "-d", user, group)) + "\n")),
+                UsersSource.known(user, facts, is -> is.withoutGroup(group))));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.user(user));
+    }
+
+    @Override
+    public boolean givesAccess() {
+        return true;
+    }
+
+    @Override
+    public List<Claim> inside() {
+        return List.of(Claim.user(user), Claim.group(group), exact(user));
+    }
+}

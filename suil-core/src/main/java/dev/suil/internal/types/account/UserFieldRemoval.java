@@ -1,0 +1,175 @@
+package dev.suil.internal.types.account;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.account.ShadowSource.Days;
+import dev.suil.internal.types.account.ShadowSource.Password;
+import dev.suil.internal.types.base.Ident;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Removal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes back one field of a user, unless the earlier value would allow more.
+ *
+ * @param field its name in a {@code module.yaml}
+ * @param declared the value that suil set; for the comment, its {@link #digest}
+ */
+public record UserFieldRemoval(String name, String field, String declared) implements Removable {
+
+    private static final String SHELL = "shell";
+    private static final String COMMENT = "comment";
+    private static final String GROUP = "group";
+    private static final String LOCK = "password_lock";
+
+    /** The number of days that stands for no limit. */
+    private static final long NEVER = 99_999;
+
+    /** Not the ID and the home: the user's files need them. */
+    static List<Claim> claims(UserResource user) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put(SHELL, user.shell());
+        fields.put(COMMENT, user.comment() == null ? null : digest(user.comment()));
+        fields.put(GROUP, user.group());
+        fields.put(LOCK, user.expiry().locked());
+        for (Days days : Days.values()) {
+            fields.put(days.key(), user.expiry().days().get(days));
+        }
+        List<Claim> claims = new ArrayList<>();
+        fields.forEach((field, value) -> {
+            if (value != null) {
+                Removal removal = Removal.of("user field", user.name(), field, value.toString());
+                claims.add(Claim.thing(field + " of", Claim.user(user.name()).toString(), removal));
+            }
+        });
+        return claims;
+    }
+
+    private static String digest(String comment) {
+        return Bytes.of(comment).sha256().substring(0, 8);
+    }
+
+    private Optional<Days> days() {
+        return Stream.of(Days.values()).filter(days -> days.key().equals(field)).findFirst();
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return field.equals(LOCK) || days().isPresent()
+                ? Set.of(UsersSource.of(name, false), ShadowSource.of(name))
+                : Set.of(UsersSource.of(name, false));
+    }
+
+    @Override
+    public Optional<String> note(Facts facts) {
+        UserAccount is = facts.get(UsersSource.of(name, false));
+        if (!is.exists() || UserRemoval.isClosed(is)) {
+            return Optional.empty();
+        }
+        return switch (field) {
+            case SHELL -> Optional.ofNullable(is.shell());
+            case COMMENT -> Optional.ofNullable(is.comment());
+            case GROUP -> Optional.ofNullable(is.group()).map(Ident::shown);
+            case LOCK -> Optional.of(String.valueOf(facts.get(ShadowSource.of(name)).password() == Password.LOCKED));
+            default -> days().map(facts.get(ShadowSource.of(name)).days()::get).map(String::valueOf);
+        };
+    }
+
+    /** A value that has changed since is not suil's. */
+    @Override
+    public boolean exists(Facts facts) {
+        Ident group = facts.get(UsersSource.of(name, false)).group();
+        return note(facts)
+                .filter(now -> field.equals(GROUP)
+                        ? group != null && group.is(declared)
+                        : declared.equals(field.equals(COMMENT) ? digest(now) : now))
+                .isPresent();
+    }
+
+    @Override
+    public Set<Fact<?, ?>> readsToPrune() {
+        return Set.of(OwnLogin.FACT);
+    }
+
+    @Override
+    public Verdict prune(Past past, Facts facts) {
+        String then = Objects.requireNonNullElseGet(past.found(), this::ofNewUser);
+        String now = note(facts).orElse(then);
+        if (field.equals(GROUP) && past.created()) {
+            return Verdict.keep(Messages.text("UserFieldRemoval.group"));
+        } else if (allows(then) > allows(now)) {
+            return Verdict.keep(Messages.text("UserFieldRemoval.widens"));
+        } else if (OwnLogin.is(name, facts) && (allows(then) < allows(now) || field.equals(GROUP))) {
+            return OwnLogin.refusal();
+        }
+        return Verdict.remove(new UserResource(
+                        name,
+                        null,
+                        field.equals(GROUP) ? then : null,
+                        Set.of(),
+                        false,
+                        field.equals(COMMENT) ? then : null,
+                        null,
+                        field.equals(SHELL) ? then : null,
+                        null,
+                        new UserResource.Create(false, false),
+                        new Expiry(
+                                field.equals(LOCK) ? Boolean.valueOf(then) : null,
+                                days().map(days -> Map.of(days, Long.valueOf(then))).orElse(Map.of())))
+                .plan(facts, false));
+    }
+
+    /** The defaults of Debian. */
+    private String ofNewUser() {
+        return switch (field) {
+            case SHELL -> "/bin/sh";
+            case COMMENT, GROUP -> "";
+            case LOCK -> "false";
+            default -> switch (days().orElse(Days.EXPIRES)) {
+                case MIN -> "0";
+                case WARN -> "7";
+                case MAX -> String.valueOf(NEVER);
+                case INACTIVE, EXPIRES -> "-1";
+            };
+        };
+    }
+
+    /** A greater number for a value that gives more access. */
+    private long allows(String value) {
+        if (field.equals(SHELL)) {
+            boolean ordinary = value.matches("|.*/(ba|da|a|z|k|mk|c|tc|fi)?sh");
+            return ordinary ? 2 : value.matches(".*/(nologin|false|true)") ? 0 : 1;
+        } else if (field.equals(LOCK)) {
+            return Boolean.parseBoolean(value) ? 0 : 1;
+        } else if (field.equals(GROUP)) {
+            return value.equals(name) || value.matches("users|nogroup|nobody") ? 0 : value.equals(declared) ? 1 : 2;
+        }
+        return days().filter(days -> days != Days.MIN && days != Days.WARN)
+                .map(days -> Long.parseLong(value) < 0 ? NEVER : Math.min(NEVER, Long.parseLong(value)))
+                .orElse(0L);
+    }
+
+    @Override
+    public Footprint footprint() {
+        return Footprint.of(Claim.user(name));
+    }
+
+    @Override
+    public List<Claim> inside() {
+        return List.of(Claim.user(name));
+    }
+}

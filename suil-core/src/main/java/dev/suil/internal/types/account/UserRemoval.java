@@ -1,0 +1,178 @@
+package dev.suil.internal.types.account;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.account.ShadowSource.Days;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Closes an account that suil created. It is not deleted, because its files need their owner. Its comment marks it, so
+ * that {@link UserResource} opens it again.
+ */
+public record UserRemoval(String name) implements Removable {
+
+    /** Hosts store this, so it must not change. */
+    private static final String MARK = "closed by suil";
+
+    private static final String CLOSED = "closed";
+    private static final String NO_PASSWORD = Bytes.of("!").sha256();
+
+    public UserRemoval {
+        Check.account(Messages.text("Check.user"), name);
+    }
+
+    static boolean isClosed(UserAccount account) {
+        return MARK.equals(account.comment());
+    }
+
+    /** For a resource that gives the user a way to log in. The account is not closed while it is declared. */
+    static Claim loginOf(String name) {
+        return Claim.thing("login of", name, Removal.NONE);
+    }
+
+    /** Whether the account is closed in this run, if the run prunes. */
+    static boolean isGoing(String name, Past past) {
+        return past.going().contains(Claim.user(name).toString());
+    }
+
+    static Operation reopen(String name) {
+        return Operation.of(
+                Messages.text("UserRemoval.reopen", name),
+                "name=" + Sh.quote(name) + "\n" + Bundled.script(UserRemoval.class, "user-reopen.sh"));
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(UsersSource.of(name, false));
+    }
+
+    @Override
+    public Optional<String> note(Facts facts) {
+        UserAccount is = facts.get(UsersSource.of(name, false));
+        return is.exists() ? Optional.of(isClosed(is) ? CLOSED : "open") : Optional.empty();
+    }
+
+    @Override
+    public Set<Fact<?, ?>> readsToPrune() {
+        Set<Fact<?, ?>> reads = new HashSet<>(Set.of(OwnLogin.FACT, UsersSource.of(name, true), ShadowSource.of(name)));
+        keyFiles().forEach(file -> reads.addAll(file.reads()));
+        jobs().forEach(path -> reads.add(CommandChecks.exists(path)));
+        return reads;
+    }
+
+    private List<KeyFile> keyFiles() {
+        return List.of(new KeyFile(name, AuthorizedKeyResource.DEFAULT), new KeyFile(name, AuthorizedKeyResource.SECOND));
+    }
+
+    private List<String> crontabs() {
+        return List.of("/var/spool/cron/crontabs/" + name, "/var/spool/cron/tabs/" + name, "/var/spool/cron/" + name);
+    }
+
+    private List<String> jobs() {
+        return Stream.concat(crontabs().stream(), Stream.of("/var/lib/systemd/linger/" + name))
+                .toList();
+    }
+
+    @Override
+    public Verdict prune(Past past, Facts facts) {
+        UserAccount is = facts.get(UsersSource.of(name, true));
+        if (is.directory() || !past.created() && !CLOSED.equals(past.found())) {
+            return Verdict.keep(Messages.text("Leftovers.asFound"));
+        } else if (OwnLogin.is(name, facts)) {
+            return OwnLogin.refusal();
+        } else if (past.declared().contains(loginOf(name).toString())) {
+            return Verdict.keep(Messages.text("Leftovers.used"));
+        }
+        Parts parts = new Parts(facts, false);
+        for (KeyFile file : keyFiles()) {
+            SshFiles.Content keys = facts.get(SshFiles.of(name, file.path()));
+            // A file of another owner may hold the keys of another account with the same home.
+            if (!keys.link() && !keys.open() && keys.bytes().size() <= SshFiles.LIMIT) {
+                parts.add("", summarised(file.plan(UserRemoval::disabled, facts, false)));
+            }
+        }
+        return new Verdict(parts.add("", closing(is, facts)).plan(), Messages.text("UserRemoval.stays"));
+    }
+
+    /** Keys that others added become comments. They would work again if the account is opened. */
+    private static KeysEdit disabled(List<String> lines) {
+        return new KeysEdit(
+                lines,
+                lines.stream().map(line -> "# " + MARK + ": " + line).toList(),
+                false);
+    }
+
+    private static Plan summarised(Plan plan) {
+        List<Change> changes = plan.operations().isEmpty()
+                ? List.of()
+                : List.of(new Change.Attribute("other keys", Check.presence(true), Messages.text("UserRemoval.comments")));
+        return new Plan(changes, plan.operations(), plan.predicted());
+    }
+
+    private Plan closing(UserAccount is, Facts facts) {
+        ShadowSource.Entry shadow = facts.get(ShadowSource.of(name));
+        if (isClosed(is)
+                && NO_PASSWORD.equals(is.passwordDigest())
+                && is.groups().isEmpty()
+                && shadow.days().getOrDefault(Days.EXPIRES, -1L) == 1
+                && jobs().stream().noneMatch(path -> facts.get(CommandChecks.exists(path)))) {
+            return Plan.nothing();
+        }
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(UsersSource.known(
+                name,
+                facts,
+                user -> new UserAccount(true, user.uid(), user.group(), Set.of(), MARK, user.home(), null, NO_PASSWORD)));
+        Map<Days, Long> days = new HashMap<>(shadow.days());
+        days.put(Days.EXPIRES, 1L);
+        predicted.put(ShadowSource.of(name), new ShadowSource.Entry(ShadowSource.Password.NONE, days));
+        jobs().forEach(path -> predicted.put(CommandChecks.exists(path), false));
+        List<Change> changes = new ArrayList<>(List.of(new Change.Attribute("account", "open", CLOSED)));
+        if (crontabs().stream().anyMatch(path -> facts.get(CommandChecks.exists(path)))) {
+            changes.add(new Change.Attribute("crontab", Check.presence(true), Messages.text("UserRemoval.crontab")));
+        }
+        String script = "name=" + Sh.quote(name) + " mark=" + Sh.quote(MARK) + "\n" + OtherUsers.ENTER
+                + UserActivity.FUNCTIONS + Bundled.script(UserRemoval.class, "user-lock.sh");
+        return new Plan(changes, List.of(Operation.of(Messages.text("UserRemoval.close", name), script)), predicted);
+    }
+
+    @Override
+    public Footprint footprint() {
+        List<Claim> claims = new ArrayList<>(List.of(Claim.user(name)));
+        keyFiles().forEach(file -> claims.addAll(file.footprint().claims()));
+        jobs().forEach(path -> claims.add(Claim.path(path)));
+        return new Footprint(claims);
+    }
+
+    @Override
+    public boolean givesAccess() {
+        return true;
+    }
+
+    public boolean givesAccess(Facts facts) {
+        return !isClosed(facts.get(UsersSource.of(name, false)));
+    }
+}

@@ -1,0 +1,98 @@
+package dev.suil.internal.types.database;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.database.DatabaseEntries.Entry;
+import dev.suil.internal.types.database.DatabaseEntries.Question;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Plan;
+import dev.suil.resource.ResourceId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Closes a user that suil created. It is not dropped, because views and triggers may run in its name. Its password
+ * field marks it, so that {@link MariadbUserType} opens it again.
+ *
+ * @param name with its host
+ */
+public record MariadbUserRemoval(String name) implements DatabaseThing {
+
+    /** Has the form of a hash, but no password is known for it. Servers store this, so it must not change. */
+    private static final String MARK = "*" + "C105ED00".repeat(5);
+
+    static boolean isClosed(Entry user) {
+        return user.get("digest").equals(Bytes.of(MARK).sha256());
+    }
+
+    /** Whether suil itself connects as this user. */
+    static boolean isOwn(Entry user) {
+        return !user.all("own").isEmpty();
+    }
+
+    ResourceId id() {
+        return DatabaseServer.MARIADB.id("user", name);
+    }
+
+    String quoted() {
+        return MariadbUserType.quoted(name);
+    }
+
+    @Override
+    public Fact<Question, Entry> fact() {
+        return MariadbUserType.fact(name);
+    }
+
+    @Override
+    public Optional<String> note(Facts facts) {
+        Entry is = entry(facts);
+        return is.exists() ? Optional.of(isClosed(is) ? CLOSED : "open") : Optional.empty();
+    }
+
+    @Override
+    public Verdict prune(Past past, Facts facts) {
+        Entry is = entry(facts);
+        String stays = Messages.text("MariadbUserRemoval.stays");
+        if (!past.created() && !CLOSED.equals(past.found())) {
+            return Verdict.keep(Messages.text("Leftovers.asFound"));
+        } else if (isOwn(is)) {
+            return Verdict.keep(Messages.text("OwnLogin.needed"));
+        } else if (isClosed(is)) {
+            return Verdict.keep(stays);
+        }
+        String sql = "ALTER USER " + quoted() + " IDENTIFIED BY PASSWORD '" + MARK + "' /*M!100402 ACCOUNT LOCK */;\n"
+                + endSessions();
+        Entry then = DatabasePassword.stored(is, MARK)
+                .with("plugin", Set.of(MariadbUserType.NATIVE))
+                .with("also", Set.of());
+        return new Verdict(
+                new Plan(
+                        List.of(new Change.Attribute("user", "open", CLOSED)),
+                        List.of(DatabaseServer.MARIADB.operation(Messages.text("MariadbUserRemoval.close", name), sql)),
+                        Map.of(fact(), then)),
+                stays);
+    }
+
+    private String endSessions() {
+        int at = name.lastIndexOf('@');
+        return "SET @name = " + DatabaseServer.MARIADB.literal(name.substring(0, at))
+                + ", @host = " + DatabaseServer.MARIADB.literal(name.substring(at + 1))
+                + ", @mark = '" + MARK + "';\n" + Bundled.text(MariadbUserRemoval.class, "end-sessions.sql");
+    }
+
+    @Override
+    public boolean givesAccess() {
+        return true;
+    }
+
+    public boolean givesAccess(Facts facts) {
+        return !isClosed(facts.get(fact()));
+    }
+}
