@@ -15,6 +15,7 @@ steps:
         recurse: yes
       - directory: /srv/types/directory/purged
         purge: yes
+        rotates: yes
       - directory: /srv/types/directory/site
         source: site
         mode: "0750"

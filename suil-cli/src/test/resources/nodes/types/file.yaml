@@ -11,6 +11,7 @@ steps:
       ln -s target link
     resources:
       - file: /srv/types/file/settings
+        prune: no
         content: |
           colour = red
         owner: games

@@ -47,7 +47,8 @@ steps:
       for name in types-tool types-held types-asks; do package types-main "$name" 1; done
       package types-main types-held 2
       package types-extra types-tool 3
-      package types-extra types-extra 1
+      package types-main types-suggested 1
+      package types-extra types-extra 1 'Recommends: types-suggested'
       index types-main
       index types-extra 'NotAutomatic: yes'
       for name in main extra; do echo "deb [trusted=yes] file:/srv/types/package/types-$name ./"; done \
@@ -78,6 +79,7 @@ steps:
         hold: true
       - package: types-extra
         default_release: types-extra
+        install_recommends: no
         update_cache: true
       - package: types-file
         version: "1"
@@ -90,6 +92,7 @@ steps:
       dpkg-query -W -f '${Package} ${Version} ${db:Status-Status}\n' 'types-[aefht]*'
       apt-mark showhold 'types-*'
       cat /srv/types/package/answer
+      [ ! -e /etc/types-suggested ] || echo a recommended package is installed
     expected: |
       types-asks 1 installed
       types-extra 1 installed

@@ -129,6 +129,28 @@ final class RealNodesFootprintTest {
     }
 
     @Test
+    void thingsOfTypesInAJarArePrunedAfterTheJarIsGone() throws IOException {
+        String flag = FILLING.replace("NoteType", "FlagType").replace("\"note\"", "\"flag\"")
+                .replace("public Set<String> fills() { return Set.of(path); }", """
+                        public Footprint footprint() {
+                            return Footprint.of(Claim.thing("flag", path, Removal.script(
+                                    "exists() { test -e $1; }; remove() { rm $1; }", path)));
+                        }""");
+        jar(Map.of("NoteType", FILLING, "FlagType", flag));
+        nodes.shell(ONE, "echo old | tee /srv/found-note >/srv/found-flag");
+        site.node(nodes.host(ONE), "own", "deploy", "  workspace: ours").file("modules/first/module.yaml", """
+                resources:
+                  - {note: [/srv/note, /srv/found-note], text: new}
+                  - {flag: [/srv/flag, /srv/found-flag], text: new}
+                """);
+        site.apply("--all");
+
+        site.file("data/roles/own.yaml", "modules: []\n").apply("--all", "--prune");
+
+        assertThat(nodes.shell(ONE, "cd /srv; grep '' *")).isEqualTo("found-flag:new\nfound-note:old");
+    }
+
+    @Test
     void typeThatOnlyFillsAPathIsUndone() throws IOException {
         jar(Map.of("NoteType", FILLING));
         nodes.shell(ONE, "mkdir /srv/notes; echo old >/srv/notes/a");
