@@ -1,0 +1,5 @@
+/** Tests for files as people save and name them. */
+@NullMarked
+package dev.suil.cli.files;
+
+import org.jspecify.annotations.NullMarked;
