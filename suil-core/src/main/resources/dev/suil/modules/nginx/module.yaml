@@ -102,6 +102,21 @@ resources:
   - link: /etc/nginx/sites-enabled/default
     absent: yes
     notify: reload nginx
+  # After the test of nginx.conf: if it fails, the old configuration needs the old files.
+  - directory: /etc/nginx/passwords
+    mode: "0711"
+    purge: yes
+    notify: reload nginx
+  - each: sites
+    when: not item.absent
+    resources:
+      - each: item.paths
+        when: item.users is defined
+        file: "/etc/nginx/passwords/{{ outer.key }}{{ key | replace('/', '+') }}"
+        template: passwords
+        owner: root
+        group: "{{ settings.user | split | last }}"
+        mode: "0640"
   - service: nginx
     running: yes
     enabled: yes

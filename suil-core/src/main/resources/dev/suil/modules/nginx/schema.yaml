@@ -40,6 +40,38 @@ properties:
               properties:
                 certificate: {description: The certificate with its chain., type: string}
                 key: {description: "The private key, encrypted with `suil encrypt`.", type: string}
+        paths:
+          description: >-
+            Parts of the site, by the start of their path, such as `/api/`. `/` is the whole site. The longest path that
+            matches decides.
+          type: object
+          propertyNames: {pattern: "^(?!.*(//|/\\.\\.?(/|$)))/[A-Za-z0-9._~@/-]*$"}
+          default: {}
+          additionalProperties:
+            type: object
+            additionalProperties: false
+            not: {required: [users, public]}
+            properties:
+              proxy:
+                description: The address of the application that answers there, or a list of them. It gets the whole path.
+                anyOf: [{type: string}, {type: array, minItems: 1, items: {type: string}}]
+              users:
+                description: >-
+                  Who may visit this path and all below it: passwords by user name, for basic authentication. They may be
+                  secrets. The host gets only their hashes. If it is empty, nobody may. Use it with `tls`.
+                type: object
+                propertyNames: {pattern: "^[A-Za-z0-9_][A-Za-z0-9_.@+-]*$"}
+                additionalProperties: {type: [string, number], minLength: 1}
+              realm:
+                description: The name that browsers may show when they ask for the password.
+                type: string
+                pattern: "^(?!off$)[^\"$\\\\\\n]+$"
+                default: Restricted
+              public: {description: "Ask for no password here, although a shorter path has `users`.", type: boolean}
+              settings:
+                description: Other directives of its `location` block.
+                $ref: "#/$defs/settings"
+                default: {}
         headers:
           description: >-
             Response headers, besides those in `headers` for all sites. `no` leaves one out. For example,

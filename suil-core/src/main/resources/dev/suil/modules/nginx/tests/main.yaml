@@ -39,3 +39,13 @@ mistakes are refused:
       shop.example.com: {proxi: 192.0.2.1}
   want:
     problems: [must be acme, "'root' is missing", unknown key 'proxi']
+
+paths with their own application and passwords:
+  config:
+    sites:
+      shop.example.com:
+        proxy: 127.0.0.1:8080
+        paths:
+          /api/: {proxy: 127.0.0.1:9000, settings: {proxy_set_header: X-Api 1}}
+          /admin/: {users: {ann: only for this test}, realm: Staff only}
+          /admin/health: {public: yes}
