@@ -126,9 +126,6 @@ final class ModuleYamlSchema {
     }
 
     private static void common(ObjectNode fields) {
-        fields.putIfAbsent("once", described(Messages.text("ModuleYamlSchema.once"), of(Boolean.class)));
-        fields.putIfAbsent("retries", described(Messages.text("ModuleYamlSchema.retries"), of(Long.class)));
-        fields.putIfAbsent("delay", described(Messages.text("ModuleYamlSchema.delay"), of(Long.class)));
         for (String key : ModuleKeys.ITEM) {
             fields.set(
                     key,
@@ -147,6 +144,9 @@ final class ModuleYamlSchema {
                         default -> throw new IllegalStateException(key);
                     });
         }
+        fields.putIfAbsent("once", described(Messages.text("ModuleYamlSchema.once"), of(Boolean.class)));
+        fields.putIfAbsent("retries", described(Messages.text("ModuleYamlSchema.retries"), of(Long.class)));
+        fields.putIfAbsent("delay", described(Messages.text("ModuleYamlSchema.delay"), of(Long.class)));
     }
 
     private static ObjectNode expression(String description) {

@@ -69,6 +69,36 @@ class ItemOptionsTest {
                         Retries.NONE, new Retries(2, Duration.ofSeconds(5)), new Retries(3, Duration.ofSeconds(1)));
     }
 
+    @Test
+    void unknownNameInAWrittenListIsReportedEvenIfTheItemIsNotNeeded() {
+        assertThat(module("resources: [{thing: a, when: false, each: ['{{ nmae }}']}]")
+                        .problems("m", "name: x"))
+                .extracting(Problem::message)
+                .anyMatch(message -> message.contains("nmae"));
+    }
+
+    @Test
+    void javaModulesHaveTheOptionsToo() {
+        List<DeclaredResource> declared =
+                new Workspace(folder).file("modules/m/Seed.java", """
+                        import dev.suil.module.Module;
+                        import dev.suil.module.Resources;
+
+                        public final class Seed implements Module<Seed.Configuration> {
+                            public record Configuration() {}
+
+                            public Class<Configuration> configuration() { return Configuration.class; }
+
+                            public void declare(Configuration configuration, Resources resources) {
+                                resources.item("thing", "seed").once().retries(2, 1);
+                            }
+                        }
+                        """).declare("m", "{}");
+
+        assertThat(declared).extracting(DeclaredResource::once).containsExactly(true);
+        assertThat(declared).extracting(DeclaredResource::retries).containsExactly(new Retries(2, Duration.ofSeconds(1)));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             once: perhaps             | yes or no

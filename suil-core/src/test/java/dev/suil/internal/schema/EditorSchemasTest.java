@@ -12,6 +12,7 @@ import dev.suil.data.LookupMarker;
 import dev.suil.data.Mapping;
 import dev.suil.data.Value;
 import dev.suil.internal.json.PublicTree;
+import dev.suil.internal.module.ItemOptions;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.module.config.RecordField;
 import dev.suil.internal.module.config.TypeRecord;
@@ -217,6 +218,7 @@ class EditorSchemasTest {
         List<String> wanted = new ArrayList<>(List.of(type.name()));
         type.fields().stream().map(RecordField::name).forEach(wanted::add);
         wanted.addAll(ModuleKeys.ITEM);
+        wanted.addAll(ItemOptions.KEYS);
         assertThat(keys(module.at("/$defs/item/allOf/" + at + "/then"))).isEqualTo(wanted);
     }
 

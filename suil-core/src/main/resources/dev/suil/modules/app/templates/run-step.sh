@@ -1,5 +1,5 @@
 # Runs the section [Service] in $UNIT as the unit $NAME, with the variables on the standard input, and prints its output.
-# shellcheck disable=SC2154
+# shellcheck disable=SC2153,SC2154
 # shellcheck shell=sh
 set -e
 umask 077

@@ -208,6 +208,39 @@ class RunEngineOnceTest extends RunEngineFixture {
     }
 
     @Test
+    void optionalItemThatFailsIsNotRecordedAndHoldsNoNodeBack() throws IOException {
+        write("modules/m/module.yaml", MODULE.replace("once: yes", "once: yes\n    optional: yes"));
+        Files.createFile(root.resolve("broken"));
+        apply(WEB);
+        Files.delete(root.resolve("broken"));
+
+        apply(WEB);
+
+        assertThat(log()).containsExactly("web-2 switches", "web-3 switches", "web-2 migrates v1");
+    }
+
+    @Test
+    void handlersOfARejectedChangeThatStaysWaitUntilItIsAccepted() throws IOException {
+        write("modules/m/module.yaml", """
+                resources:
+                  - {command: "true", triggers: "{{ version }}", irreversible: yes}
+                  - {file: ROOT/version, content: "{{ version }}", notify: [restart it, restart its worker]}
+                handlers:
+                  restart it: {command: "test ! -e ROOT/broken"}
+                  restart its worker: {command: "echo worker >>log", chdir: ROOT}
+                """);
+        Files.createFile(root.resolve("broken"));
+
+        assertThat(apply(Run.node("web-2"))).containsValue(NodeResult.FAILED);
+        assertThat(apply(Run.node("web-2"))).containsValue(NodeResult.FAILED);
+        assertThat(log()).isEmpty();
+
+        Files.delete(root.resolve("broken"));
+        apply(Run.node("web-2"));
+        assertThat(log()).containsExactly("worker");
+    }
+
+    @Test
     void irreversibleCommandKeepsEveryNodeFromGoingBackUntilAnApplySucceeds() throws IOException {
         write("modules/m/module.yaml", """
                 resources:
