@@ -35,6 +35,9 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
     /** The filters and tests whose input may be missing. */
     static final Set<String> FOR_MISSING = Set.of("default", "d", "defined", "undefined");
 
+    /** The names in {@link Builtins#FUNCTIONS}. Loading that class takes time, and most modules do not need it. */
+    static final Set<String> FUNCTIONS = Set.of("range", "dict", "namespace");
+
     /** The arguments of a call, as they are written. */
     record Given(List<Expression<?>> positional, Map<String, Expression<?>> named) {
 
@@ -112,7 +115,7 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
 
     /** Whether a test can have an argument, which then needs no brackets. */
     static boolean takesArgument(String test) {
-        Builtin known = Builtins.TESTS.get(shortName(test));
+        Builtin known = (Tests.all().containsKey(test) ? Tests.all() : Builtins.TESTS).get(shortName(test));
         return known != null && !known.parameters().isEmpty();
     }
 
@@ -124,12 +127,17 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
         if (!builtin.accepts(given.positional().size(), given.named().keySet())) {
             throw new MistakeException("'" + name + "': " + builtin.usage(), line, file);
         }
-        int nested = name.matches("(select|reject)attr") ? 1 : name.matches("map|select|reject") ? 0 : -1;
+        int nested = switch (name) {
+            case "map", "select", "reject" -> 0;
+            case "selectattr", "rejectattr" -> 1;
+            default -> -1;
+        };
         String other = nested >= 0 && nested < given.positional().size() ? Term.text(given.positional().get(nested)) : null;
         if (other != null) {
             requireKnown(name.equals("map") ? Term.Kind.FILTER : Term.Kind.TEST, shortName(other), line);
         }
         Expression<?> source = !jinja && name.equals("ternary") ? new Operators(false).condition(input) : input;
+        boolean timed = kind == Term.Kind.FILTER && !FOR_MISSING.contains(name);
         boolean catches = !jinja && FOR_MISSING.contains(name);
         return new Term(kind, name, given.after(source), line, (self, context) -> {
             Object value;
@@ -141,7 +149,10 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
                 }
                 value = null;
             }
-            return call(builtin, catches ? DataAttributes.unwrapped(value) : value(value), given, self, context, line);
+            if (timed) {
+                Effort.checkTime(line, file);
+            }
+            return call(builtin, catches ? DataAttributes.unwrapped(value) : value(value), given, self, context);
         });
     }
 
@@ -158,8 +169,9 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
             if (method == null) {
                 throw new IllegalArgumentException(Messages.text("Calls.noMethod", Python.kind(value)));
             }
+            Effort.checkTime(line, file);
             try {
-                return call(method, value, given, self, context, line);
+                return call(method, value, given, self, context);
             } catch (UnsupportedOperationException e) {
                 throw new IllegalArgumentException(Messages.text("Methods.readOnly"), e);
             }
@@ -169,12 +181,12 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
     Term function(String name, Given given, int line) {
         ArgumentsNode arguments = given.node(line);
         boolean inclusive = !jinja && name.equals("range") && given.after(null).size() == 2;
-        Builtin builtin = inclusive ? Tests.RANGE : Builtins.FUNCTIONS.get(name);
+        Builtin builtin = inclusive ? Tests.RANGE : FUNCTIONS.contains(name) ? Builtins.FUNCTIONS.get(name) : null;
         return new Term(Term.Kind.FUNCTION, name, given.after(null), line, (self, context) -> {
             if (context.getScopeChain().get(name) instanceof Builtin macro) {
-                return call(macro, null, given, self, context, line);
+                return call(macro, null, given, self, context);
             } else if (builtin != null && (name.equals("range") || !self.hasMacro(name))) {
-                return call(builtin, null, given, self, context, line);
+                return call(builtin, null, given, self, context);
             } else if (jinja) {
                 throw new MistakeException(Messages.text("UsedNames.unknown", "function", name), Jinja.function(name), line, file);
             }
@@ -186,14 +198,19 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
         return jinja ? value : DataAttributes.plain(value);
     }
 
-    private @Nullable Object call(Builtin builtin, @Nullable Object input, Given given, PebbleTemplateImpl self, EvaluationContextImpl context, int line) {
-        List<@Nullable Object> positional = Term.values(given.positional(), self, context);
-        positional.replaceAll(this::value);
-        Map<String, @Nullable Object> named = new LinkedHashMap<>();
-        given.named().forEach((name, argument) -> named.put(name, value(argument.evaluate(self, context))));
-        Effort.checkTime(line, file);
+    private @Nullable Object call(Builtin builtin, @Nullable Object input, Given given, PebbleTemplateImpl self, EvaluationContextImpl context) {
+        List<@Nullable Object> positional = new ArrayList<>(given.positional().size());
+        for (int i = 0; i < given.positional().size(); i++) {
+            positional.add(value(given.positional().get(i).evaluate(self, context)));
+        }
+        Map<String, @Nullable Object> named = given.named().isEmpty() ? Map.of() : new LinkedHashMap<>();
+        if (!given.named().isEmpty()) {
+            given.named().forEach((name, argument) -> named.put(name, value(argument.evaluate(self, context))));
+        }
         Object result = builtin.call(input, positional, named, this);
-        ValueOperator.checkSize(result);
+        if (!(result instanceof Boolean || result instanceof Number)) {
+            ValueOperator.checkSize(result);
+        }
         return result instanceof Undefined && !jinja ? null : result;
     }
 }

@@ -92,7 +92,10 @@ final class Compiled extends PebbleTemplateImpl {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return writer + "\n".repeat(Math.max(0, newlines - finalNewlines(writer.getBuffer())));
+        if (newlines > 0) {
+            writer.write("\n".repeat(Math.max(0, newlines - finalNewlines(writer.getBuffer()))));
+        }
+        return writer.toString();
     }
 
     @Nullable

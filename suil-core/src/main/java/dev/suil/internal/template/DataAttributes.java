@@ -57,7 +57,7 @@ final class DataAttributes {
     static Term attribute(Expression<?> owner, Expression<?> key, boolean jinja, int line) {
         List<Expression<?>> parts = List.of(owner, key);
         // A fact is null if the host lacks its subject, or has not been asked yet.
-        boolean fact = Nodes.any(owner, term -> term.kind() == Term.Kind.VARIABLE && term.name().equals("facts"));
+        boolean fact = jinja && Nodes.any(owner, term -> term.kind() == Term.Kind.VARIABLE && term.name().equals("facts"));
         return new Term(Term.Kind.ATTRIBUTE, "", parts, line, (self, context) -> {
             Object value = owner.evaluate(self, context);
             Object name = plain(key.evaluate(self, context));
@@ -92,19 +92,26 @@ final class DataAttributes {
 
     private static @Nullable Object find(@Nullable Object value, @Nullable Object name) {
         String key = String.valueOf(name);
-        if (value instanceof Map.Entry<?, ?> entry) {
+        if (value instanceof Map<?, ?> mapping) {
+            Map<?, ?> map = KnownKeys.all(mapping);
+            Object found = map.get(key);
+            if (found != null || map.containsKey(key)) {
+                return found;
+            }
+            return name instanceof String ? Absent.VALUE : Python.item(value, name, Absent.VALUE);
+        } else if (value instanceof Map.Entry<?, ?> entry) {
             return key.equals("key") ? entry.getKey() : key.equals("value") ? entry.getValue() : find(entry.getKey(), name);
         } else if (value instanceof List<?> list && isPosition(key, list.size())) {
             return list.get(Integer.parseInt(key));
         }
-        Map<?, ?> map = map(value);
-        Object found = map.get(key);
-        found = found != null || map.containsKey(key) ? found : Python.item(value, name, Absent.VALUE);
-        return found instanceof Undefined ? null : found;
+        return value == null ? Absent.VALUE : Python.item(value, name, Absent.VALUE);
     }
 
     /** A value for an operator or a filter. In a loop over a mapping, the entry itself stands for its key. */
     static @Nullable Object plain(@Nullable Object value) {
+        if (value instanceof String || value instanceof Number || value instanceof Boolean) {
+            return value; // most values; testing for an interface is much slower
+        }
         return value instanceof Map.Entry<?, ?> entry ? entry.getKey() : unwrapped(value);
     }
 

@@ -1,5 +1,6 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.template.python.Methods;
 import dev.suil.internal.template.python.Numbers;
 import dev.suil.internal.template.python.Python;
 import dev.suil.internal.template.python.Tuple;
@@ -161,7 +162,7 @@ final class ExpressionReader extends ExpressionParser {
             if (symbol.equals("|")) {
                 left = filter(left);
             } else if (symbol.startsWith("is")) {
-                left = symbol.equals("is") ? test(left) : operators.not(test(left));
+                left = symbol.equals("is") ? test(left) : Operators.negated(test(left));
             } else {
                 boolean chain = last != null && operators.continues(last.name(), symbol);
                 Expression<?> first = last != null && chain ? last.parts().get(1) : left;
@@ -193,6 +194,9 @@ final class ExpressionReader extends ExpressionParser {
             given = arguments();
         } else if (Calls.takesArgument(name) && !KEYWORDS.contains(symbol(tokens.current()))) {
             given = new Calls.Given(List.of(postfix(primary())), Map.of());
+        }
+        if (jinja && given.positional().isEmpty() && at("is")) {
+            throw unexpected();
         }
         return calls.applied(Term.Kind.TEST, name, input, given, line);
     }
@@ -337,6 +341,8 @@ final class ExpressionReader extends ExpressionParser {
                 for (String position : tokens.expect(Token.Type.NUMBER).getValue().split("\\.", -1)) {
                     value = DataAttributes.attribute(value, Term.literal(Numbers.of(new BigInteger(position)), line), jinja, line);
                 }
+            } else if (value instanceof Term term && term.name().equals("self") && tokens.peek().test(Token.Type.PUNCTUATION, "(") && !Methods.names().contains(symbol(tokens.current()))) {
+                value = function("block", new Calls.Given(List.of(Term.literal(name(), line)), arguments().named()), line);
             } else {
                 String name = name();
                 value = at("(") ? calls.method(value, name, arguments(), line) : DataAttributes.attribute(value, Term.literal(name, line), jinja, line);

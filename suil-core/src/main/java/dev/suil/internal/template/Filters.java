@@ -186,7 +186,9 @@ final class Filters {
             };
         }
         List<@Nullable Object> values = new ArrayList<>();
-        given.parameters().forEach(argument -> values.add(given.get(argument)));
+        for (int i = 0; i < given.parameters().size(); i++) {
+            values.add(given.get(given.parameters().get(i)));
+        }
         return rule.apply(input == null ? "" : input, new Arguments(values));
     }
 

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +38,13 @@ record Loop(Target target, Expression<?> items, @Nullable Expression<?> filter, 
             return;
         }
         ScopeChain scopes = context.getScopeChain();
+        BiConsumer<String, @Nullable Object> variables = scopes::put;
         scopes.pushScope();
         try {
             List<@Nullable Object> all = list(value);
             if (filter != null) {
                 all.removeIf(item -> {
-                    target.assign(item, scopes::put);
+                    target.assign(item, variables);
                     return !Boolean.TRUE.equals(filter.evaluate(self, context));
                 });
             }
@@ -53,7 +55,7 @@ record Loop(Target target, Expression<?> items, @Nullable Expression<?> filter, 
                     scopes.pushScope();
                 }
                 scopes.put("loop", new Round(all, i, jinja ? 1 : 0));
-                target.assign(all.get(i), scopes::put);
+                target.assign(all.get(i), variables);
                 body.render(self, writer, context);
             }
             scopes.popScope();

@@ -77,7 +77,11 @@ final class Macros {
     static Statement imports(Expression<?> file, Map<String, String> names, boolean withContext, Pebble pebble, int line) {
         return new Statement(List.of(file), List.copyOf(names.keySet()), null, List.of(), line, (self, writer, context) -> {
             Effort.count(context, Messages.text("IncludedFile.template"), line, self.getName());
-            Compiled template = pebble.file(pebble.near(self.getName(), Python.str(file.evaluate(self, context))));
+            String path = pebble.near(self.getName(), Python.str(file.evaluate(self, context)));
+            if (!pebble.has(path)) {
+                throw new IllegalArgumentException(Messages.text("Macros.noSuchFile"));
+            }
+            Compiled template = pebble.file(path);
             Map<String, @Nullable Object> defined = new HashMap<>();
             Map<String, @Nullable Object> outer = withContext ? new Visible(context.getScopeChain().getGlobalScopes()) : new HashMap<>();
             template.getRootNode().render(template, Writer.nullWriter(), Condition.context(template, context, true, scopes(outer, defined)));

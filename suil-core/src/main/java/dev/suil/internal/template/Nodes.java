@@ -13,7 +13,6 @@ import io.pebbletemplates.pebble.node.expression.RenderableNodeExpression;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +55,13 @@ final class Nodes {
         } else if (node instanceof RenderableNodeExpression text) {
             all.add(text.getNode());
         }
-        return all.stream().filter(Objects::nonNull).toList();
+        List<Node> nodes = new ArrayList<>(all.size());
+        for (Node one : all) {
+            if (one != null) {
+                nodes.add(one);
+            }
+        }
+        return nodes;
     }
 
     /** Whether {@code node}, or a node below it, is a term that is {@code wanted}. */

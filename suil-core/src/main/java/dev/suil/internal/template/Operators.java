@@ -51,6 +51,11 @@ record Operators(boolean jinja) {
         return new Term(Term.Kind.CONDITION, "not", List.of(operand), operand.getLineNumber(), (self, context) -> !isTrue(operand, self, context));
     }
 
+    /** {@code is not}. Unlike {@code not}, it does not let the input of the test be missing. */
+    static Term negated(Expression<?> test) {
+        return new Term(Term.Kind.CONDITION, "not", List.of(test), test.getLineNumber(), (self, context) -> !Boolean.TRUE.equals(test.evaluate(self, context)));
+    }
+
     /** @param otherwise null if there is no {@code else} */
     Term choice(Expression<?> condition, Expression<?> then, @Nullable Expression<?> otherwise, int line) {
         Expression<?> other = otherwise == null ? Term.literal(jinja ? Undefined.EMPTY : null, line) : otherwise;
@@ -86,7 +91,9 @@ record Operators(boolean jinja) {
             Object a = left.evaluate(self, context);
             Object b = right.evaluate(self, context);
             Object result = jinja ? python(symbol, a, b) : ValueOperator.apply(symbol, DataAttributes.plain(a), DataAttributes.plain(b));
-            ValueOperator.checkSize(result);
+            if (!compares) {
+                ValueOperator.checkSize(result);
+            }
             return result;
         });
     }

@@ -143,10 +143,10 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
         }
 
         private String drop() {
+            Matcher raw = source.contains("endraw") ? RAW.matcher(source) : null;
             int open = next(0);
             while (open >= 0) {
-                Matcher raw = RAW.matcher(source).region(open, source.length());
-                if (raw.lookingAt()) {
+                if (raw != null && raw.region(open, source.length()).lookingAt()) {
                     open = next(quote(raw));
                     continue;
                 }

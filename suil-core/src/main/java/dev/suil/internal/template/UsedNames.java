@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** Finds the external variables that a template needs. Excludes loop variables and variables that it sets itself. */
 final class UsedNames {
 
+    /** The methods that change their list or mapping. */
+    private static final Set<String> CHANGING = Set.of("append", "extend", "insert", "remove", "pop", "sort", "reverse", "clear", "update", "setdefault", "__setitem__");
+
     private final List<NameUse> uses = new ArrayList<>();
     private final List<Include> includes = new ArrayList<>();
     private final List<MistakeException> calls = new ArrayList<>();
@@ -135,7 +138,7 @@ final class UsedNames {
     }
 
     private static boolean changes(Term term) {
-        return term.kind() == Term.Kind.METHOD && Methods.CHANGING.contains(term.name());
+        return term.kind() == Term.Kind.METHOD && CHANGING.contains(term.name());
     }
 
     private void term(Term term, boolean optional, boolean guarded) {
@@ -165,10 +168,10 @@ final class UsedNames {
     private void call(Term call, @Nullable Term variable) {
         String name = call.name();
         if (call.kind() == Term.Kind.FUNCTION) {
-            if (!inherits && !Builtins.FUNCTIONS.containsKey(name) && !callable.contains(name) && !own.contains(name)) {
+            if (!inherits && !Calls.FUNCTIONS.contains(name) && !callable.contains(name) && !own.contains(name)) {
                 calls.add(new MistakeException(Messages.text("UsedNames.unknown", "function", name), Jinja.function(name), call.line(), file));
             }
-        } else if (!Methods.names().contains(name) && !name.equals("cycle") && (variable == null || !callable.contains(variable.name()))) {
+        } else if ((variable == null || !callable.contains(variable.name())) && !Methods.names().contains(name) && !name.equals("cycle")) {
             String hint = Filters.all().containsKey(name) || Builtins.FILTERS.containsKey(name)
                     ? Messages.text("Jinja.write", "| " + name)
                     : Suggest.hint(name, Methods.names());

@@ -93,8 +93,9 @@ final class ValueOperator {
 
     /** Rejects a string or a list that is so long that new values built from it would exhaust memory. */
     static void checkSize(@Nullable Object value) {
-        if ((value instanceof CharSequence text && text.length() > MAX_CHARACTERS)
-                || (value instanceof Collection<?> list && list.size() > MAX_ITEMS)) {
+        if (value instanceof String text
+                ? text.length() > MAX_CHARACTERS
+                : value instanceof Collection<?> list && list.size() > MAX_ITEMS) {
             throw tooLarge();
         }
     }

@@ -69,6 +69,7 @@ public record VariableNames(Map<String, Set<String>> parts) {
         } else if (use.part() != null && known.contains(use.part())) {
             return Messages.text("VariableNames.withoutModule", use.part());
         }
+        known.remove("outer"); // it has a value only in a nested 'each'
         String rest = use.name().substring(use.name().indexOf('_') + 1);
         return Suggest.hint(parts.get(rest) == ANYTHING ? rest : use.name(), known);
     }

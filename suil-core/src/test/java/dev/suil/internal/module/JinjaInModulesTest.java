@@ -77,6 +77,7 @@ class JinjaInModulesTest {
         "a{% raw %} {{ it's \\ }} {% endraw %}b; a {{ it's \\ }} b",
         "{{ m | combine({'z': t}) | to_json }} {{ o | bool | ternary(1, 2) }}; {\"k\": 1, \"z\": true} 2",
         "{{ xs | map('upper') | reject('eq', 'B') | sort(reverse=true) | join }}; CA",
+        "{% block b %}{{ w }}{% endblock %}{{ self.b() }}; wordword",
         "{% set l = [] %}{% do l.append(w) %}{{ l | first | regex_replace('^w', 'c') }}; cord"
     })
     void jinjaSyntaxWorksInEveryModule(String template, String text) {

@@ -46,7 +46,7 @@ class SameAsJinjaTest {
                     $S | title; $S | capitalize; $S | trim; $S | replace('o', '0'); $L | join(', '); $S | indent(2, true)
                     $S[1:]; $S[::-1]; $S[:-2]; $S.strip('W/'); $S.title(); $S * 2; '%s-%5s' % ($A, $A); '%03d' % $N
                     '%.2f|%-4s' | format($N, $S); '{}:{:>5}'.format($A, $S); $S | center(12); $S | truncate(8, leeway=0)
-                    $S | urlencode; $A | tojson; $S or $S; gone | default($S); $S | default('d', true); $A | to_json
+                    $S | urlencode; $A | tojson | lower | list | join; $S or $S; gone | default($S); $S | default('d', true); $A | to_json
                     $A | to_nice_json; $M | to_yaml; $A | to_nice_yaml(indent=2); $L | to_nice_yaml; $S | comment; $S | quote
                     $S | b64encode; $S | basename; $S | dirname; $S | regex_replace('(\\\\w)(o|e)', '\\\\2\\\\1'); $S | hash('md5')
                     $S | regex_replace('^', '# ', multiline=true); $S | regex_escape; $B | ternary($S, $S); $S.zfill(5)"""),

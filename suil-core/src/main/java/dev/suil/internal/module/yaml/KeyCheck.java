@@ -94,6 +94,7 @@ final class KeyCheck {
             yaml.handlers().values().forEach(handler -> handler.command().parts().forEach(text -> all.addAll(text.paths())));
             yaml.items().forEach(item -> all.addAll(uses(item)));
             Set<String> own = new HashSet<>(ModuleScope.RESERVED);
+            own.add("outer");
             yaml.vars().forEach(one -> own.add(one.name()));
             all.removeIf(use -> own.contains(use.keys().get(0)));
             uses = all;

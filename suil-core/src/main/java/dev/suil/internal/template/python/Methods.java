@@ -25,10 +25,6 @@ public final class Methods {
     private static final Map<String, Builtin> OF_LISTS = ofLists();
     private static final Map<String, Builtin> OF_MAPPINGS = ofMappings();
 
-    /** The methods that change their list or mapping. */
-    public static final Set<String> CHANGING = Set.of(
-            "append", "extend", "insert", "remove", "pop", "sort", "reverse", "clear", "update", "setdefault", "__setitem__");
-
     private Methods() {}
 
     /** The names of all methods. */
