@@ -102,7 +102,10 @@ final class NewModuleCommand implements Subcommand {
         }
         Map<String, Bytes> copy = new LinkedHashMap<>();
         try (Stream<Path> files = Files.walk(source)) {
-            for (Path file : files.filter(Files::isRegularFile).filter(one -> !TemporaryFiles.matches(one.getFileName().toString())).sorted().toList()) {
+            for (Path file : files.filter(Files::isRegularFile)
+                    .filter(one -> !TemporaryFiles.matches(one.getFileName().toString()))
+                    .sorted()
+                    .toList()) {
                 String path = source.relativize(file).toString();
                 copy.put(
                         path,

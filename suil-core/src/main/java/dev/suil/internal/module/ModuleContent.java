@@ -31,16 +31,19 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
 
     /** Compiles the strings, expressions and templates of a module. */
     public static Templates templates(ModuleFolder folder) {
-        return new Templates(folder.shown() + "/templates", file -> {
-            try {
-                String name = file.substring(folder.shown().length() + 1);
-                int slash = name.indexOf('/');
-                return folder.read(slash < 0 ? "." : name.substring(0, slash), name.substring(slash + 1))
-                        .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
-            } catch (IOException e) {
-                return Optional.empty();
-            }
-        }, isJinja(folder));
+        return new Templates(
+                folder.shown() + "/templates",
+                file -> {
+                    try {
+                        String name = file.substring(folder.shown().length() + 1);
+                        int slash = name.indexOf('/');
+                        return folder.read(slash < 0 ? "." : name.substring(0, slash), name.substring(slash + 1))
+                                .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+                    } catch (IOException e) {
+                        return Optional.empty();
+                    }
+                },
+                isJinja(folder));
     }
 
     private static boolean isJinja(ModuleFolder folder) {

@@ -31,7 +31,8 @@ final class AnsibleVariables {
             Map.entry("opensuse-leap", "openSUSE Leap"),
             Map.entry("opensuse-tumbleweed", "openSUSE Tumbleweed"));
 
-    private static final Map<String, String> PACKAGE_MANAGERS = Map.of("debian", "apt", "redhat", "dnf", "suse", "zypper", "alpine", "apk", "arch", "pacman");
+    private static final Map<String, String> PACKAGE_MANAGERS =
+            Map.of("debian", "apt", "redhat", "dnf", "suse", "zypper", "alpine", "apk", "arch", "pacman");
 
     /** A value at {@code variable.key}, or the whole variable for an empty key, and how Ansible writes it. */
     private record Source(String variable, String key, Function<Object, @Nullable Object> form) {
@@ -44,7 +45,9 @@ final class AnsibleVariables {
     private static final Map<String, Source> ALL = new TreeMap<>(Map.ofEntries(
             Map.entry("ansible_managed", new Source("node", "name", name -> "Ansible managed")),
             Map.entry("inventory_hostname", new Source("node", "name")),
-            Map.entry("inventory_hostname_short", new Source("node", "name", name -> name.toString().matches("[\\d.]+") ? name : firstPart(name))),
+            Map.entry(
+                    "inventory_hostname_short",
+                    new Source("node", "name", name -> name.toString().matches("[\\d.]+") ? name : firstPart(name))),
             Map.entry("group_names", new Source("node", "", AnsibleVariables::groups)),
             Map.entry("ansible_hostname", new Source("host", "hostname", AnsibleVariables::firstPart)),
             Map.entry("ansible_nodename", new Source("host", "hostname")),
@@ -97,7 +100,9 @@ final class AnsibleVariables {
     private static List<String> groups(Object node) {
         Set<String> groups = new TreeSet<>(Set.of(Python.str(Python.item(node, "role", ""))));
         if (Python.item(node, "labels", null) instanceof Map<?, ?> labels) {
-            labels.values().forEach(value -> (value instanceof List<?> all ? all : List.of(value)).forEach(one -> groups.add(Python.str(one))));
+            labels.values()
+                    .forEach(value -> (value instanceof List<?> all ? all : List.of(value))
+                            .forEach(one -> groups.add(Python.str(one))));
         }
         return List.copyOf(groups);
     }
@@ -108,10 +113,14 @@ final class AnsibleVariables {
 
     private static String spelled(Object value) {
         String name = value.toString();
-        return name.isEmpty() ? name : SPELLINGS.getOrDefault(name, Character.toUpperCase(name.charAt(0)) + name.substring(1));
+        return name.isEmpty()
+                ? name
+                : SPELLINGS.getOrDefault(name, Character.toUpperCase(name.charAt(0)) + name.substring(1));
     }
 
     private static List<?> addresses(Object all, boolean six) {
-        return Python.list(all).stream().filter(address -> Python.str(address).contains(":") == six).toList();
+        return Python.list(all).stream()
+                .filter(address -> Python.str(address).contains(":") == six)
+                .toList();
     }
 }

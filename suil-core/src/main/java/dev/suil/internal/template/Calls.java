@@ -53,7 +53,8 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
         ArgumentsNode node(int line) {
             List<NamedArgumentNode> names = new ArrayList<>();
             named.forEach((name, value) -> names.add(new NamedArgumentNode(name, value)));
-            return new ArgumentsNode(positional.stream().map(PositionalArgumentNode::new).toList(), names, line);
+            return new ArgumentsNode(
+                    positional.stream().map(PositionalArgumentNode::new).toList(), names, line);
         }
     }
 
@@ -73,8 +74,14 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
         if (!names(kind).contains(name)) {
             throw new IllegalArgumentException(Messages.text("Calls.unknownByName"));
         }
-        return new Builtin(List.of("*"), (input, args) -> find(kind, name, args.positional().size(), args.named().keySet())
-                .call(input, args.positional(), args.named(), this));
+        return new Builtin(
+                List.of("*"),
+                (input, args) -> find(
+                                kind,
+                                name,
+                                args.positional().size(),
+                                args.named().keySet())
+                        .call(input, args.positional(), args.named(), this));
     }
 
     private static String shortName(String name) {
@@ -91,12 +98,17 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
         Builtin own = (kind == Term.Kind.FILTER ? Filters.all() : Tests.all()).get(name);
         if (own != null && !jinja && own.accepts(positional, named)) {
             boolean missing = FOR_MISSING.contains(name);
-            return new Builtin(own.parameters(), (x, args) -> own.rule().apply(missing && x instanceof Undefined ? null : Undefined.used(x), args));
+            return new Builtin(
+                    own.parameters(),
+                    (x, args) -> own.rule().apply(missing && x instanceof Undefined ? null : Undefined.used(x), args));
         }
         Builtin other = (kind == Term.Kind.FILTER ? Builtins.FILTERS : Builtins.TESTS).get(name);
         if (other != null) {
             // In suil's own language, a missing value is null.
-            return jinja ? other : new Builtin(other.parameters(), (x, args) -> other.rule().apply(x == null ? Undefined.EMPTY : x, args));
+            return jinja
+                    ? other
+                    : new Builtin(
+                            other.parameters(), (x, args) -> other.rule().apply(x == null ? Undefined.EMPTY : x, args));
         }
         Builtin only = Objects.requireNonNull(own);
         return new Builtin(only.parameters(), (x, args) -> only.rule().apply(Undefined.used(x), args));
@@ -104,7 +116,8 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
 
     private void requireKnown(Term.Kind kind, String name, int line) {
         boolean filter = kind == Term.Kind.FILTER;
-        if (!(filter ? Filters.all() : Tests.all()).containsKey(name) && !(filter ? Builtins.FILTERS : Builtins.TESTS).containsKey(name)) {
+        if (!(filter ? Filters.all() : Tests.all()).containsKey(name)
+                && !(filter ? Builtins.FILTERS : Builtins.TESTS).containsKey(name)) {
             throw new MistakeException(
                     Messages.text("UsedNames.unknown", filter ? "filter" : "test", name),
                     Jinja.filter(name).orElseGet(() -> Suggest.hint(name, names(kind))),
@@ -123,7 +136,8 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
     Term applied(Term.Kind kind, String written, Expression<?> input, Given given, int line) {
         String name = shortName(written);
         requireKnown(kind, name, line);
-        Builtin builtin = find(kind, name, given.positional().size(), given.named().keySet());
+        Builtin builtin =
+                find(kind, name, given.positional().size(), given.named().keySet());
         if (!builtin.accepts(given.positional().size(), given.named().keySet())) {
             throw new MistakeException("'" + name + "': " + builtin.usage(), line, file);
         }
@@ -132,7 +146,9 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
             case "selectattr", "rejectattr" -> 1;
             default -> -1;
         };
-        String other = nested >= 0 && nested < given.positional().size() ? Term.text(given.positional().get(nested)) : null;
+        String other = nested >= 0 && nested < given.positional().size()
+                ? Term.text(given.positional().get(nested))
+                : null;
         if (other != null) {
             requireKnown(name.equals("map") ? Term.Kind.FILTER : Term.Kind.TEST, shortName(other), line);
         }
@@ -165,7 +181,9 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
             } else if (jinja ? Undefined.EMPTY.equals(value) : value == null && !context.isStrictVariables()) {
                 return value;
             }
-            Builtin method = Python.item(Undefined.used(value), name, null) instanceof Builtin macro ? macro : Methods.find(value, name);
+            Builtin method = Python.item(Undefined.used(value), name, null) instanceof Builtin macro
+                    ? macro
+                    : Methods.find(value, name);
             if (method == null) {
                 throw new IllegalArgumentException(Messages.text("Calls.noMethod", Python.kind(value)));
             }
@@ -188,7 +206,8 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
             } else if (builtin != null && (name.equals("range") || !self.hasMacro(name))) {
                 return call(builtin, null, given, self, context);
             } else if (jinja) {
-                throw new MistakeException(Messages.text("UsedNames.unknown", "function", name), Jinja.function(name), line, file);
+                throw new MistakeException(
+                        Messages.text("UsedNames.unknown", "function", name), Jinja.function(name), line, file);
             }
             return self.macro(context, name, arguments, false, line);
         });
@@ -198,7 +217,12 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
         return jinja ? value : DataAttributes.plain(value);
     }
 
-    private @Nullable Object call(Builtin builtin, @Nullable Object input, Given given, PebbleTemplateImpl self, EvaluationContextImpl context) {
+    private @Nullable Object call(
+            Builtin builtin,
+            @Nullable Object input,
+            Given given,
+            PebbleTemplateImpl self,
+            EvaluationContextImpl context) {
         List<@Nullable Object> positional = new ArrayList<>(given.positional().size());
         for (int i = 0; i < given.positional().size(); i++) {
             positional.add(value(given.positional().get(i).evaluate(self, context)));

@@ -78,7 +78,8 @@ final class Compiled extends PebbleTemplateImpl {
     @Nullable
     Expression<?> expression() {
         List<RenderableNode> nodes = root.getBody().getChildren();
-        return nodes.size() == 1 && newlines <= 0
+        return nodes.size() == 1
+                        && newlines <= 0
                         && nodes.get(0) instanceof PrintNode only
                         && only.getExpression() instanceof Printed printed
                 ? printed.expression()
@@ -133,11 +134,14 @@ final class Compiled extends PebbleTemplateImpl {
             copy.replaceAll((key, item) -> defined(item));
             return copy;
         }
-        return value instanceof Collection<?> list ? list.stream().map(Compiled::defined).toList() : Undefined.used(value);
+        return value instanceof Collection<?> list
+                ? list.stream().map(Compiled::defined).toList()
+                : Undefined.used(value);
     }
 
     private static boolean hasUndefined(@Nullable Object value) {
-        Collection<?> items = value instanceof Map<?, ?> map ? map.values() : value instanceof Collection<?> list ? list : List.of();
+        Collection<?> items =
+                value instanceof Map<?, ?> map ? map.values() : value instanceof Collection<?> list ? list : List.of();
         for (Object item : items) {
             if (hasUndefined(item)) {
                 return true;

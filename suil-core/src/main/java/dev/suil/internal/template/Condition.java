@@ -13,7 +13,8 @@ final class Condition {
     private Condition() {}
 
     static boolean isTrue(Expression<?> operand, PebbleTemplateImpl self, EvaluationContextImpl context) {
-        return Truth.ofObject(operand.evaluate(self, context.isStrictVariables() ? context(self, context, false, context.getScopeChain()) : context));
+        return Truth.ofObject(operand.evaluate(
+                self, context.isStrictVariables() ? context(self, context, false, context.getScopeChain()) : context));
     }
 
     /**
@@ -21,7 +22,8 @@ final class Condition {
      *
      * @param strict whether a path without a value is an error
      */
-    static EvaluationContextImpl context(PebbleTemplateImpl self, EvaluationContextImpl outer, boolean strict, ScopeChain scopes) {
+    static EvaluationContextImpl context(
+            PebbleTemplateImpl self, EvaluationContextImpl outer, boolean strict, ScopeChain scopes) {
         return new EvaluationContextImpl(
                 self,
                 strict,

@@ -36,11 +36,13 @@ final class DataAttributes {
         return new Term(Term.Kind.VARIABLE, name, List.of(), line, (self, context) -> {
             ScopeChain scopes = context.getScopeChain();
             Object value = scopes.get(name);
-            boolean ofPebble = value instanceof Locale || value instanceof PebbleTemplateImpl || value instanceof GlobalContext;
+            boolean ofPebble =
+                    value instanceof Locale || value instanceof PebbleTemplateImpl || value instanceof GlobalContext;
             if (!ofPebble && (value != null || scopes.containsKey(name))) {
                 return jinja && value == null ? unset(name, scopes::get) : value;
             } else if (jinja) {
-                Object known = scopes.get(GIVEN) instanceof Map<?, ?> given ? AnsibleVariables.value(name, given::get) : null;
+                Object known =
+                        scopes.get(GIVEN) instanceof Map<?, ?> given ? AnsibleVariables.value(name, given::get) : null;
                 return known != null ? known : new Undefined(() -> new UnknownVariable(name, line, self.getName()));
             } else if (context.isStrictVariables()) {
                 throw noValue(name, line, self);
@@ -51,13 +53,18 @@ final class DataAttributes {
 
     /** What Jinja sees of a variable that is null. */
     private static @Nullable Object unset(String name, Function<String, @Nullable Object> variables) {
-        return variables.apply(KnownKeys.CONFIGURATION) instanceof KnownKeys keys && keys.isUnset(name) ? Undefined.EMPTY : null;
+        return variables.apply(KnownKeys.CONFIGURATION) instanceof KnownKeys keys && keys.isUnset(name)
+                ? Undefined.EMPTY
+                : null;
     }
 
     static Term attribute(Expression<?> owner, Expression<?> key, boolean jinja, int line) {
         List<Expression<?>> parts = List.of(owner, key);
         // A fact is null if the host lacks its subject, or has not been asked yet.
-        boolean fact = jinja && Nodes.any(owner, term -> term.kind() == Term.Kind.VARIABLE && term.name().equals("facts"));
+        boolean fact = jinja
+                && Nodes.any(
+                        owner,
+                        term -> term.kind() == Term.Kind.VARIABLE && term.name().equals("facts"));
         return new Term(Term.Kind.ATTRIBUTE, "", parts, line, (self, context) -> {
             Object value = owner.evaluate(self, context);
             Object name = plain(key.evaluate(self, context));
@@ -74,7 +81,12 @@ final class DataAttributes {
             }
             Supplier<RuntimeException> error = () -> value != null
                     ? new UnknownPart(String.valueOf(name), keys(value), line, self.getName())
-                    : noValue(owner instanceof Term term && term.kind() == Term.Kind.VARIABLE ? term.name() : String.valueOf(name), line, self);
+                    : noValue(
+                            owner instanceof Term term && term.kind() == Term.Kind.VARIABLE
+                                    ? term.name()
+                                    : String.valueOf(name),
+                            line,
+                            self);
             if (jinja) {
                 return new Undefined(error);
             }
@@ -87,7 +99,8 @@ final class DataAttributes {
     }
 
     private static RuntimeException noValue(String name, int line, PebbleTemplateImpl self) {
-        return new RootAttributeNotFoundException(null, Messages.text("ItemReader.noValue", name), name, line, self.getName());
+        return new RootAttributeNotFoundException(
+                null, Messages.text("ItemReader.noValue", name), name, line, self.getName());
     }
 
     private static @Nullable Object find(@Nullable Object value, @Nullable Object name) {
@@ -100,7 +113,9 @@ final class DataAttributes {
             }
             return name instanceof String ? Absent.VALUE : Python.item(value, name, Absent.VALUE);
         } else if (value instanceof Map.Entry<?, ?> entry) {
-            return key.equals("key") ? entry.getKey() : key.equals("value") ? entry.getValue() : find(entry.getKey(), name);
+            return key.equals("key")
+                    ? entry.getKey()
+                    : key.equals("value") ? entry.getValue() : find(entry.getKey(), name);
         } else if (value instanceof List<?> list && isPosition(key, list.size())) {
             return list.get(Integer.parseInt(key));
         }

@@ -35,7 +35,10 @@ final class Differences {
             differences.add(1, "", Messages.text("Differences.header"));
         }
         differences.visit(root, false, false);
-        if (source.endsWith("%}\n") && Pattern.compile("(?m)[^\\s}]\\s*\\{%[^%]*%}\n\\z|}}\\s*\\{%[^%]*%}\n\\z").matcher(lastLine(source)).find()) {
+        if (source.endsWith("%}\n")
+                && Pattern.compile("(?m)[^\\s}]\\s*\\{%[^%]*%}\n\\z|}}\\s*\\{%[^%]*%}\n\\z")
+                        .matcher(lastLine(source))
+                        .find()) {
             differences.add((int) source.lines().count(), "", Messages.text("Differences.finalNewline"));
         }
         return List.copyOf(differences.found);
@@ -59,8 +62,11 @@ final class Differences {
         } else if (node instanceof SetNode set && inLoop) {
             add(set.getLineNumber(), "set", Messages.text("Differences.set"));
         }
-        boolean tested = node instanceof Term term && (isBoolean(term) && term.kind() != Term.Kind.BRACKETS && term.kind() != Term.Kind.COMPARISON);
-        boolean shown = node instanceof Printed || (all && node instanceof SetNode) || (printed && node instanceof Term && !tested);
+        boolean tested = node instanceof Term term
+                && (isBoolean(term) && term.kind() != Term.Kind.BRACKETS && term.kind() != Term.Kind.COMPARISON);
+        boolean shown = node instanceof Printed
+                || (all && node instanceof SetNode)
+                || (printed && node instanceof Term && !tested);
         Nodes.below(node).forEach(one -> visit(one, shown, inLoop || node instanceof Loop));
     }
 
@@ -78,7 +84,9 @@ final class Differences {
             case CONDITION -> truth(term.parts().get(0));
             case ATTRIBUTE -> {
                 String key = String.valueOf(Term.text(term.parts().get(1)));
-                if (term.parts().get(0) instanceof Term owner && owner.name().equals("loop") && key.matches("(rev)?index")) {
+                if (term.parts().get(0) instanceof Term owner
+                        && owner.name().equals("loop")
+                        && key.matches("(rev)?index")) {
                     add(line, "loop", Messages.text("Differences.index", key));
                 }
             }
@@ -93,7 +101,10 @@ final class Differences {
                     add(line, name, Messages.text("Differences.division"));
                 } else if (name.equals("#{")) {
                     add(line, name, Messages.text("Differences.interpolation"));
-                } else if (name.matches("[*/%]+") && term.parts().stream().anyMatch(part -> part instanceof Term one && one.name().equals("~"))) {
+                } else if (name.matches("[*/%]+")
+                        && term.parts().stream()
+                                .anyMatch(part ->
+                                        part instanceof Term one && one.name().equals("~"))) {
                     add(line, "~", Messages.text("Differences.precedence", name, "~"));
                 }
             }
@@ -103,7 +114,9 @@ final class Differences {
 
     private void applied(Term term) {
         String name = term.name();
-        if (term.parts().get(0) instanceof Term input && input.parts().size() == 2 && (input.kind() == Term.Kind.OPERATOR || input.kind() == Term.Kind.COMPARISON)) {
+        if (term.parts().get(0) instanceof Term input
+                && input.parts().size() == 2
+                && (input.kind() == Term.Kind.OPERATOR || input.kind() == Term.Kind.COMPARISON)) {
             add(term.line(), name, Messages.text("Differences.precedence", name, input.name()));
         }
         boolean plain = term.parts().size() == 1;
@@ -123,7 +136,9 @@ final class Differences {
     private void truth(Node operand) {
         if (operand instanceof Term term && term.kind() == Term.Kind.BRACKETS) {
             truth(term.parts().get(0));
-        } else if (operand instanceof Term term && !isBoolean(term) && !term.name().matches("length|count|int|list")) {
+        } else if (operand instanceof Term term
+                && !isBoolean(term)
+                && !term.name().matches("length|count|int|list")) {
             List<String> path = PathUses.keys(term);
             if (path.isEmpty() || !path.get(0).equals("loop")) {
                 add(term.line(), path.isEmpty() ? term.name() : path.get(0), Messages.text("Differences.truth"));
@@ -132,16 +147,20 @@ final class Differences {
     }
 
     private static boolean isOr(Node node) {
-        return node instanceof Term term && (term.kind() == Term.Kind.BRACKETS ? isOr(term.parts().get(0)) : term.name().equals("or"));
+        return node instanceof Term term
+                && (term.kind() == Term.Kind.BRACKETS
+                        ? isOr(term.parts().get(0))
+                        : term.name().equals("or"));
     }
 
     private static boolean isBoolean(Node node) {
-        return node instanceof Term term && switch (term.kind()) {
-            case LOGIC, CONDITION, COMPARISON, TEST -> true;
-            case BRACKETS -> isBoolean(term.parts().get(0));
-            case FILTER -> term.name().equals("bool");
-            case METHOD -> term.name().matches("(starts|ends)with|is.*");
-            default -> term.constant() instanceof Boolean;
-        };
+        return node instanceof Term term
+                && switch (term.kind()) {
+                    case LOGIC, CONDITION, COMPARISON, TEST -> true;
+                    case BRACKETS -> isBoolean(term.parts().get(0));
+                    case FILTER -> term.name().equals("bool");
+                    case METHOD -> term.name().matches("(starts|ends)with|is.*");
+                    default -> term.constant() instanceof Boolean;
+                };
     }
 }

@@ -4,7 +4,6 @@ import dev.suil.internal.template.python.Methods;
 import dev.suil.internal.template.python.Numbers;
 import dev.suil.internal.template.python.Python;
 import dev.suil.internal.template.python.Tuple;
-import dev.suil.internal.template.python.Undefined;
 import io.pebbletemplates.pebble.error.ParserException;
 import io.pebbletemplates.pebble.lexer.Token;
 import io.pebbletemplates.pebble.lexer.TokenStream;
@@ -17,7 +16,6 @@ import io.pebbletemplates.pebble.node.expression.ParentFunctionExpression;
 import io.pebbletemplates.pebble.parser.ExpressionParser;
 import io.pebbletemplates.pebble.parser.Parser;
 import io.pebbletemplates.pebble.parser.ParserOptions;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -132,10 +130,14 @@ final class ExpressionReader extends ExpressionParser {
         if (!at(",")) {
             return items.get(0);
         }
-        while (take(",") && !at(")") && !tokens.current().test(Token.Type.EXECUTE_END) && !tokens.current().test(Token.Type.PRINT_END)) {
+        while (take(",")
+                && !at(")")
+                && !tokens.current().test(Token.Type.EXECUTE_END)
+                && !tokens.current().test(Token.Type.PRINT_END)) {
             items.add(item.get());
         }
-        return new Term(Term.Kind.OTHER, "", items, line(), (self, context) -> new Tuple(Term.values(items, self, context)));
+        return new Term(
+                Term.Kind.OTHER, "", items, line(), (self, context) -> new Tuple(Term.values(items, self, context)));
     }
 
     private Expression<?> binary(int least) {
@@ -228,23 +230,10 @@ final class ExpressionReader extends ExpressionParser {
             case STRING, STRING_INTERPOLATION_START -> string(line);
             case LONG, NUMBER -> {
                 tokens.next();
-                yield Term.literal(number(token), line);
+                yield Term.literal(Literals.number(token, jinja), line);
             }
             default -> throw unexpected();
         };
-    }
-
-    private Object number(Token token) {
-        String text = token.getValue();
-        if (!jinja) {
-            // It keeps its text: 22.10 does not become 22.1.
-            return token.test(Token.Type.LONG) ? Long.valueOf(text) : new BigDecimal(text);
-        }
-        int base = text.startsWith("0x") ? 16 : text.startsWith("0o") ? 8 : text.startsWith("0b") ? 2 : 10;
-        if (base == 10 && !text.matches("\\d+")) {
-            return Double.valueOf(text);
-        }
-        return Numbers.of(new BigInteger(base == 10 ? text : text.substring(2), base));
     }
 
     private void separated(String close, Runnable item) {
@@ -263,14 +252,7 @@ final class ExpressionReader extends ExpressionParser {
             expect(":");
             parts.add(parseExpression());
         });
-        return new Term(Term.Kind.OTHER, "{", parts, line, (self, context) -> {
-            List<@Nullable Object> values = Term.values(parts, self, context);
-            Map<@Nullable Object, @Nullable Object> mapping = new LinkedHashMap<>();
-            for (int i = 0; i < values.size(); i += 2) {
-                mapping.put(Undefined.used(DataAttributes.plain(values.get(i))), values.get(i + 1));
-            }
-            return mapping;
-        });
+        return Literals.mapping(parts, line);
     }
 
     private Expression<?> word(String name, int line) {
@@ -298,7 +280,7 @@ final class ExpressionReader extends ExpressionParser {
             Expression<?> part;
             if (token.test(Token.Type.STRING)) {
                 tokens.next();
-                part = Term.literal(jinja ? token.getValue() : unescaped(token.getValue()), line);
+                part = Term.literal(jinja ? token.getValue() : Literals.unescaped(token.getValue()), line);
             } else if (token.test(Token.Type.STRING_INTERPOLATION_START)) {
                 tokens.next();
                 Expression<?> inner = parseExpression();
@@ -307,26 +289,15 @@ final class ExpressionReader extends ExpressionParser {
             } else {
                 return Objects.requireNonNull(all);
             }
-            all = all == null ? part : new Term(Term.Kind.OTHER, "", List.of(all, part), line, new ConcatenateExpression(all, part)::evaluate);
+            all = all == null
+                    ? part
+                    : new Term(
+                            Term.Kind.OTHER,
+                            "",
+                            List.of(all, part),
+                            line,
+                            new ConcatenateExpression(all, part)::evaluate);
         }
-    }
-
-    private static String unescaped(String text) {
-        if (text.indexOf('\\') < 0) {
-            return text;
-        }
-        StringBuilder plain = new StringBuilder();
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            int escape = c == '\\' && i + 1 < text.length() ? "nrt\\\"'".indexOf(text.charAt(i + 1)) : -1;
-            if (escape < 0) {
-                plain.append(c);
-            } else {
-                plain.append("\n\r\t\\\"'".charAt(escape));
-                i++;
-            }
-        }
-        return plain.toString();
     }
 
     private Expression<?> postfix(Expression<?> start) {
@@ -338,14 +309,25 @@ final class ExpressionReader extends ExpressionParser {
             } else if (!take(".")) {
                 return value;
             } else if (tokens.current().test(Token.Type.NUMBER)) {
-                for (String position : tokens.expect(Token.Type.NUMBER).getValue().split("\\.", -1)) {
-                    value = DataAttributes.attribute(value, Term.literal(Numbers.of(new BigInteger(position)), line), jinja, line);
+                for (String position :
+                        tokens.expect(Token.Type.NUMBER).getValue().split("\\.", -1)) {
+                    value = DataAttributes.attribute(
+                            value, Term.literal(Numbers.of(new BigInteger(position)), line), jinja, line);
                 }
-            } else if (value instanceof Term term && term.name().equals("self") && tokens.peek().test(Token.Type.PUNCTUATION, "(") && !Methods.names().contains(symbol(tokens.current()))) {
-                value = function("block", new Calls.Given(List.of(Term.literal(name(), line)), arguments().named()), line);
+            } else if (value instanceof Term term
+                    && term.name().equals("self")
+                    && tokens.peek().test(Token.Type.PUNCTUATION, "(")
+                    && !Methods.names().contains(symbol(tokens.current()))) {
+                value = function(
+                        "block",
+                        new Calls.Given(
+                                List.of(Term.literal(name(), line)), arguments().named()),
+                        line);
             } else {
                 String name = name();
-                value = at("(") ? calls.method(value, name, arguments(), line) : DataAttributes.attribute(value, Term.literal(name, line), jinja, line);
+                value = at("(")
+                        ? calls.method(value, name, arguments(), line)
+                        : DataAttributes.attribute(value, Term.literal(name, line), jinja, line);
             }
         }
     }
@@ -362,7 +344,9 @@ final class ExpressionReader extends ExpressionParser {
         return new Term(Term.Kind.OTHER, "", parts, line, (self, context) -> {
             List<@Nullable Object> values = Term.values(parts, self, context);
             Object whole = DataAttributes.plain(values.get(0));
-            return whole == null && !jinja ? null : Python.slice(whole, values.get(1), values.get(2), values.size() > 3 ? values.get(3) : null);
+            return whole == null && !jinja
+                    ? null
+                    : Python.slice(whole, values.get(1), values.get(2), values.size() > 3 ? values.get(3) : null);
         });
     }
 
@@ -389,7 +373,10 @@ final class ExpressionReader extends ExpressionParser {
     public ArgumentsNode parseArguments(boolean definition) {
         List<NamedArgumentNode> parameters = new ArrayList<>();
         expect("(");
-        separated(")", () -> parameters.add(new NamedArgumentNode(parseNewVariableName(), take("=") ? parseExpression() : null)));
+        separated(
+                ")",
+                () -> parameters.add(
+                        new NamedArgumentNode(parseNewVariableName(), take("=") ? parseExpression() : null)));
         return new ArgumentsNode(List.of(), parameters, line());
     }
 }

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param variables more variables for the file; null for none
  * @param optional whether the file may be missing
  */
-record IncludedFile(Expression<?> file, @Nullable Term variables, boolean optional, Pebble pebble, int line) implements RenderableNode {
+record IncludedFile(Expression<?> file, @Nullable Term variables, boolean optional, Pebble pebble, int line)
+        implements RenderableNode {
 
     private static final int DEEPEST = 50;
 
@@ -44,9 +45,10 @@ record IncludedFile(Expression<?> file, @Nullable Term variables, boolean option
         }
         given.put(DEPTH, depth);
         Object wanted = file.evaluate(self, context);
-        List<String> names = (wanted instanceof List<?> some ? some : Collections.singletonList(wanted)).stream()
-                .map(name -> pebble.near(self.getName(), Printed.text(name)))
-                .toList();
+        List<String> names = (wanted instanceof List<?> some ? some : Collections.singletonList(wanted))
+                .stream()
+                        .map(name -> pebble.near(self.getName(), Printed.text(name)))
+                        .toList();
         Optional<String> found = names.stream().filter(pebble::has).findFirst();
         if (found.isPresent() || !optional) {
             self.includeTemplate(writer, context, found.orElse(String.join(", ", names)), given);

@@ -14,11 +14,12 @@ final class Jinja {
     private Jinja() {}
 
     static Optional<String> filter(String name) {
-        return Optional.ofNullable(switch (name) {
-            case "version" -> Messages.text("Jinja.versionCompare");
-            case "random", "shuffle", "strftime" -> Messages.text("Jinja.sameEachTime");
-            default -> name.contains(".") ? Messages.text("Jinja.collection") : null;
-        });
+        return Optional.ofNullable(
+                switch (name) {
+                    case "version" -> Messages.text("Jinja.versionCompare");
+                    case "random", "shuffle", "strftime" -> Messages.text("Jinja.sameEachTime");
+                    default -> name.contains(".") ? Messages.text("Jinja.collection") : null;
+                });
     }
 
     static String function(String name) {
@@ -43,7 +44,8 @@ final class Jinja {
                     case "ansible_kernel" -> write("host.kernel");
                     case "ansible_processor_vcpus" -> write("host.cpus");
                     case "ansible_memtotal_mb" -> write("host.memory");
-                    case "hostvars", "groups", "play_hosts", "ansible_play_hosts", "ansible_play_batch" -> Messages.text("Jinja.otherNodes");
+                    case "hostvars", "groups", "play_hosts", "ansible_play_hosts", "ansible_play_batch" ->
+                        Messages.text("Jinja.otherNodes");
                     case "item" -> Messages.text("Jinja.itemNeedsEach");
                     case "ansible_default_ipv4", "ansible_default_ipv6", "ansible_host" -> write("host.addresses");
                     case "ansible_date_time", "template_run_date" -> Messages.text("Jinja.sameEachTime");

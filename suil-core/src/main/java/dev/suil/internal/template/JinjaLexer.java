@@ -20,7 +20,8 @@ final class JinjaLexer {
                     + "|(//|\\*\\*|[=!<>]=|\\.\\.|[-+*/%~<>|])"
                     + "|[()\\[\\]{}?:.,=]",
             Pattern.DOTALL);
-    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:x(\\p{XDigit}{2})|u(\\p{XDigit}{4})|U(000\\p{XDigit}{5})|([0-7]{1,3})|(.))", Pattern.DOTALL);
+    private static final Pattern ESCAPE = Pattern.compile(
+            "\\\\(?:x(\\p{XDigit}{2})|u(\\p{XDigit}{4})|U(000\\p{XDigit}{5})|([0-7]{1,3})|(.))", Pattern.DOTALL);
 
     private final List<Token> tokens = new ArrayList<>();
     private final JinjaSettings settings;
@@ -50,7 +51,9 @@ final class JinjaLexer {
                 .sorted(Comparator.comparing(String::length).reversed())
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|"));
-        Matcher start = Pattern.compile("(" + starts + ")([-+]?)(\\s*(?:raw|verbatim)\\s*(?:-" + blockEnd + "\\s*|" + blockEnd + "))?").matcher(source);
+        Matcher start = Pattern.compile(
+                        "(" + starts + ")([-+]?)(\\s*(?:raw|verbatim)\\s*(?:-" + blockEnd + "\\s*|" + blockEnd + "))?")
+                .matcher(source);
         while (start.find(at)) {
             int kind = marks.indexOf(start.group(1));
             text(start.start(), start.group(2), kind != 2);
@@ -63,7 +66,8 @@ final class JinjaLexer {
                 moveTo(end > at && "+-".indexOf(source.charAt(end - 1)) >= 0 ? end - 1 : end);
                 closes(marks.get(5), true);
             } else if (kind == 0 && start.group(3) != null) {
-                Matcher end = Pattern.compile(block + "([-+]?)\\s*end(?:raw|verbatim)\\s*(?=[-+]?" + blockEnd + ")").matcher(source);
+                Matcher end = Pattern.compile(block + "([-+]?)\\s*end(?:raw|verbatim)\\s*(?=[-+]?" + blockEnd + ")")
+                        .matcher(source);
                 if (!end.find(at)) {
                     throw new ParserException(null, "looking for the \"endraw\" tag", line, file);
                 }
@@ -92,7 +96,11 @@ final class JinjaLexer {
         boolean startsLine = lineStart > 0 || at == 0 || source.charAt(at - 1) == '\n';
         if (sign.equals("-")) {
             text = text.stripTrailing();
-        } else if (block && sign.isEmpty() && settings.lstripBlocks() && startsLine && text.substring(lineStart).isBlank()) {
+        } else if (block
+                && sign.isEmpty()
+                && settings.lstripBlocks()
+                && startsLine
+                && text.substring(lineStart).isBlank()) {
             text = text.substring(0, lineStart);
         }
         if (!text.isEmpty()) {
@@ -118,7 +126,8 @@ final class JinjaLexer {
     }
 
     private void skipSpace() {
-        while (at < source.length() && (Character.isWhitespace(source.charAt(at)) || Character.isSpaceChar(source.charAt(at)))) {
+        while (at < source.length()
+                && (Character.isWhitespace(source.charAt(at)) || Character.isSpaceChar(source.charAt(at)))) {
             moveTo(at + 1);
         }
     }
@@ -157,11 +166,15 @@ final class JinjaLexer {
         return ESCAPE.matcher(text).replaceAll(escape -> {
             for (int group = 1; group < 5; group++) {
                 if (escape.group(group) != null) {
-                    return Matcher.quoteReplacement(Character.toString(Integer.parseInt(escape.group(group), group == 4 ? 8 : 16)));
+                    return Matcher.quoteReplacement(
+                            Character.toString(Integer.parseInt(escape.group(group), group == 4 ? 8 : 16)));
                 }
             }
             int known = "abfnrtv\\'\"".indexOf(escape.group(5));
-            return escape.group(5).equals("\n") ? "" : Matcher.quoteReplacement(known < 0 ? escape.group() : "\007\b\f\n\r\t\013\\'\"".substring(known, known + 1));
+            return escape.group(5).equals("\n")
+                    ? ""
+                    : Matcher.quoteReplacement(
+                            known < 0 ? escape.group() : "\007\b\f\n\r\t\013\\'\"".substring(known, known + 1));
         });
     }
 }

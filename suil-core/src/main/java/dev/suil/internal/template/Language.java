@@ -28,7 +28,8 @@ final class Language extends AbstractExtension {
     @Override
     public List<BinaryOperator> getBinaryOperators() {
         return Stream.of("in", "not in", "//", "**")
-                .<BinaryOperator>map(symbol -> new BinaryOperatorImpl(symbol, 0, ConcatenateExpression::new, BinaryOperatorType.NORMAL, Associativity.LEFT))
+                .<BinaryOperator>map(symbol -> new BinaryOperatorImpl(
+                        symbol, 0, ConcatenateExpression::new, BinaryOperatorType.NORMAL, Associativity.LEFT))
                 .toList();
     }
 

@@ -26,7 +26,14 @@ import org.jspecify.annotations.Nullable;
  * @param jinja whether it has Jinja's meaning: a mapping gives its keys, counting starts at 1, and each round has its
  *     own variables
  */
-record Loop(Target target, Expression<?> items, @Nullable Expression<?> filter, BodyNode body, @Nullable BodyNode otherwise, boolean jinja, int line)
+record Loop(
+        Target target,
+        Expression<?> items,
+        @Nullable Expression<?> filter,
+        BodyNode body,
+        @Nullable BodyNode otherwise,
+        boolean jinja,
+        int line)
         implements RenderableNode {
 
     private static final String WHAT = Messages.text("Language.loop");
@@ -100,7 +107,10 @@ record Loop(Target target, Expression<?> items, @Nullable Expression<?> filter, 
 
         @Override
         public boolean containsKey(@Nullable Object key) {
-            return key != null && KEYS.contains(key) && !(key.equals("previtem") && position == 0) && !(key.equals("nextitem") && position == items.size() - 1);
+            return key != null
+                    && KEYS.contains(key)
+                    && !(key.equals("previtem") && position == 0)
+                    && !(key.equals("nextitem") && position == items.size() - 1);
         }
 
         @Override
@@ -116,7 +126,13 @@ record Loop(Target target, Expression<?> items, @Nullable Expression<?> filter, 
                 case "revindex0" -> left;
                 case "previtem" -> items.get((int) position - 1);
                 case "nextitem" -> items.get((int) position + 1);
-                case "cycle" -> new Builtin(List.of("*"), (x, args) -> Python.item(args.positional(), position % Math.max(1, args.positional().size()), null));
+                case "cycle" ->
+                    new Builtin(
+                            List.of("*"),
+                            (x, args) -> Python.item(
+                                    args.positional(),
+                                    position % Math.max(1, args.positional().size()),
+                                    null));
                 default -> null;
             };
         }

@@ -42,11 +42,15 @@ final class Macros {
         List<NamedArgumentNode> declared = parameters.getNamedArgs();
         List<String> names = declared.stream().map(NamedArgumentNode::getName).toList();
         List<String> locals = Stream.concat(names.stream(), SPECIAL.stream()).toList();
-        boolean open = Nodes.any(body, term -> term.kind() == Term.Kind.VARIABLE && term.name().matches("varargs|kwargs"));
-        List<String> accepted = Stream.concat(names.stream(), Stream.of(open ? "*" : CALLER)).toList();
-        Expression<?> text = new RenderableNodeExpression(new Statement(List.of(), List.of(), body, locals, line, body::render), line);
+        boolean open = Nodes.any(
+                body, term -> term.kind() == Term.Kind.VARIABLE && term.name().matches("varargs|kwargs"));
+        List<String> accepted =
+                Stream.concat(names.stream(), Stream.of(open ? "*" : CALLER)).toList();
+        Expression<?> text = new RenderableNodeExpression(
+                new Statement(List.of(), List.of(), body, locals, line, body::render), line);
         return new Term(Term.Kind.OTHER, "macro", List.of(text), line, (self, context) -> {
-            Map<String, @Nullable Object> outer = new Visible(context.getScopeChain().getGlobalScopes());
+            Map<String, @Nullable Object> outer =
+                    new Visible(context.getScopeChain().getGlobalScopes());
             return new Builtin(accepted, (input, args) -> {
                 Effort.count(context, Messages.text("Language.macro"), line, self.getName());
                 Map<String, @Nullable Object> scope = new HashMap<>();
@@ -54,8 +58,16 @@ final class Macros {
                 for (NamedArgumentNode parameter : declared) {
                     String name = parameter.getName();
                     Expression<?> otherwise = parameter.getValueExpression();
-                    scope.put(name, args.given(name) ? args.raw(name) : otherwise != null ? otherwise.evaluate(self, inner)
-                            : new Undefined(() -> new MistakeException(Messages.text("Macros.missingArgument", name), line, self.getName())));
+                    scope.put(
+                            name,
+                            args.given(name)
+                                    ? args.raw(name)
+                                    : otherwise != null
+                                            ? otherwise.evaluate(self, inner)
+                                            : new Undefined(() -> new MistakeException(
+                                                    Messages.text("Macros.missingArgument", name),
+                                                    line,
+                                                    self.getName())));
                 }
                 Map<String, @Nullable Object> named = new LinkedHashMap<>(args.named());
                 if (named.containsKey(CALLER)) {
@@ -74,24 +86,32 @@ final class Macros {
      *
      * @param names for each new variable, its name in the file; empty for the whole file
      */
-    static Statement imports(Expression<?> file, Map<String, String> names, boolean withContext, Pebble pebble, int line) {
-        return new Statement(List.of(file), List.copyOf(names.keySet()), null, List.of(), line, (self, writer, context) -> {
-            Effort.count(context, Messages.text("IncludedFile.template"), line, self.getName());
-            String path = pebble.near(self.getName(), Python.str(file.evaluate(self, context)));
-            if (!pebble.has(path)) {
-                throw new IllegalArgumentException(Messages.text("Macros.noSuchFile"));
-            }
-            Compiled template = pebble.file(path);
-            Map<String, @Nullable Object> defined = new HashMap<>();
-            Map<String, @Nullable Object> outer = withContext ? new Visible(context.getScopeChain().getGlobalScopes()) : new HashMap<>();
-            template.getRootNode().render(template, Writer.nullWriter(), Condition.context(template, context, true, scopes(outer, defined)));
-            names.forEach((name, there) -> {
-                if (!there.isEmpty() && !defined.containsKey(there)) {
-                    throw new DataAttributes.UnknownPart(there, new TreeSet<>(defined.keySet()), line, self.getName());
-                }
-                context.getScopeChain().put(name, there.isEmpty() ? defined : defined.get(there));
-            });
-        });
+    static Statement imports(
+            Expression<?> file, Map<String, String> names, boolean withContext, Pebble pebble, int line) {
+        return new Statement(
+                List.of(file), List.copyOf(names.keySet()), null, List.of(), line, (self, writer, context) -> {
+                    Effort.count(context, Messages.text("IncludedFile.template"), line, self.getName());
+                    String path = pebble.near(self.getName(), Python.str(file.evaluate(self, context)));
+                    if (!pebble.has(path)) {
+                        throw new IllegalArgumentException(Messages.text("Macros.noSuchFile"));
+                    }
+                    Compiled template = pebble.file(path);
+                    Map<String, @Nullable Object> defined = new HashMap<>();
+                    Map<String, @Nullable Object> outer =
+                            withContext ? new Visible(context.getScopeChain().getGlobalScopes()) : new HashMap<>();
+                    template.getRootNode()
+                            .render(
+                                    template,
+                                    Writer.nullWriter(),
+                                    Condition.context(template, context, true, scopes(outer, defined)));
+                    names.forEach((name, there) -> {
+                        if (!there.isEmpty() && !defined.containsKey(there)) {
+                            throw new DataAttributes.UnknownPart(
+                                    there, new TreeSet<>(defined.keySet()), line, self.getName());
+                        }
+                        context.getScopeChain().put(name, there.isEmpty() ? defined : defined.get(there));
+                    });
+                });
     }
 
     private static ScopeChain scopes(Map<String, @Nullable Object> outer, Map<String, @Nullable Object> inner) {
@@ -118,7 +138,11 @@ final class Macros {
         @Override
         public @Nullable Object get(@Nullable Object key) {
             String name = String.valueOf(key);
-            return scopes.stream().filter(scope -> scope.containsKey(name)).findFirst().map(scope -> scope.get(name)).orElse(null);
+            return scopes.stream()
+                    .filter(scope -> scope.containsKey(name))
+                    .findFirst()
+                    .map(scope -> scope.get(name))
+                    .orElse(null);
         }
 
         @Override

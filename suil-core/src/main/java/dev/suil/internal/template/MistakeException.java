@@ -23,7 +23,8 @@ final class MistakeException extends PebbleException {
     /** The mistake for a value that cannot be used. Only suil's own messages are shown: Java's may hold the value. */
     static MistakeException of(IllegalArgumentException e, String prefix, int line, String file) {
         boolean own = e.getClass() == IllegalArgumentException.class;
-        return new MistakeException(prefix + (own ? e.getMessage() : Messages.text("MistakeException.badValue")), line, file);
+        return new MistakeException(
+                prefix + (own ? e.getMessage() : Messages.text("MistakeException.badValue")), line, file);
     }
 
     @Nullable

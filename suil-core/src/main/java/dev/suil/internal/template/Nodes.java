@@ -33,7 +33,8 @@ final class Nodes {
         } else if (node instanceof Printed printed) {
             all.add(printed.expression());
         } else if (node instanceof IfNode choice) {
-            choice.getConditionsWithBodies().forEach(branch -> Collections.addAll(all, branch.getLeft(), branch.getRight()));
+            choice.getConditionsWithBodies()
+                    .forEach(branch -> Collections.addAll(all, branch.getLeft(), branch.getRight()));
             all.add(choice.getElseBody());
         } else if (node instanceof Loop loop) {
             Collections.addAll(all, loop.items(), loop.filter(), loop.body(), loop.otherwise());
@@ -66,6 +67,7 @@ final class Nodes {
 
     /** Whether {@code node}, or a node below it, is a term that is {@code wanted}. */
     static boolean any(Node node, Predicate<Term> wanted) {
-        return (node instanceof Term term && wanted.test(term)) || below(node).stream().anyMatch(one -> any(one, wanted));
+        return (node instanceof Term term && wanted.test(term))
+                || below(node).stream().anyMatch(one -> any(one, wanted));
     }
 }

@@ -44,22 +44,41 @@ record Operators(boolean jinja) {
     }
 
     Term condition(Expression<?> operand) {
-        return new Term(Term.Kind.CONDITION, "", List.of(operand), operand.getLineNumber(), (self, context) -> isTrue(operand, self, context));
+        return new Term(
+                Term.Kind.CONDITION,
+                "",
+                List.of(operand),
+                operand.getLineNumber(),
+                (self, context) -> isTrue(operand, self, context));
     }
 
     Term not(Expression<?> operand) {
-        return new Term(Term.Kind.CONDITION, "not", List.of(operand), operand.getLineNumber(), (self, context) -> !isTrue(operand, self, context));
+        return new Term(
+                Term.Kind.CONDITION,
+                "not",
+                List.of(operand),
+                operand.getLineNumber(),
+                (self, context) -> !isTrue(operand, self, context));
     }
 
     /** {@code is not}. Unlike {@code not}, it does not let the input of the test be missing. */
     static Term negated(Expression<?> test) {
-        return new Term(Term.Kind.CONDITION, "not", List.of(test), test.getLineNumber(), (self, context) -> !Boolean.TRUE.equals(test.evaluate(self, context)));
+        return new Term(
+                Term.Kind.CONDITION,
+                "not",
+                List.of(test),
+                test.getLineNumber(),
+                (self, context) -> !Boolean.TRUE.equals(test.evaluate(self, context)));
     }
 
     /** @param otherwise null if there is no {@code else} */
     Term choice(Expression<?> condition, Expression<?> then, @Nullable Expression<?> otherwise, int line) {
         Expression<?> other = otherwise == null ? Term.literal(jinja ? Undefined.EMPTY : null, line) : otherwise;
-        return new Term(Term.Kind.CHOICE, "", List.of(condition(condition), then, other), line,
+        return new Term(
+                Term.Kind.CHOICE,
+                "",
+                List.of(condition(condition), then, other),
+                line,
                 (self, context) -> (isTrue(condition, self, context) ? then : other).evaluate(self, context));
     }
 
@@ -69,7 +88,9 @@ record Operators(boolean jinja) {
             if (jinja) {
                 return symbol.equals("-") ? Numbers.negated(value) : Numbers.negated(Numbers.negated(value));
             }
-            return value == null && !context.isStrictVariables() ? null : ValueOperator.apply(symbol, 0L, value instanceof Number ? value : Numbers.negated(value));
+            return value == null && !context.isStrictVariables()
+                    ? null
+                    : ValueOperator.apply(symbol, 0L, value instanceof Number ? value : Numbers.negated(value));
         });
     }
 
@@ -90,7 +111,9 @@ record Operators(boolean jinja) {
             Effort.checkTime(line, self.getName());
             Object a = left.evaluate(self, context);
             Object b = right.evaluate(self, context);
-            Object result = jinja ? python(symbol, a, b) : ValueOperator.apply(symbol, DataAttributes.plain(a), DataAttributes.plain(b));
+            Object result = jinja
+                    ? python(symbol, a, b)
+                    : ValueOperator.apply(symbol, DataAttributes.plain(a), DataAttributes.plain(b));
             if (!compares) {
                 ValueOperator.checkSize(result);
             }
@@ -100,7 +123,8 @@ record Operators(boolean jinja) {
 
     /** Whether {@code symbol} after the comparison {@code before} continues it, as in {@code 1 < x < 3}. */
     boolean continues(@Nullable String before, String symbol) {
-        return before != null && (jinja ? precedence(symbol) == 30 : ORDERINGS.contains(before) && ORDERINGS.contains(symbol));
+        return before != null
+                && (jinja ? precedence(symbol) == 30 : ORDERINGS.contains(before) && ORDERINGS.contains(symbol));
     }
 
     private static Object python(String symbol, @Nullable Object a, @Nullable Object b) {

@@ -41,11 +41,15 @@ final class PathUses {
         }
         return term.kind() == Term.Kind.VARIABLE
                 ? List.of(term.name())
-                : longer(keys(term.parts().get(0)), Objects.requireNonNullElse(Term.text(term.parts().get(1)), PathUse.ANY));
+                : longer(
+                        keys(term.parts().get(0)),
+                        Objects.requireNonNullElse(Term.text(term.parts().get(1)), PathUse.ANY));
     }
 
     private static List<String> longer(List<String> path, String key) {
-        return path.isEmpty() ? path : Stream.concat(path.stream(), Stream.of(key)).toList();
+        return path.isEmpty()
+                ? path
+                : Stream.concat(path.stream(), Stream.of(key)).toList();
     }
 
     private List<String> resolved(Node node) {
@@ -72,7 +76,11 @@ final class PathUses {
             boolean forMissing = Calls.FOR_MISSING.contains(term.name());
             boolean passes = term.kind() == Term.Kind.BRACKETS || (term.kind() == Term.Kind.FILTER && forMissing);
             for (int i = 0; i < below.size(); i++) {
-                visit(below.get(i), tested || condition, forMissing && i == 0, condition || (truth && passes) || (i == 0 && term.name().equals("ternary")));
+                visit(
+                        below.get(i),
+                        tested || condition,
+                        forMissing && i == 0,
+                        condition || (truth && passes) || (i == 0 && term.name().equals("ternary")));
             }
         } else if (node instanceof Loop loop) {
             visit(loop.items(), false, false, false);
@@ -97,7 +105,8 @@ final class PathUses {
     private void enter(Loop loop) {
         List<String> names = loop.target().names();
         String method = loop.items() instanceof Term term && term.kind() == Term.Kind.METHOD ? term.name() : "";
-        List<String> path = resolved(method.isEmpty() ? loop.items() : ((Term) loop.items()).parts().get(0));
+        List<String> path = resolved(
+                method.isEmpty() ? loop.items() : ((Term) loop.items()).parts().get(0));
         names.forEach(name -> own.put(name, List.of()));
         own.put("loop", List.of());
         if (method.isEmpty() && names.size() == 1) {

@@ -67,7 +67,8 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
             JinjaSettings settings = jinja == null ? null : jinja.of(source, name);
             known = settings == null || settings.equals(jinja)
                     ? compile(source, name, false)
-                    : variants.computeIfAbsent(settings, other -> new Pebble(files, other)).file(name);
+                    : variants.computeIfAbsent(settings, other -> new Pebble(files, other))
+                            .file(name);
             compiled.put(name, known);
         }
         return known;
@@ -83,7 +84,10 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
             return name;
         }
         String plain = name.replaceFirst("^\\./", "");
-        return Stream.of(plain, plain.replaceFirst("^templates/", ""), from.substring(0, from.lastIndexOf('/') + 1) + plain)
+        return Stream.of(
+                        plain,
+                        plain.replaceFirst("^templates/", ""),
+                        from.substring(0, from.lastIndexOf('/') + 1) + plain)
                 .filter(this::has)
                 .findFirst()
                 .orElse(name);
@@ -109,12 +113,20 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
         ExtensionRegistry registry = engine.getExtensionRegistry();
         List<Token> tokens = jinja != null
                 ? new JinjaLexer(source, jinja.of(source, name), inString, name).tokens()
-                : new LexerImpl(engine.getSyntax(), registry.getUnaryOperators().values(), registry.getBinaryOperators().values())
+                : new LexerImpl(
+                                engine.getSyntax(),
+                                registry.getUnaryOperators().values(),
+                                registry.getBinaryOperators().values())
                         .tokenize(new StringReader(BlockLines.drop(source)), name)
                         .getTokens();
         TokenStream stream = new TokenStream(tokens, name);
         RootNode root = new TemplateParser(stream, jinja != null, this).parse(stream);
-        Compiled template = new Compiled(engine, root, name, UsedNames.of(root.getBody(), tokens, name, jinja != null), jinja == null ? -1 : Compiled.finalNewlines(source));
+        Compiled template = new Compiled(
+                engine,
+                root,
+                name,
+                UsedNames.of(root.getBody(), tokens, name, jinja != null),
+                jinja == null ? -1 : Compiled.finalNewlines(source));
         for (NodeVisitorFactory visitor : registry.getNodeVisitors()) {
             visitor.createVisitor(template).visit(root);
         }
@@ -127,7 +139,8 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
      */
     private static final class BlockLines {
 
-        private static final Pattern RAW = Pattern.compile("\\{%(-?)\\s*raw\\s*(?:-%}(\\s*)|%})(.*?)(?:(\\s*)\\{%-|\\{%)\\s*endraw\\s*(-?)%}", Pattern.DOTALL);
+        private static final Pattern RAW = Pattern.compile(
+                "\\{%(-?)\\s*raw\\s*(?:-%}(\\s*)|%})(.*?)(?:(\\s*)\\{%-|\\{%)\\s*endraw\\s*(-?)%}", Pattern.DOTALL);
 
         private final String source;
         private final StringBuilder out;
@@ -165,10 +178,20 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
 
         /** Writes a {@code raw} block as a string, because Pebble's {@code verbatim} trims it. Returns its end. */
         private int quote(Matcher raw) {
-            int end = raw.end() + (source.startsWith("\r\n", raw.end()) ? 2 : source.startsWith("\n", raw.end()) ? 1 : 0);
+            int end =
+                    raw.end() + (source.startsWith("\r\n", raw.end()) ? 2 : source.startsWith("\n", raw.end()) ? 1 : 0);
             String text = raw.group(3).replace("\\", "\\\\").replace("'", "\\'");
-            long lines = source.substring(raw.start(), end).chars().filter(c -> c == '\n').count() - text.chars().filter(c -> c == '\n').count();
-            out.append(source, copied, raw.start()).append("{{").append(raw.group(1)).append(" '").append(text).append("' ");
+            long lines = source.substring(raw.start(), end)
+                            .chars()
+                            .filter(c -> c == '\n')
+                            .count()
+                    - text.chars().filter(c -> c == '\n').count();
+            out.append(source, copied, raw.start())
+                    .append("{{")
+                    .append(raw.group(1))
+                    .append(" '")
+                    .append(text)
+                    .append("' ");
             out.append("\n".repeat((int) lines)).append(raw.group(5)).append("}}");
             copied = end;
             return end;

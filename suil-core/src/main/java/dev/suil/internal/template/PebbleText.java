@@ -81,7 +81,9 @@ record PebbleText(
         for (UsedNames.Include include : template.names().includes()) {
             try {
                 Compiled file = files.apply(include.name());
-                paths(file, file.body()).stream().filter(use -> !include.own().contains(use.keys().get(0))).forEach(all::add);
+                paths(file, file.body()).stream()
+                        .filter(use -> !include.own().contains(use.keys().get(0)))
+                        .forEach(all::add);
             } catch (RuntimeException e) {
                 // check() reports it
             }
@@ -95,10 +97,21 @@ record PebbleText(
 
     /** Warnings for the places where Jinja has another meaning: {@code all} of them, or only each printed {@code or}. */
     List<Problem> differences(boolean all, String text) {
-        return (all ? Differences.all(template.body(), text) : Differences.printedOr(template.body())).stream()
-                .map(one -> Problem.of(ProblemCode.MODULE_TEMPLATE, errors.place(template.getName(), one.line(), place, one.word().isEmpty() ? null : one.word()), one.message())
-                        .withHint(all ? Messages.text("Differences.fileHint") : Messages.text("Differences.orHint")))
-                .toList();
+        return (all ? Differences.all(template.body(), text) : Differences.printedOr(template.body()))
+                .stream()
+                        .map(one -> Problem.of(
+                                        ProblemCode.MODULE_TEMPLATE,
+                                        errors.place(
+                                                template.getName(),
+                                                one.line(),
+                                                place,
+                                                one.word().isEmpty() ? null : one.word()),
+                                        one.message())
+                                .withHint(
+                                        all
+                                                ? Messages.text("Differences.fileHint")
+                                                : Messages.text("Differences.orHint")))
+                        .toList();
     }
 
     private <T> T attempt(Variables variables, Supplier<T> step) {
@@ -127,7 +140,9 @@ record PebbleText(
     }
 
     private void unknownCalls(List<Problem> problems) {
-        template.names().calls().forEach(call -> problems.add(errors.compiling(call, place).problem()));
+        template.names()
+                .calls()
+                .forEach(call -> problems.add(errors.compiling(call, place).problem()));
     }
 
     /** Checks included files too. They can use the variables passed by the including file. */

@@ -25,7 +25,13 @@ import org.jspecify.annotations.Nullable;
  * @param body the nodes that it encloses; null for none
  * @param locals the variables that exist only in the body
  */
-record Statement(List<Expression<?>> values, List<String> defines, @Nullable Node body, List<String> locals, int line, Action action)
+record Statement(
+        List<Expression<?>> values,
+        List<String> defines,
+        @Nullable Node body,
+        List<String> locals,
+        int line,
+        Action action)
         implements RenderableNode {
 
     /** What the tag does. */
@@ -35,7 +41,13 @@ record Statement(List<Expression<?>> values, List<String> defines, @Nullable Nod
 
     /** {@code do} */
     static Statement evaluating(Expression<?> value, int line) {
-        return new Statement(List.of(value), List.of(), null, List.of(), line, (self, writer, context) -> value.evaluate(self, context));
+        return new Statement(
+                List.of(value),
+                List.of(),
+                null,
+                List.of(),
+                line,
+                (self, writer, context) -> value.evaluate(self, context));
     }
 
     /** {@code set}. In Jinja, it never changes a variable outside of the loop or macro that it is in. */
@@ -58,13 +70,19 @@ record Statement(List<Expression<?>> values, List<String> defines, @Nullable Nod
 
     /** {@code with} */
     static Statement scoped(Map<String, Expression<?>> values, BodyNode body, int line) {
-        return new Statement(List.copyOf(values.values()), List.of(), body, List.copyOf(values.keySet()), line, (self, writer, context) -> {
-            Map<String, @Nullable Object> scope = new HashMap<>();
-            values.forEach((name, value) -> scope.put(name, value.evaluate(self, context)));
-            context.getScopeChain().pushScope(scope);
-            body.render(self, writer, context);
-            context.getScopeChain().popScope();
-        });
+        return new Statement(
+                List.copyOf(values.values()),
+                List.of(),
+                body,
+                List.copyOf(values.keySet()),
+                line,
+                (self, writer, context) -> {
+                    Map<String, @Nullable Object> scope = new HashMap<>();
+                    values.forEach((name, value) -> scope.put(name, value.evaluate(self, context)));
+                    context.getScopeChain().pushScope(scope);
+                    body.render(self, writer, context);
+                    context.getScopeChain().popScope();
+                });
     }
 
     @Override

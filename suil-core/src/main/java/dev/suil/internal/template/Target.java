@@ -30,7 +30,9 @@ record Target(@Nullable String name, List<Target> parts) {
     }
 
     List<String> names() {
-        return name != null ? List.of(name) : parts.stream().flatMap(part -> part.names().stream()).toList();
+        return name != null
+                ? List.of(name)
+                : parts.stream().flatMap(part -> part.names().stream()).toList();
     }
 
     void assign(@Nullable Object value, BiConsumer<String, @Nullable Object> variables) {
@@ -38,7 +40,9 @@ record Target(@Nullable String name, List<Target> parts) {
             variables.accept(name, value);
             return;
         }
-        List<?> items = value instanceof Map.Entry<?, ?> entry ? Arrays.asList(entry.getKey(), entry.getValue()) : Python.list(value);
+        List<?> items = value instanceof Map.Entry<?, ?> entry
+                ? Arrays.asList(entry.getKey(), entry.getValue())
+                : Python.list(value);
         if (items.size() != parts.size()) {
             throw new IllegalArgumentException(Messages.text("Target.count", parts.size()));
         }

@@ -76,7 +76,9 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
             return missing(place, String.valueOf(word), unknown.known());
         } else if (deepest instanceof RootAttributeNotFoundException) {
             String name = String.valueOf(word);
-            return variables.names().check(new VariableNames.NameUse(name, null, false, 1))
+            return variables
+                    .names()
+                    .check(new VariableNames.NameUse(name, null, false, 1))
                     .filter(wrong -> deepest instanceof DataAttributes.UnknownVariable && !AnsibleVariables.has(name))
                     .map(wrong -> problem(place, wrong.message(), wrong.hint()))
                     .orElseGet(() -> noValue(place, name));

@@ -64,9 +64,13 @@ final class TemplateParser implements Parser {
         BodyNode body = subparse();
         List<RenderableNode> nodes = body.getChildren();
         // After 'extends', Pebble skips all tags but its own.
-        int parent = IntStream.range(0, nodes.size()).filter(i -> nodes.get(i) instanceof ExtendsNode).findFirst().orElse(nodes.size());
+        int parent = IntStream.range(0, nodes.size())
+                .filter(i -> nodes.get(i) instanceof ExtendsNode)
+                .findFirst()
+                .orElse(nodes.size());
         for (int i = parent + 1; i < nodes.size(); i++) {
-            if (nodes.get(i) instanceof Statement statement && !statement.defines().isEmpty()) {
+            if (nodes.get(i) instanceof Statement statement
+                    && !statement.defines().isEmpty()) {
                 nodes.add(parent++, nodes.remove(i));
             }
         }
@@ -108,7 +112,8 @@ final class TemplateParser implements Parser {
         tokens.expect(Token.Type.EXECUTE_END);
         BodyNode body = subparse(token -> token.test(Token.Type.NAME, ends));
         if (tokens.isEOF()) {
-            throw new ParserException(null, "looking for the \"" + ends[ends.length - 1] + "\" tag", reader.line(), tokens.getFilename());
+            throw new ParserException(
+                    null, "looking for the \"" + ends[ends.length - 1] + "\" tag", reader.line(), tokens.getFilename());
         }
         return body;
     }
@@ -137,7 +142,9 @@ final class TemplateParser implements Parser {
             case "macro" -> Macros.definition(reader.name(), reader.parseArguments(true), closedBy("endmacro"), line);
             case "call" -> call(line);
             case "import", "from" -> imports(name.equals("from"), line);
-            default -> throw new ParserException(null, Messages.text("TemplateParser.unknownTag", name), line, tokens.getFilename());
+            default ->
+                throw new ParserException(
+                        null, Messages.text("TemplateParser.unknownTag", name), line, tokens.getFilename());
         };
         tokens.expect(Token.Type.EXECUTE_END);
         return node;
@@ -146,7 +153,8 @@ final class TemplateParser implements Parser {
     private RenderableNode choice(int line) {
         List<Pair<Expression<?>, BodyNode>> branches = new ArrayList<>();
         do {
-            branches.add(new Pair<>(operators.condition(reader.parseExpression()), body("elif", "elseif", "else", "endif")));
+            branches.add(
+                    new Pair<>(operators.condition(reader.parseExpression()), body("elif", "elseif", "else", "endif")));
         } while (reader.take("elif") || reader.take("elseif"));
         BodyNode otherwise = reader.take("else") ? body("endif") : null;
         reader.expect("endif");
@@ -167,17 +175,21 @@ final class TemplateParser implements Parser {
     private RenderableNode assignment(int line) {
         Target target = Target.read(reader);
         String key = target.name() != null && reader.take(".") ? reader.name() : null;
-        Expression<?> value = reader.take("=") ? reader.tuple(reader::parseExpression) : captured(reader.take("|"), "endset", line);
+        Expression<?> value =
+                reader.take("=") ? reader.tuple(reader::parseExpression) : captured(reader.take("|"), "endset", line);
         if (target.name() != null && key != null) {
             return Statement.inNamespace(DataAttributes.variable(target.name(), jinja, line), key, value, line);
         }
-        return target.name() != null && !jinja ? new SetNode(line, target.name(), value) : Statement.assignment(target, value, jinja, line);
+        return target.name() != null && !jinja
+                ? new SetNode(line, target.name(), value)
+                : Statement.assignment(target, value, jinja, line);
     }
 
     /** The text of a block, after the filters in its tag. */
     private Expression<?> captured(boolean filtered, String end, int line) {
         List<Expression<?>> text = new ArrayList<>();
-        Expression<?> value = new Term(Term.Kind.OTHER, "", text, line, (self, context) -> text.get(0).evaluate(self, context));
+        Expression<?> value = new Term(
+                Term.Kind.OTHER, "", text, line, (self, context) -> text.get(0).evaluate(self, context));
         for (boolean more = filtered; more; more = reader.take("|")) {
             value = reader.filter(value);
         }
@@ -198,14 +210,20 @@ final class TemplateParser implements Parser {
 
     private RenderableNode call(int line) {
         if (!jinja) {
-            throw new MistakeException(Messages.text("TemplateParser.needsJinja", "call"), Messages.text("Jinja.setKey"), line, tokens.getFilename());
+            throw new MistakeException(
+                    Messages.text("TemplateParser.needsJinja", "call"),
+                    Messages.text("Jinja.setKey"),
+                    line,
+                    tokens.getFilename());
         }
         ArgumentsNode parameters = reader.at("(") ? reader.parseArguments(true) : Calls.Given.NONE.node(line);
         String name = reader.name();
         Calls.Given given = reader.arguments();
         Map<String, Expression<?>> named = new LinkedHashMap<>(given.named());
         named.put(Macros.CALLER, Macros.macro(parameters, closedBy("endcall"), line));
-        return print(new Calls(true, tokens.getFilename()).function(name, new Calls.Given(given.positional(), named), line), line);
+        return print(
+                new Calls(true, tokens.getFilename()).function(name, new Calls.Given(given.positional(), named), line),
+                line);
     }
 
     private RenderableNode include(int line) {
@@ -216,7 +234,8 @@ final class TemplateParser implements Parser {
         }
         Term variables = null;
         if (reader.take("with") && !reader.take("context")) {
-            if (!(reader.parseExpression() instanceof Term given) || !given.name().equals("{")) {
+            if (!(reader.parseExpression() instanceof Term given)
+                    || !given.name().equals("{")) {
                 throw new MistakeException(Messages.text("IncludedFile.expectedMapping"), line, tokens.getFilename());
             }
             variables = given;

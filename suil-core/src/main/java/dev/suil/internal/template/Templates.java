@@ -59,7 +59,15 @@ public final class Templates {
         jinja.put("x.method()", listed(Methods.names()));
         jinja.put("function()", listed(Builtins.FUNCTIONS.keySet()));
         jinja.put("variable", listed(AnsibleVariables.names()));
-        return Map.of("Filters", Filters.described(), "Tests", Tests.described(), "Functions", Tests.functions(), "Names from Jinja and Ansible", jinja);
+        return Map.of(
+                "Filters",
+                Filters.described(),
+                "Tests",
+                Tests.described(),
+                "Functions",
+                Tests.functions(),
+                "Names from Jinja and Ansible",
+                jinja);
     }
 
     private static String listed(Set<String> names) {
@@ -164,8 +172,11 @@ public final class Templates {
         if (keys.get(0).contains("-")) {
             return path; // Jinja cannot write this name
         }
-        String rest = keys.stream().skip(1)
-                .map(key -> key.matches("0|[1-9]\\d*") ? "[" + key + "]" : "['" + key.replaceAll("['\\\\]", "\\\\$0") + "']")
+        String rest = keys.stream()
+                .skip(1)
+                .map(key -> key.matches("0|[1-9]\\d*")
+                        ? "[" + key + "]"
+                        : "['" + key.replaceAll("['\\\\]", "\\\\$0") + "']")
                 .collect(Collectors.joining());
         return new JinjaPath(compiled("{{ " + keys.get(0) + rest + " }}", place, false), path.path());
     }

@@ -16,8 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param parts its operands; the input of a filter, test or method comes first
  * @param constant the value of a literal
  */
-record Term(Kind kind, String name, List<Expression<?>> parts, int line, @Nullable Object constant, Rule rule)
-        implements Expression<Object> {
+record Term(
+        Kind kind,
+        String name,
+        List<Expression<?>> parts,
+        int line,
+        @Nullable Object constant,
+        Rule rule) implements Expression<Object> {
 
     enum Kind {
         LITERAL,
@@ -64,7 +69,8 @@ record Term(Kind kind, String name, List<Expression<?>> parts, int line, @Nullab
     }
 
     /** The values of {@code expressions}, in a new list. */
-    static List<@Nullable Object> values(List<Expression<?>> expressions, PebbleTemplateImpl self, EvaluationContextImpl context) {
+    static List<@Nullable Object> values(
+            List<Expression<?>> expressions, PebbleTemplateImpl self, EvaluationContextImpl context) {
         List<@Nullable Object> values = new ArrayList<>(expressions.size());
         for (Expression<?> expression : expressions) {
             values.add(expression.evaluate(self, context));

@@ -14,7 +14,8 @@ final class Tests {
 
     private static final int LONGEST_RANGE = 100_000;
 
-    static final Builtin RANGE = new Builtin(List.of("first", "last"), (x, args) -> range(args.get("first"), args.get("last")));
+    static final Builtin RANGE =
+            new Builtin(List.of("first", "last"), (x, args) -> range(args.get("first"), args.get("last")));
 
     private static final Map<String, Builtin> ALL = table();
 

@@ -22,7 +22,18 @@ import org.jspecify.annotations.Nullable;
 final class UsedNames {
 
     /** The methods that change their list or mapping. */
-    private static final Set<String> CHANGING = Set.of("append", "extend", "insert", "remove", "pop", "sort", "reverse", "clear", "update", "setdefault", "__setitem__");
+    private static final Set<String> CHANGING = Set.of(
+            "append",
+            "extend",
+            "insert",
+            "remove",
+            "pop",
+            "sort",
+            "reverse",
+            "clear",
+            "update",
+            "setdefault",
+            "__setitem__");
 
     private final List<NameUse> uses = new ArrayList<>();
     private final List<Include> includes = new ArrayList<>();
@@ -96,10 +107,12 @@ final class UsedNames {
             if (before.test(Token.Type.EXECUTE_START)) {
                 tag = token.getValue();
                 inherits |= tag.equals("extends") || (!jinja && tag.equals("import"));
-                changes |= jinja && List.of("extends", "import", "from", "include").contains(tag);
+                changes |=
+                        jinja && List.of("extends", "import", "from", "include").contains(tag);
             } else if (token.test(Token.Type.EXECUTE_END)) {
                 tag = "";
-            } else if (token.test(Token.Type.NAME) && (tag.equals("from") || before.test(Token.Type.NAME, "as", "macro"))) {
+            } else if (token.test(Token.Type.NAME)
+                    && (tag.equals("from") || before.test(Token.Type.NAME, "as", "macro"))) {
                 callable.add(token.getValue());
             }
         }
@@ -119,7 +132,9 @@ final class UsedNames {
             names.add("loop");
             within(names, below.subList(1, below.size()), true);
         } else if (node instanceof Statement statement) {
-            statement.values().forEach(value -> visit(value, jinja && !statement.defines().isEmpty(), guarded));
+            statement
+                    .values()
+                    .forEach(value -> visit(value, jinja && !statement.defines().isEmpty(), guarded));
             within(statement.locals(), below.subList(statement.values().size(), below.size()), guarded);
             own.addAll(statement.defines());
         } else if (node instanceof MacroNode macro) {
@@ -143,8 +158,11 @@ final class UsedNames {
 
     private void term(Term term, boolean optional, boolean guarded) {
         List<Expression<?>> parts = term.parts();
-        Term variable = !parts.isEmpty() && parts.get(0) instanceof Term first && first.kind() == Term.Kind.VARIABLE ? first : null;
-        boolean forMissing = (term.kind() == Term.Kind.FILTER || term.kind() == Term.Kind.TEST) && Calls.FOR_MISSING.contains(term.name());
+        Term variable = !parts.isEmpty() && parts.get(0) instanceof Term first && first.kind() == Term.Kind.VARIABLE
+                ? first
+                : null;
+        boolean forMissing = (term.kind() == Term.Kind.FILTER || term.kind() == Term.Kind.TEST)
+                && Calls.FOR_MISSING.contains(term.name());
         changes |= changes(term);
         int first = 0;
         if (term.kind() == Term.Kind.VARIABLE) {
@@ -160,8 +178,12 @@ final class UsedNames {
         boolean branches = term.kind() == Term.Kind.LOGIC || term.kind() == Term.Kind.CHOICE;
         for (int i = first; i < parts.size(); i++) {
             // Jinja evaluates the arguments of these without using them.
-            boolean passed = i > 0 && (forMissing || term.name().equals("ternary") || term.kind() == Term.Kind.FUNCTION);
-            visit(parts.get(i), i == 0 && (optional || forMissing), guarded || passed || (branches && i > 0) || term.name().equals("macro"));
+            boolean passed =
+                    i > 0 && (forMissing || term.name().equals("ternary") || term.kind() == Term.Kind.FUNCTION);
+            visit(
+                    parts.get(i),
+                    i == 0 && (optional || forMissing),
+                    guarded || passed || (branches && i > 0) || term.name().equals("macro"));
         }
     }
 
@@ -169,13 +191,17 @@ final class UsedNames {
         String name = call.name();
         if (call.kind() == Term.Kind.FUNCTION) {
             if (!inherits && !Calls.FUNCTIONS.contains(name) && !callable.contains(name) && !own.contains(name)) {
-                calls.add(new MistakeException(Messages.text("UsedNames.unknown", "function", name), Jinja.function(name), call.line(), file));
+                calls.add(new MistakeException(
+                        Messages.text("UsedNames.unknown", "function", name), Jinja.function(name), call.line(), file));
             }
-        } else if ((variable == null || !callable.contains(variable.name())) && !Methods.names().contains(name) && !name.equals("cycle")) {
+        } else if ((variable == null || !callable.contains(variable.name()))
+                && !Methods.names().contains(name)
+                && !name.equals("cycle")) {
             String hint = Filters.all().containsKey(name) || Builtins.FILTERS.containsKey(name)
                     ? Messages.text("Jinja.write", "| " + name)
                     : Suggest.hint(name, Methods.names());
-            calls.add(new MistakeException(Messages.text("UsedNames.unknown", "method", name), hint, call.line(), file));
+            calls.add(
+                    new MistakeException(Messages.text("UsedNames.unknown", "method", name), hint, call.line(), file));
         }
     }
 
@@ -186,8 +212,11 @@ final class UsedNames {
 
     private void use(Term variable, @Nullable String part, boolean optional, boolean guarded) {
         String name = variable.name();
-        if (!own.contains(name) && !(callable.contains(name) && part == null) && !(jinja && AnsibleVariables.has(name))) {
-            uses.add(new NameUse(name, part, optional || mayBeUnknown(guarded) || callable.contains(name), variable.line()));
+        if (!own.contains(name)
+                && !(callable.contains(name) && part == null)
+                && !(jinja && AnsibleVariables.has(name))) {
+            uses.add(new NameUse(
+                    name, part, optional || mayBeUnknown(guarded) || callable.contains(name), variable.line()));
         }
     }
 
@@ -204,7 +233,9 @@ final class UsedNames {
         if (name != null && !include.optional()) {
             Set<String> given = new HashSet<>(own);
             given.addAll(callable);
-            List<Expression<?>> entries = include.variables() == null ? List.of() : include.variables().parts();
+            List<Expression<?>> entries = include.variables() == null
+                    ? List.of()
+                    : include.variables().parts();
             for (int i = 0; i < entries.size(); i += 2) {
                 Optional.ofNullable(Term.text(entries.get(i))).ifPresent(given::add);
             }

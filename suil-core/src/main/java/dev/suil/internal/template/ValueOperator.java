@@ -48,7 +48,8 @@ final class ValueOperator {
         if (symbol.equals("%")) {
             return left instanceof String format && format.contains("%");
         }
-        return symbol.equals("*") && (left instanceof List || (left instanceof String text && !text.matches("[-+]?\\.?\\d[-+.\\deE]*")));
+        return symbol.equals("*")
+                && (left instanceof List || (left instanceof String text && !text.matches("[-+]?\\.?\\d[-+.\\deE]*")));
     }
 
     private static Object calculate(char operator, @Nullable Object a, @Nullable Object b) {

@@ -43,15 +43,19 @@ class JinjaInModulesTest {
     }
 
     private String render(String head, String template, String data) {
-        return String.valueOf(module(head, template).things("m", data).get(0).fieldValues().get("template"));
+        return String.valueOf(
+                module(head, template).things("m", data).get(0).fieldValues().get("template"));
     }
 
     private Workspace when(String head, String condition) {
-        return workspace.file("modules/m/module.yaml", head + "resources:\n  - thing: a\n    when: " + condition + "\n");
+        return workspace.file(
+                "modules/m/module.yaml", head + "resources:\n  - thing: a\n    when: " + condition + "\n");
     }
 
     private static List<String> shown(List<Problem> problems) {
-        return problems.stream().map(problem -> problem.place() + " " + problem.message()).toList();
+        return problems.stream()
+                .map(problem -> problem.place() + " " + problem.message())
+                .toList();
     }
 
     @ParameterizedTest
@@ -62,42 +66,55 @@ class JinjaInModulesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"w.beginswith('w')", "false and lookup('env', 'X')", "xs | select('nosuch')", "m.k.upper()"})
+    @ValueSource(
+            strings = {"w.beginswith('w')", "false and lookup('env', 'X')", "xs | select('nosuch')", "m.k.upper()"})
     void conditionThatCannotBeEvaluatedIsAnError(String condition) {
-        assertThat(shown(when("", condition).problems("m", DATA))).singleElement().asString().startsWith("modules/m/module.yaml:3:11");
+        assertThat(shown(when("", condition).problems("m", DATA)))
+                .singleElement()
+                .asString()
+                .startsWith("modules/m/module.yaml:3:11");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = ';', quoteCharacter = '`', value = {
-        "{{ gone | default(-1) }} {{ -1.5 }}; -1 -1.5",
-        "{% if not t %}{% elif w %}{{ 1 if o else 2 }}{% endif %}; 2",
-        "{% for k, v in m.items() %}{{ k }}={{ v }}{% endfor %}{% for k in m %}{{ k }}{{ m[k] }}{% endfor %}; k=1k1",
-        "{% for x in xs if x != 'a' %}{{ loop.index0 }}{{ x }}{% endfor %}; 0b1c",
-        "{% set a, b = xs[1:] %}{% set c %}{{ b }}{% endset %}{{ '%s-%03d' % (c, 7) }}; c-007",
-        "a{% raw %} {{ it's \\ }} {% endraw %}b; a {{ it's \\ }} b",
-        "{{ m | combine({'z': t}) | to_json }} {{ o | bool | ternary(1, 2) }}; {\"k\": 1, \"z\": true} 2",
-        "{{ xs | map('upper') | reject('eq', 'B') | sort(reverse=true) | join }}; CA",
-        "{% block b %}{{ w }}{% endblock %}{{ self.b() }}; wordword",
-        "{% set l = [] %}{% do l.append(w) %}{{ l | first | regex_replace('^w', 'c') }}; cord"
-    })
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '`',
+            value = {
+                "{{ gone | default(-1) }} {{ -1.5 }}; -1 -1.5",
+                "{% if not t %}{% elif w %}{{ 1 if o else 2 }}{% endif %}; 2",
+                "{% for k, v in m.items() %}{{ k }}={{ v }}{% endfor %}{% for k in m %}{{ k }}{{ m[k] }}{% endfor %}; k=1k1",
+                "{% for x in xs if x != 'a' %}{{ loop.index0 }}{{ x }}{% endfor %}; 0b1c",
+                "{% set a, b = xs[1:] %}{% set c %}{{ b }}{% endset %}{{ '%s-%03d' % (c, 7) }}; c-007",
+                "a{% raw %} {{ it's \\ }} {% endraw %}b; a {{ it's \\ }} b",
+                "{{ m | combine({'z': t}) | to_json }} {{ o | bool | ternary(1, 2) }}; {\"k\": 1, \"z\": true} 2",
+                "{{ xs | map('upper') | reject('eq', 'B') | sort(reverse=true) | join }}; CA",
+                "{% block b %}{{ w }}{% endblock %}{{ self.b() }}; wordword",
+                "{% set l = [] %}{% do l.append(w) %}{{ l | first | regex_replace('^w', 'c') }}; cord"
+            })
     void jinjaSyntaxWorksInEveryModule(String template, String text) {
         assertThat(render("", template, DATA)).isEqualTo(text);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = ';', quoteCharacter = '`', value = {
-        "{% for x in xs %}{{ loop.index }}{% endfor %}; 012; 123",
-        "{{ range(0, 2) | join }}; 012; 01",
-        "{{ 1 / 2 * 100 }}; 0; 50.0",
-        "{{ w or 'x' }}; true; word",
-        "{{ none_ | default(xs) | length }}; 3; 0",
-        "{% if o %}on{% else %}off{% endif %}; off; on",
-        "{{ 'a' ~ w | upper }}; AWORD; aWORD",
-        "{{ 1 == 1 }}; true; True"
-    })
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '`',
+            value = {
+                "{% for x in xs %}{{ loop.index }}{% endfor %}; 012; 123",
+                "{{ range(0, 2) | join }}; 012; 01",
+                "{{ 1 / 2 * 100 }}; 0; 50.0",
+                "{{ w or 'x' }}; true; word",
+                "{{ none_ | default(xs) | length }}; 3; 0",
+                "{% if o %}on{% else %}off{% endif %}; off; on",
+                "{{ 'a' ~ w | upper }}; AWORD; aWORD",
+                "{{ 1 == 1 }}; true; True"
+            })
     void keySelectsTheMeaningAndAJ2FileWithoutItIsWarned(String template, String own, String jinja) {
         assertThat(render("", "\n" + template, DATA)).isEqualTo("\n" + own);
-        assertThat(shown(workspace.load("m").warnings())).singleElement().asString().startsWith("modules/m/templates/t.j2:2:");
+        assertThat(shown(workspace.load("m").warnings()))
+                .singleElement()
+                .asString()
+                .startsWith("modules/m/templates/t.j2:2:");
         assertThat(render(JINJA, template, DATA)).isEqualTo(jinja);
         assertThat(workspace.load("m").warnings()).isEmpty();
     }
@@ -106,7 +123,9 @@ class JinjaInModulesTest {
     void printedOrIsWarnedAnywhere() {
         workspace
                 .file("modules/m/module.yaml", "resources:\n  - thing: '{{ w or 1 }}'\n    when: w or o\n")
-                .file("modules/m/templates/t", "{% if w or o %}{{ 1 / 2 }}{{ (w or o) ? 1 : 2 }}{% endif %}.\n{{ (w or o) | upper }}");
+                .file(
+                        "modules/m/templates/t",
+                        "{% if w or o %}{{ 1 / 2 }}{{ (w or o) ? 1 : 2 }}{% endif %}.\n{{ (w or o) | upper }}");
 
         assertThat(workspace.load("m").warnings())
                 .extracting(problem -> String.valueOf(problem.place()))
@@ -115,7 +134,8 @@ class JinjaInModulesTest {
 
     @Test
     void jinjaHasAnsiblesSettingsAndVariables() {
-        workspace.file("modules/m/templates/macros", "{% macro f(a) %}\n  {% if a %}{{ w }}{% endif %}\n{% endmacro %}\n");
+        workspace.file(
+                "modules/m/templates/macros", "{% macro f(a) %}\n  {% if a %}{{ w }}{% endif %}\n{% endmacro %}\n");
         String template = """
                 #jinja2: lstrip_blocks: True
                 {% from 'macros' import f with context %}
@@ -142,40 +162,52 @@ class JinjaInModulesTest {
     @Test
     void inJinjaAKeyOfTheSchemaMayBeUnsetButAnotherMayNot() {
         workspace.file("modules/m/schema.yaml", SCHEMA);
-        String template = "{{ port | default(1) }}{{ port is defined }}{{ port }}{% if not sites.0.tls %}{{ sites | map(attribute='port') }}{% endif %}";
+        String template =
+                "{{ port | default(1) }}{{ port is defined }}{{ port }}{% if not sites.0.tls %}{{ sites | map(attribute='port') }}{% endif %}";
 
         assertThat(render(JINJA, template, "sites: [{}]")).isEqualTo("1False[80]");
-        assertThat(shown(when(JINJA, "open.x").problems("m", "open: {}"))).containsExactly("modules/m/module.yaml:4:11 there is no 'x' here");
+        assertThat(shown(when(JINJA, "open.x").problems("m", "open: {}")))
+                .containsExactly("modules/m/module.yaml:4:11 there is no 'x' here");
     }
 
     @Test
     void misspeltKeyOfAClosedSchemaIsNamed() {
         workspace.file("modules/m/schema.yaml", SCHEMA);
         String template = "{% for s in sites %}{% if s.tsl or s.tls or open.x %}{% endif %}{% endfor %}";
-        String problem = "modules/m/templates/t.j2:1:29 'tsl' never has a value, because schema.yaml does not allow this key here";
+        String problem =
+                "modules/m/templates/t.j2:1:29 'tsl' never has a value, because schema.yaml does not allow this key here";
 
-        assertThat(shown(module("", template).load("m").warnings())).filteredOn(line -> line.contains("schema")).containsExactly(problem);
+        assertThat(shown(module("", template).load("m").warnings()))
+                .filteredOn(line -> line.contains("schema"))
+                .containsExactly(problem);
         assertThat(shown(module(JINJA, template).problems("m", "sites: []"))).containsExactly(problem);
         module("", "");
-        assertThat(when("", "item.tsl\n    each: sites").load("m").warnings()).extracting(Problem::hint).containsExactly("did you mean 'tls'?");
+        assertThat(when("", "item.tsl\n    each: sites").load("m").warnings())
+                .extracting(Problem::hint)
+                .containsExactly("did you mean 'tls'?");
     }
 
     @Test
     void variableThatHidesDataIsNamed() {
-        LoadedModule module = when("vars:\n  w: x\n  o: '{{ o | upper }}'\n  own: 1\n", "w").load("m");
+        LoadedModule module =
+                when("vars:\n  w: x\n  o: '{{ o | upper }}'\n  own: 1\n", "w").load("m");
 
-        assertThat(module.warnings(Workspace.configuration(DATA))).extracting(problem -> String.valueOf(problem.place())).containsExactly("modules/m/module.yaml:2:6");
+        assertThat(module.warnings(Workspace.configuration(DATA)))
+                .extracting(problem -> String.valueOf(problem.place()))
+                .containsExactly("modules/m/module.yaml:2:6");
     }
 
     @Test
     void wordThatIsTrueInJinjaIsNamed() {
         assertThat(when(JINJA, "o").things("m", DATA)).hasSize(1);
         assertThat(workspace.load("m").warnings(Workspace.configuration(DATA))).hasSize(1);
-        assertThat(when(JINJA, "o | bool").load("m").warnings(Workspace.configuration(DATA))).isEmpty();
+        assertThat(when(JINJA, "o | bool").load("m").warnings(Workspace.configuration(DATA)))
+                .isEmpty();
     }
 
     @Test
     void otherValueOfTheKeyIsRefused() {
-        assertThat(shown(when("templates: jinja2\n", "w").problems("m", DATA))).containsExactly("modules/m/module.yaml:1:12 the only value of 'templates' is jinja");
+        assertThat(shown(when("templates: jinja2\n", "w").problems("m", DATA)))
+                .containsExactly("modules/m/module.yaml:1:12 the only value of 'templates' is jinja");
     }
 }

@@ -62,8 +62,12 @@ class SameAsJinjaTest {
                     users | map(attribute='name') | list; users | sort(attribute='name'); users | selectattr('tags') | list
                     users | rejectattr('id', 'gt', $N) | list; $M | dict2items; $L | flatten; $L | zip($L) | list
                     $L | difference($L); $L | union($L); $S | regex_findall('[a-z]+'); $S | splitext | list"""),
-            'M', forms("m; deep; users[0]; {'k': $A, 'a': $A}; dict(a=$A); $M | combine($M); $M | combine($M, recursive=true)"),
-            'A', forms("n; w; t; nil; xs; m; f; $N; $S; $B; $L; $M; $L | first; m.get($S, $A); ($A, $A); ($A if $A else $A)"),
+            'M',
+                    forms(
+                            "m; deep; users[0]; {'k': $A, 'a': $A}; dict(a=$A); $M | combine($M); $M | combine($M, recursive=true)"),
+            'A',
+                    forms(
+                            "n; w; t; nil; xs; m; f; $N; $S; $B; $L; $M; $L | first; m.get($S, $A); ($A, $A); ($A if $A else $A)"),
             'T', forms("""
                     x; ¶; ··; a¶; {{ $A }}; {{ $S }}¶; {{- $N -}}; {# c #}; {#- c -#}; $T$T$T; $T¶$T
                     {% if $A %}$T{% elif $B %}$T{% else %}$T{% endif %}; ·{%- if $B -%}·$T{%+ endif +%}¶
@@ -83,15 +87,19 @@ class SameAsJinjaTest {
     }
 
     private String generated(char type, int depth) {
-        List<String> forms = FORMS.get(type).stream().filter(form -> depth > 0 || !form.contains("$")).toList();
+        List<String> forms = FORMS.get(type).stream()
+                .filter(form -> depth > 0 || !form.contains("$"))
+                .toList();
         return Pattern.compile("\\$([A-Z])")
                 .matcher(forms.get(random.nextInt(forms.size())))
-                .replaceAll(part -> Matcher.quoteReplacement(generated(part.group(1).charAt(0), depth - 1 - random.nextInt(2))));
+                .replaceAll(part ->
+                        Matcher.quoteReplacement(generated(part.group(1).charAt(0), depth - 1 - random.nextInt(2))));
     }
 
     @Test
     void resultIsEqualOrRefusedWithItsPlace() throws IOException, InterruptedException {
-        assumeTrue(Files.isExecutable(Path.of(PYTHON)) && new ProcessBuilder(PYTHON, "-c", "import jinja2").start().waitFor() == 0);
+        assumeTrue(Files.isExecutable(Path.of(PYTHON))
+                && new ProcessBuilder(PYTHON, "-c", "import jinja2").start().waitFor() == 0);
         List<String> sources = new ArrayList<>();
         for (int i = 0; i < Integer.getInteger("suil.cases", 1200); i++) {
             String source = i % 3 == 0 ? generated('T', 3) : "{{ " + generated("NSSBL".charAt(i % 5), 2) + " }}";
@@ -126,7 +134,8 @@ class SameAsJinjaTest {
 
     private static String suil(String source) {
         Map<String, @Nullable Object> data = new HashMap<>();
-        ((Map<?, ?>) Objects.requireNonNull(PlainValues.ofJson(DATA))).forEach((key, value) -> data.put(key.toString(), value));
+        ((Map<?, ?>) Objects.requireNonNull(PlainValues.ofJson(DATA)))
+                .forEach((key, value) -> data.put(key.toString(), value));
         return new Templates("templates", file -> Optional.of(source), true)
                 .file("t")
                 .render(Variables.of(new VariableNames(Map.of()).with(data.keySet()), reveal -> data, Secret::digest));

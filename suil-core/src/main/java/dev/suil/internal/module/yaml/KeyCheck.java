@@ -51,7 +51,12 @@ final class KeyCheck {
     synchronized List<Problem> misspelt() {
         if (misspelt == null) {
             ConfigSchema schema = scope.schema();
-            misspelt = schema == null ? List.of() : uses().stream().flatMap(use -> misspelt(use, schema.tree()).stream()).distinct().toList();
+            misspelt = schema == null
+                    ? List.of()
+                    : uses().stream()
+                            .flatMap(use -> misspelt(use, schema.tree()).stream())
+                            .distinct()
+                            .toList();
         }
         return misspelt;
     }
@@ -64,8 +69,13 @@ final class KeyCheck {
         for (PathUse use : uses()) {
             if (use.truth()) {
                 values(typed, use.keys())
-                        .filter(value -> value instanceof Scalar word && word.type() == Scalar.Type.TEXT && Boolean.FALSE.equals(Truth.ofWord(word.text())))
-                        .forEach(value -> found.add(Problem.of(ProblemCode.MODULE_TEMPLATE, use.place().apply(use.keys().get(0)), Messages.text("KeyCheck.trueWord", value))
+                        .filter(value -> value instanceof Scalar word
+                                && word.type() == Scalar.Type.TEXT
+                                && Boolean.FALSE.equals(Truth.ofWord(word.text())))
+                        .forEach(value -> found.add(Problem.of(
+                                        ProblemCode.MODULE_TEMPLATE,
+                                        use.place().apply(use.keys().get(0)),
+                                        Messages.text("KeyCheck.trueWord", value))
                                 .withOther(value.origin())
                                 .withHint(Messages.text("KeyCheck.trueWordHint"))));
             }
@@ -78,10 +88,13 @@ final class KeyCheck {
             return Stream.ofNullable(value);
         }
         List<String> rest = keys.subList(1, keys.size());
-        if (value instanceof Sequence list && (keys.get(0).equals(PathUse.ANY) || keys.get(0).equals(PathUse.LOOPED))) {
+        if (value instanceof Sequence list
+                && (keys.get(0).equals(PathUse.ANY) || keys.get(0).equals(PathUse.LOOPED))) {
             return list.items().stream().flatMap(item -> values(item, rest));
         } else if (value instanceof Mapping mapping) {
-            List<String> names = keys.get(0).equals(PathUse.ANY) ? List.copyOf(mapping.entries().keys()) : keys.subList(0, 1);
+            List<String> names = keys.get(0).equals(PathUse.ANY)
+                    ? List.copyOf(mapping.entries().keys())
+                    : keys.subList(0, 1);
             return names.stream().flatMap(name -> values(mapping.entries().get(name), rest));
         }
         return Stream.empty();
@@ -91,7 +104,9 @@ final class KeyCheck {
         if (uses == null) {
             List<PathUse> all = new ArrayList<>();
             yaml.vars().forEach(one -> one.texts().values().forEach(text -> all.addAll(text.paths())));
-            yaml.handlers().values().forEach(handler -> handler.command().parts().forEach(text -> all.addAll(text.paths())));
+            yaml.handlers()
+                    .values()
+                    .forEach(handler -> handler.command().parts().forEach(text -> all.addAll(text.paths())));
             yaml.items().forEach(item -> all.addAll(uses(item)));
             Set<String> own = new HashSet<>(ModuleScope.RESERVED);
             own.add("outer");
@@ -114,7 +129,9 @@ final class KeyCheck {
             fields.add(typed.names());
             fields.addAll(typed.fields().values());
             Texts template = typed.fields().get("template");
-            if (template != null && template.parts().size() == 1 && template.parts().get(0) instanceof Text.Literal name) {
+            if (template != null
+                    && template.parts().size() == 1
+                    && template.parts().get(0) instanceof Text.Literal name) {
                 try {
                     all.addAll(templates.file(name.text()).paths());
                 } catch (TemplateException e) {
@@ -126,7 +143,9 @@ final class KeyCheck {
         YamlItem.Each each = item.common().each();
         if (each != null) {
             Expression items = each.items();
-            List<String> list = items == null ? List.of() : items.path().map(KeyPath::segments).orElse(List.of());
+            List<String> list = items == null
+                    ? List.of()
+                    : items.path().map(KeyPath::segments).orElse(List.of());
             all.removeIf(use -> list.isEmpty() && use.keys().get(0).equals("item"));
             all.replaceAll(use -> use.keys().get(0).equals("item") ? inside(list, use) : use);
         }
@@ -162,13 +181,25 @@ final class KeyCheck {
                     }
                 });
                 schema.path("patternProperties").properties().stream()
-                        .filter(pattern -> any || Pattern.compile(pattern.getKey()).matcher(key).find())
+                        .filter(pattern -> any
+                                || Pattern.compile(pattern.getKey())
+                                        .matcher(key)
+                                        .find())
                         .forEach(pattern -> next.add(pattern.getValue()));
-                Stream.of("additionalProperties", any ? "items" : "").map(schema::path).filter(JsonNode::isObject).forEach(next::add);
+                Stream.of("additionalProperties", any ? "items" : "")
+                        .map(schema::path)
+                        .filter(JsonNode::isObject)
+                        .forEach(next::add);
             }
             // An unknown first name is reported as an unknown variable, unless it may be unknown.
-            if (!any && next.isEmpty() && (i > 0 || use.optional()) && here.stream().allMatch(schema -> isClosed(schema, root, DEEPEST))) {
-                return Optional.of(Problem.of(ProblemCode.MODULE_TEMPLATE, use.place().apply(key), Messages.text("KeyCheck.misspelt", key))
+            if (!any
+                    && next.isEmpty()
+                    && (i > 0 || use.optional())
+                    && here.stream().allMatch(schema -> isClosed(schema, root, DEEPEST))) {
+                return Optional.of(Problem.of(
+                                ProblemCode.MODULE_TEMPLATE,
+                                use.place().apply(key),
+                                Messages.text("KeyCheck.misspelt", key))
                         .withHint(Suggest.hint(key, known)));
             }
             here = next;
@@ -180,8 +211,10 @@ final class KeyCheck {
     private static void parts(JsonNode schema, JsonNode root, List<JsonNode> all, int depth) {
         if (schema.isObject() && depth > 0) {
             all.add(schema);
-            Stream.of(referenced(schema, root), schema.path("then"), schema.path("else")).forEach(one -> parts(one, root, all, depth - 1));
-            Stream.of("allOf", "anyOf", "oneOf").forEach(name -> schema.path(name).forEach(one -> parts(one, root, all, depth - 1)));
+            Stream.of(referenced(schema, root), schema.path("then"), schema.path("else"))
+                    .forEach(one -> parts(one, root, all, depth - 1));
+            Stream.of("allOf", "anyOf", "oneOf")
+                    .forEach(name -> schema.path(name).forEach(one -> parts(one, root, all, depth - 1)));
         }
     }
 
@@ -196,12 +229,14 @@ final class KeyCheck {
             return false;
         }
         Predicate<JsonNode> closed = one -> isClosed(one, root, depth - 1);
-        Predicate<JsonNode> noMapping = one -> one.has("type") && !one.path("type").toString().contains("object");
+        Predicate<JsonNode> noMapping =
+                one -> one.has("type") && !one.path("type").toString().contains("object");
         return !schema.path("additionalProperties").asBoolean(true)
                 || !schema.path("unevaluatedProperties").asBoolean(true)
                 || closed.test(referenced(schema, root))
                 || schema.path("allOf").valueStream().anyMatch(closed)
                 || Stream.of(schema.path("anyOf"), schema.path("oneOf"))
-                        .anyMatch(some -> some.valueStream().anyMatch(closed) && some.valueStream().allMatch(closed.or(noMapping)));
+                        .anyMatch(some -> some.valueStream().anyMatch(closed)
+                                && some.valueStream().allMatch(closed.or(noMapping)));
     }
 }

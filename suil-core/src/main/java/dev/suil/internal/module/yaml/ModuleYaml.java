@@ -96,7 +96,8 @@ record ModuleYaml(
         unknownKeys(mapping.entries(), problems);
         Value dialect = mapping.entries().get("templates");
         if (dialect != null && !templates.isJinja()) {
-            problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, dialect.origin(), Messages.text("ModuleYaml.invalidTemplates"))
+            problems.add(Problem.of(
+                            ProblemCode.MODULE_RESOURCE, dialect.origin(), Messages.text("ModuleYaml.invalidTemplates"))
                     .withPath(KeyPath.of("templates"))
                     .withHint(Messages.text("ModuleYaml.templatesHint")));
         }

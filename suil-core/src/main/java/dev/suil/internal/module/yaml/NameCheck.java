@@ -65,7 +65,8 @@ final class NameCheck {
                 expression(common.each().items(), "each", outside);
                 @Nullable ModuleVariable written = common.each().written();
                 if (written != null) {
-                    written.check(outside).forEach(problem -> problems.add(problem.withPath(ItemReader.RESOURCES.child("each"))));
+                    written.check(outside)
+                            .forEach(problem -> problems.add(problem.withPath(ItemReader.RESOURCES.child("each"))));
                 }
             }
             expression(common.when(), "when", inside);

@@ -94,7 +94,10 @@ record YamlModule(
             one.texts().values().forEach(text -> read.addAll(text.names()));
             Value hidden = configuration.entries().get(one.name());
             if (hidden != null && !read.contains(one.name())) {
-                warnings.add(Problem.of(ProblemCode.MODULE_TEMPLATE, one.value().origin(), Messages.text("YamlModule.hidesData", one.name()))
+                warnings.add(Problem.of(
+                                ProblemCode.MODULE_TEMPLATE,
+                                one.value().origin(),
+                                Messages.text("YamlModule.hidesData", one.name()))
                         .withPath(one.path())
                         .withOther(hidden.origin())
                         .withHint(Messages.text("YamlModule.hidesDataHint")));
@@ -260,7 +263,11 @@ record YamlModule(
             Command line = new Command(command.get().texts(), !command.get().list());
             Operation operation = new CommandRun(
                             line,
-                            given(handler.chdir(), variables, problems).stream().filter(path -> !path.isEmpty()).findFirst().map(Check::path).orElse(null),
+                            given(handler.chdir(), variables, problems).stream()
+                                    .filter(path -> !path.isEmpty())
+                                    .findFirst()
+                                    .map(Check::path)
+                                    .orElse(null),
                             CommandRun.environment(environment(handler.environment(), variables, problems)),
                             given(handler.stdin(), variables, problems).stream()
                                     .findFirst()

@@ -34,8 +34,12 @@ public record Builtin(List<String> parameters, Rule rule) {
     }
 
     public @Nullable Object call(
-            @Nullable Object input, List<@Nullable Object> positional, Map<String, @Nullable Object> named, Library library) {
-        if ((positional.size() > parameters.size() || !named.isEmpty()) && !accepts(positional.size(), named.keySet())) {
+            @Nullable Object input,
+            List<@Nullable Object> positional,
+            Map<String, @Nullable Object> named,
+            Library library) {
+        if ((positional.size() > parameters.size() || !named.isEmpty())
+                && !accepts(positional.size(), named.keySet())) {
             throw new IllegalArgumentException(usage());
         }
         return rule.apply(input, new Arguments(parameters, positional, named, library));

@@ -27,27 +27,47 @@ public final class Builtins {
 
     private static Map<String, Builtin> filters() {
         Builtin.Table filters = new Builtin.Table();
-        filters.add("default d", "default_value boolean", (x, args) -> x instanceof Undefined || (args.flag("boolean", false) && !Python.isTrue(x))
-                ? args.given("default_value") ? args.raw("default_value") : ""
-                : x);
+        filters.add(
+                "default d",
+                "default_value boolean",
+                (x, args) -> x instanceof Undefined || (args.flag("boolean", false) && !Python.isTrue(x))
+                        ? args.given("default_value") ? args.raw("default_value") : ""
+                        : x);
         filters.add("mandatory", "msg", (x, args) -> {
             if (x instanceof Undefined && Undefined.used(x) == null) {
                 throw new IllegalArgumentException(Messages.text("Filters.emptyValue"));
             }
             return x;
         });
-        filters.add("bool", "", (x, args) -> x == null ? null : Boolean.valueOf(x instanceof String text
-                ? text.equals("1") || Boolean.TRUE.equals(Truth.ofWord(text))
-                : Python.equal(x, 1L)));
+        filters.add(
+                "bool",
+                "",
+                (x, args) -> x == null
+                        ? null
+                        : Boolean.valueOf(
+                                x instanceof String text
+                                        ? text.equals("1") || Boolean.TRUE.equals(Truth.ofWord(text))
+                                        : Python.equal(x, 1L)));
         filters.add("ternary", "true_val false_val none_val", (x, args) -> {
-            String taken = x == null && args.get("none_val") != null ? "none_val" : Python.isTrue(x) ? "true_val" : "false_val";
+            String taken = x == null && args.get("none_val") != null
+                    ? "none_val"
+                    : Python.isTrue(x) ? "true_val" : "false_val";
             return args.given(taken) ? args.raw(taken) : args.required(taken);
         });
-        filters.add("to_json", JsonDump.PARAMETERS, (x, args) -> JsonDump.of(args, -1, false).text(x, 0));
-        filters.add("to_nice_json", JsonDump.PARAMETERS, (x, args) -> JsonDump.of(args, 4, true).text(x, 0));
-        filters.add("tojson", "indent", (x, args) -> Pattern.compile("[<>&']")
-                .matcher(JsonDump.of(args, -1, true).text(x, 0))
-                .replaceAll(one -> "\\\\u" + Python.hex(one.group().charAt(0), 4)));
+        filters.add(
+                "to_json",
+                JsonDump.PARAMETERS,
+                (x, args) -> JsonDump.of(args, -1, false).text(x, 0));
+        filters.add(
+                "to_nice_json",
+                JsonDump.PARAMETERS,
+                (x, args) -> JsonDump.of(args, 4, true).text(x, 0));
+        filters.add(
+                "tojson",
+                "indent",
+                (x, args) -> Pattern.compile("[<>&']")
+                        .matcher(JsonDump.of(args, -1, true).text(x, 0))
+                        .replaceAll(one -> "\\\\u" + Python.hex(one.group().charAt(0), 4)));
         filters.add("to_yaml", YamlDump.PARAMETERS, (x, args) -> YamlDump.text(x, args, false));
         filters.add("to_nice_yaml", YamlDump.PARAMETERS, (x, args) -> YamlDump.text(x, args, true));
         TextFilters.addTo(filters);
@@ -74,8 +94,14 @@ public final class Builtins {
         tests.add("iterable", "", (x, args) -> hasItems(Undefined.used(x)));
         tests.add("truthy", "", (x, args) -> Python.isTrue(x));
         tests.add("falsy", "", (x, args) -> !Python.isTrue(x));
-        tests.add("lower", "", (x, args) -> Methods.hasOnly(Python.str(x), Character::isLowerCase, Character::isUpperCase));
-        tests.add("upper", "", (x, args) -> Methods.hasOnly(Python.str(x), Character::isUpperCase, Character::isLowerCase));
+        tests.add(
+                "lower",
+                "",
+                (x, args) -> Methods.hasOnly(Python.str(x), Character::isLowerCase, Character::isUpperCase));
+        tests.add(
+                "upper",
+                "",
+                (x, args) -> Methods.hasOnly(Python.str(x), Character::isUpperCase, Character::isLowerCase));
         tests.add("abs", "", (x, args) -> Python.string(x).startsWith("/"));
         tests.add("even", "", (x, args) -> Python.equal(Numbers.calculate("%", x, 2L), 0L));
         tests.add("odd", "", (x, args) -> Python.equal(Numbers.calculate("%", x, 2L), 1L));
@@ -117,7 +143,8 @@ public final class Builtins {
         if (Undefined.EMPTY.equals(value)) {
             return false;
         }
-        boolean loose = !args.flag("strict", false) && args.text("version_type", "loose").equals("loose");
+        boolean loose = !args.flag("strict", false)
+                && args.text("version_type", "loose").equals("loose");
         int order = Python.compare(version(value, loose), version(args.required("version"), loose));
         return switch (args.text("operator", "eq")) {
             case "==", "=", "eq" -> order == 0;
@@ -135,7 +162,9 @@ public final class Builtins {
         if (!Python.isTrue(value) || (!loose && !text.matches("\\d+(\\.\\d+){1,2}"))) {
             throw new IllegalArgumentException(Messages.text("Builtins.notVersion"));
         }
-        return VERSION_PART.matcher(loose || text.matches(".*\\..*\\..*") ? text : text + ".0").results()
+        return VERSION_PART
+                .matcher(loose || text.matches(".*\\..*\\..*") ? text : text + ".0")
+                .results()
                 .map(MatchResult::group)
                 .<Object>map(part -> Character.isDigit(part.charAt(0)) ? Numbers.of(new BigInteger(part)) : part)
                 .toList();

@@ -19,22 +19,27 @@ import org.jspecify.annotations.Nullable;
 /** Python's two ways to format a string: {@code '%s' % x} and <code>'{}'.format(x)</code>. */
 final class Formats {
 
-    private static final Pattern PERCENT = Pattern.compile("%(?:\\(([^)]*)\\))?([-+ 0]*)(\\d{0,6})(?:\\.(\\d{1,3}))?(.?)", Pattern.DOTALL);
+    private static final Pattern PERCENT =
+            Pattern.compile("%(?:\\(([^)]*)\\))?([-+ 0]*)(\\d{0,6})(?:\\.(\\d{1,3}))?(.?)", Pattern.DOTALL);
     private static final Pattern BRACES = Pattern.compile("\\{\\{|}}|\\{([\\w.]*)(?:!([rs]))?(?::([^{}]*))?}|[{}]");
-    private static final Pattern SPEC = Pattern.compile("(?:(.)?([<>^]))?([+ ]?)(0?)(\\d{0,6})(?:\\.(\\d{1,3}))?([sdfxXobe]?)");
+    private static final Pattern SPEC =
+            Pattern.compile("(?:(.)?([<>^]))?([+ ]?)(0?)(\\d{0,6})(?:\\.(\\d{1,3}))?([sdfxXobe]?)");
 
     private Formats() {}
 
     static String percent(String format, @Nullable Object given) {
         Deque<Optional<Object>> values = new ArrayDeque<>();
-        (given instanceof Tuple tuple ? tuple : Collections.singletonList(given)).forEach(one -> values.add(Optional.ofNullable(one)));
+        (given instanceof Tuple tuple ? tuple : Collections.singletonList(given))
+                .forEach(one -> values.add(Optional.ofNullable(one)));
         String result = PERCENT.matcher(format).replaceAll(place -> {
             if (place.group().equals("%%")) {
                 return "%";
             } else if (place.group(1) == null && values.isEmpty()) {
                 throw mismatch();
             }
-            Object value = place.group(1) == null ? values.remove().orElse(null) : Python.item(Python.mapping(given), place.group(1), missing());
+            Object value = place.group(1) == null
+                    ? values.remove().orElse(null)
+                    : Python.item(Python.mapping(given), place.group(1), missing());
             String flags = place.group(2);
             String type = place.group(5);
             if (type.equals("b")) {
@@ -44,7 +49,8 @@ final class Formats {
             boolean number = !"sr".contains(type);
             text = number ? signed(text, flags.contains("+") ? "+" : flags.contains(" ") ? " " : "") : text;
             boolean zeros = number && flags.contains("0") && !flags.contains("-");
-            return Matcher.quoteReplacement(padded(text, width(place.group(3)), zeros ? "0" : " ", zeros ? "=" : flags.contains("-") ? "<" : ">"));
+            return Matcher.quoteReplacement(padded(
+                    text, width(place.group(3)), zeros ? "0" : " ", zeros ? "=" : flags.contains("-") ? "<" : ">"));
         });
         if (!values.isEmpty() && !(given instanceof Map || (given instanceof List && !(given instanceof Tuple)))) {
             throw mismatch();
@@ -62,21 +68,29 @@ final class Formats {
                 }
                 return place.group().substring(1);
             }
-            Object value = Undefined.used(field.isEmpty()
-                    ? Python.item(args.positional(), next[0]++, missing())
-                    : Python.attribute(Character.isDigit(field.charAt(0)) ? args.positional() : args.named(), field));
+            Object value = Undefined.used(
+                    field.isEmpty()
+                            ? Python.item(args.positional(), next[0]++, missing())
+                            : Python.attribute(
+                                    Character.isDigit(field.charAt(0)) ? args.positional() : args.named(), field));
             value = place.group(2) == null ? value : converted(value, place.group(2), null);
-            return Matcher.quoteReplacement(place.group(3) == null || place.group(3).isEmpty() ? Python.str(value) : specified(value, place.group(3)));
+            return Matcher.quoteReplacement(
+                    place.group(3) == null || place.group(3).isEmpty()
+                            ? Python.str(value)
+                            : specified(value, place.group(3)));
         });
     }
 
     private static String specified(@Nullable Object value, String specification) {
         Matcher spec = SPEC.matcher(specification);
         boolean number = value instanceof Number;
-        if (!spec.matches() || !(number || value instanceof String) || (number && spec.group(7).isEmpty() && spec.group(6) != null)) {
+        if (!spec.matches()
+                || !(number || value instanceof String)
+                || (number && spec.group(7).isEmpty() && spec.group(6) != null)) {
             throw unsupported();
         }
-        String text = signed(converted(value, spec.group(7).isEmpty() ? "s" : spec.group(7), spec.group(6)), spec.group(3));
+        String text =
+                signed(converted(value, spec.group(7).isEmpty() ? "s" : spec.group(7), spec.group(6)), spec.group(3));
         boolean zeros = !spec.group(4).isEmpty();
         String side = spec.group(2) != null ? spec.group(2) : !number ? "<" : zeros ? "=" : ">";
         return padded(text, width(spec.group(5)), spec.group(1) != null ? spec.group(1) : zeros ? "0" : " ", side);
@@ -85,15 +99,32 @@ final class Formats {
     private static String converted(@Nullable Object value, String type, @Nullable String precision) {
         int places = precision == null ? 6 : Integer.parseInt(precision);
         return switch (type) {
-            case "s", "r" -> (String) Python.slice(type.equals("s") ? Python.str(value) : Python.repr(value), null, precision == null ? null : Long.valueOf(places), null);
+            case "s", "r" ->
+                (String) Python.slice(
+                        type.equals("s") ? Python.str(value) : Python.repr(value),
+                        null,
+                        precision == null ? null : Long.valueOf(places),
+                        null);
             case "d", "i" -> digits(Numbers.exact(value).toBigInteger(), 10, precision == null ? 0 : places);
-            case "x", "o", "b" -> digits(Numbers.whole(value), type.equals("x") ? 16 : type.equals("o") ? 8 : 2, precision == null ? 0 : places);
+            case "x", "o", "b" ->
+                digits(
+                        Numbers.whole(value),
+                        type.equals("x") ? 16 : type.equals("o") ? 8 : 2,
+                        precision == null ? 0 : places);
             case "X" -> converted(value, "x", precision).toUpperCase(Locale.ROOT);
-            case "f" -> sign(value) + Numbers.exact(value).abs().setScale(places, RoundingMode.HALF_EVEN).toPlainString();
+            case "f" ->
+                sign(value)
+                        + Numbers.exact(value)
+                                .abs()
+                                .setScale(places, RoundingMode.HALF_EVEN)
+                                .toPlainString();
             case "e" -> {
-                BigDecimal number = Numbers.exact(value).abs().round(new MathContext(places + 1, RoundingMode.HALF_EVEN));
+                BigDecimal number =
+                        Numbers.exact(value).abs().round(new MathContext(places + 1, RoundingMode.HALF_EVEN));
                 int exponent = number.precision() - number.scale() - 1;
-                yield sign(value) + number.movePointLeft(exponent).setScale(places).toPlainString() + Numbers.exponent(exponent);
+                yield sign(value)
+                        + number.movePointLeft(exponent).setScale(places).toPlainString()
+                        + Numbers.exponent(exponent);
             }
             default -> throw unsupported();
         };

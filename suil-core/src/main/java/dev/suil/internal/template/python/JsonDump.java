@@ -21,7 +21,9 @@ record JsonDump(int indent, boolean sorted, boolean ascii, String comma, String 
                 indent,
                 args.flag("sort_keys", sorted),
                 args.flag("ensure_ascii", true),
-                separators != null ? Python.string(Python.attribute(separators, "0")) : indent < 0 && indentByDefault < 0 ? ", " : ",",
+                separators != null
+                        ? Python.string(Python.attribute(separators, "0"))
+                        : indent < 0 && indentByDefault < 0 ? ", " : ",",
                 separators != null ? Python.string(Python.attribute(separators, "1")) : ": ");
     }
 
@@ -32,7 +34,15 @@ record JsonDump(int indent, boolean sorted, boolean ascii, String comma, String 
             if (sorted) {
                 keys.sort(Python::compare);
             }
-            return group("{", "}", depth, Python.each(keys, key -> quoted(key instanceof String name ? name : text(key, 0)) + colon + text(map.get(key), depth + 1)));
+            return group(
+                    "{",
+                    "}",
+                    depth,
+                    Python.each(
+                            keys,
+                            key -> quoted(key instanceof String name ? name : text(key, 0))
+                                    + colon
+                                    + text(map.get(key), depth + 1)));
         } else if (value instanceof Collection) {
             return group("[", "]", depth, Python.each(value, item -> text(item, depth + 1)));
         } else if (value instanceof Number number) {
@@ -43,7 +53,9 @@ record JsonDump(int indent, boolean sorted, boolean ascii, String comma, String 
     }
 
     private String group(String open, String close, int depth, List<@Nullable Object> items) {
-        return items.isEmpty() ? open + close : open + line(depth + 1) + Python.join(items, comma + line(depth + 1)) + line(depth) + close;
+        return items.isEmpty()
+                ? open + close
+                : open + line(depth + 1) + Python.join(items, comma + line(depth + 1)) + line(depth) + close;
     }
 
     private String line(int depth) {

@@ -30,7 +30,10 @@ final class ListFilters {
         filters.add("first", "", (x, args) -> Python.item(list(x), 0L, noItems()));
         filters.add("last", "", (x, args) -> Python.item(list(x), -1L, noItems()));
         filters.add("reverse", "", (x, args) -> Python.slice(x instanceof String ? x : list(x), null, null, -1L));
-        filters.add("join", "d attribute", (x, args) -> Python.join(attributes(x, args), args.given("d") ? Python.str(args.get("d")) : ""));
+        filters.add(
+                "join",
+                "d attribute",
+                (x, args) -> Python.join(attributes(x, args), args.given("d") ? Python.str(args.get("d")) : ""));
         filters.add("sum", "attribute start", (x, args) -> {
             Object sum = args.given("start") ? args.get("start") : Long.valueOf(0);
             for (Object item : attributes(x, args)) {
@@ -38,11 +41,16 @@ final class ListFilters {
             }
             return sum;
         });
-        filters.add("sort", "reverse case_sensitive attribute", (x, args) -> sorted(list(x), args, item -> {
-            Object names = args.get("attribute");
-            List<?> paths = names instanceof String text ? List.of(text.split(",", -1)) : Collections.singletonList(names);
-            return each(paths, path -> key(item, path, args));
-        }));
+        filters.add(
+                "sort",
+                "reverse case_sensitive attribute",
+                (x, args) -> sorted(list(x), args, item -> {
+                    Object names = args.get("attribute");
+                    List<?> paths = names instanceof String text
+                            ? List.of(text.split(",", -1))
+                            : Collections.singletonList(names);
+                    return each(paths, path -> key(item, path, args));
+                }));
         filters.add("dictsort", "case_sensitive by reverse", (x, args) -> {
             String by = args.text("by", "key");
             if (!by.equals("key") && !by.equals("value")) {
@@ -52,7 +60,10 @@ final class ListFilters {
         });
         filters.add("min", "case_sensitive attribute", (x, args) -> extreme(x, args, -1));
         filters.add("max", "case_sensitive attribute", (x, args) -> extreme(x, args, 1));
-        filters.add("unique", "case_sensitive attribute", (x, args) -> unique(list(x), item -> key(item, args.get("attribute"), args)));
+        filters.add(
+                "unique",
+                "case_sensitive attribute",
+                (x, args) -> unique(list(x), item -> key(item, args.get("attribute"), args)));
         filters.add("groupby", "attribute default case_sensitive", ListFilters::grouped);
         filters.add("batch", "linecount fill_with", ListFilters::batches);
         filters.add("map", "*", ListFilters::mapped);
@@ -60,11 +71,20 @@ final class ListFilters {
         filters.add("reject", "*", (x, args) -> selected(x, args, 0, false));
         filters.add("selectattr", "attribute *", (x, args) -> selected(x, args, 1, true));
         filters.add("rejectattr", "attribute *", (x, args) -> selected(x, args, 1, false));
-        filters.add("union", "other", (x, args) -> unique(list(Numbers.calculate("+", list(x), other(args))), item -> item));
+        filters.add(
+                "union",
+                "other",
+                (x, args) -> unique(list(Numbers.calculate("+", list(x), other(args))), item -> item));
         filters.add("intersect", "other", (x, args) -> among(x, other(args), true));
         filters.add("difference", "other", (x, args) -> among(x, other(args), false));
-        filters.add("symmetric_difference", "other", (x, args) -> Numbers.calculate("+", among(x, other(args), false), among(other(args), list(x), false)));
-        filters.add("flatten", "levels skip_nulls", (x, args) -> flattened(x, args.number("levels", Integer.MAX_VALUE), args.flag("skip_nulls", true)));
+        filters.add(
+                "symmetric_difference",
+                "other",
+                (x, args) -> Numbers.calculate("+", among(x, other(args), false), among(other(args), list(x), false)));
+        filters.add(
+                "flatten",
+                "levels skip_nulls",
+                (x, args) -> flattened(x, args.number("levels", Integer.MAX_VALUE), args.flag("skip_nulls", true)));
         filters.add("zip", "*", ListFilters::zipped);
         filters.add("product", "*", ListFilters::product);
         addMappingFilters(filters);
@@ -72,15 +92,20 @@ final class ListFilters {
 
     private static void addMappingFilters(Builtin.Table filters) {
         filters.add("items", "", (x, args) -> x instanceof Undefined ? new ArrayList<>() : Python.items(x));
-        filters.add("dict2items", "key_name value_name", (x, args) -> each(Python.items(x), pair -> {
-            Map<String, @Nullable Object> item = new LinkedHashMap<>();
-            item.put(args.text("key_name", "key"), attribute(pair, "0"));
-            item.put(args.text("value_name", "value"), attribute(pair, "1"));
-            return item;
-        }));
+        filters.add(
+                "dict2items",
+                "key_name value_name",
+                (x, args) -> each(Python.items(x), pair -> {
+                    Map<String, @Nullable Object> item = new LinkedHashMap<>();
+                    item.put(args.text("key_name", "key"), attribute(pair, "0"));
+                    item.put(args.text("value_name", "value"), attribute(pair, "1"));
+                    return item;
+                }));
         filters.add("items2dict", "key_name value_name", (x, args) -> {
             Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
-            list(x).forEach(item -> map.put(used(attribute(item, args.text("key_name", "key"))), used(attribute(item, args.text("value_name", "value")))));
+            list(x).forEach(item -> map.put(
+                    used(attribute(item, args.text("key_name", "key"))),
+                    used(attribute(item, args.text("value_name", "value")))));
             return map;
         });
         filters.add("combine", "*", (x, args) -> {
@@ -98,7 +123,9 @@ final class ListFilters {
         filters.add("extract", "container morekeys", (x, args) -> {
             Undefined missing = Undefined.because(Messages.text("Methods.notFound"));
             Object here = Python.item(args.required("container"), x, missing);
-            for (Object key : args.get("morekeys") == null ? List.of() : flattened(Arrays.asList(args.get("morekeys")), 1, false)) {
+            for (Object key : args.get("morekeys") == null
+                    ? List.of()
+                    : flattened(Arrays.asList(args.get("morekeys")), 1, false)) {
                 here = Python.item(here, key, missing);
             }
             return here;
@@ -133,12 +160,14 @@ final class ListFilters {
         return key instanceof String text && !args.flag("case_sensitive", false) ? text.toLowerCase(Locale.ROOT) : key;
     }
 
-    private static @Nullable Object attributeOrDefault(@Nullable Object item, @Nullable Object path, Builtin.Arguments args) {
+    private static @Nullable Object attributeOrDefault(
+            @Nullable Object item, @Nullable Object path, Builtin.Arguments args) {
         Object value = attribute(item, path);
         return value instanceof Undefined && args.get("default") != null ? args.get("default") : value;
     }
 
-    private static List<@Nullable Object> sorted(List<@Nullable Object> items, Builtin.Arguments args, Function<@Nullable Object, @Nullable Object> key) {
+    private static List<@Nullable Object> sorted(
+            List<@Nullable Object> items, Builtin.Arguments args, Function<@Nullable Object, @Nullable Object> key) {
         int direction = args.flag("reverse", false) ? -1 : 1;
         items.sort((a, b) -> direction * Integer.signum(Python.compare(key.apply(a), key.apply(b))));
         return items;
@@ -149,12 +178,15 @@ final class ListFilters {
         Object path = args.get("attribute");
         Object best = items.isEmpty() ? noItems() : items.remove(0);
         for (Object item : items) {
-            best = Integer.signum(Python.compare(key(item, path, args), key(best, path, args))) == direction ? item : best;
+            best = Integer.signum(Python.compare(key(item, path, args), key(best, path, args))) == direction
+                    ? item
+                    : best;
         }
         return best;
     }
 
-    private static List<@Nullable Object> unique(List<@Nullable Object> items, Function<@Nullable Object, @Nullable Object> key) {
+    private static List<@Nullable Object> unique(
+            List<@Nullable Object> items, Function<@Nullable Object, @Nullable Object> key) {
         List<@Nullable Object> seen = new ArrayList<>();
         List<@Nullable Object> unique = new ArrayList<>();
         Set<String> texts = new HashSet<>();
@@ -219,7 +251,9 @@ final class ListFilters {
         items.removeIf(item -> {
             Object tested = test == 0 ? item : attribute(item, args.required("attribute"));
             if (!args.from(test).isEmpty()) {
-                tested = args.library().test(Python.string(args.positional().get(test))).call(tested, args.from(test + 1), args.named(), args.library());
+                tested = args.library()
+                        .test(Python.string(args.positional().get(test)))
+                        .call(tested, args.from(test + 1), args.named(), args.library());
             }
             return Python.isTrue(tested) != wanted;
         });
@@ -258,7 +292,8 @@ final class ListFilters {
         List<Object> rows = List.of(new Tuple(List.of()));
         for (List<@Nullable Object> items : lists(value, args)) {
             List<Object> longer = new ArrayList<>(Numbers.small(rows.size() * (long) items.size()));
-            rows.forEach(row -> items.forEach(item -> longer.add(Numbers.calculate("+", row, new Tuple(Collections.singletonList(item))))));
+            rows.forEach(row -> items.forEach(
+                    item -> longer.add(Numbers.calculate("+", row, new Tuple(Collections.singletonList(item))))));
             rows = longer;
         }
         return rows;

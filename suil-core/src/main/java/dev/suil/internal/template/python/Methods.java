@@ -54,8 +54,14 @@ public final class Methods {
         table.add("rstrip", "chars", (x, args) -> stripped(str(x), args.get("chars"), false, true));
         table.add("startswith", "prefix", (x, args) -> any(args.required("prefix"), str(x)::startsWith));
         table.add("endswith", "suffix", (x, args) -> any(args.required("suffix"), str(x)::endsWith));
-        table.add("removeprefix", "prefix", (x, args) -> str(x).replaceFirst("^" + Pattern.quote(args.text("prefix")), ""));
-        table.add("removesuffix", "suffix", (x, args) -> str(x).replaceFirst(Pattern.quote(args.text("suffix")) + "\\z", ""));
+        table.add(
+                "removeprefix",
+                "prefix",
+                (x, args) -> str(x).replaceFirst("^" + Pattern.quote(args.text("prefix")), ""));
+        table.add(
+                "removesuffix",
+                "suffix",
+                (x, args) -> str(x).replaceFirst(Pattern.quote(args.text("suffix")) + "\\z", ""));
         table.add("split", "sep maxsplit", (x, args) -> split(str(x), args.get("sep"), args.number("maxsplit", -1)));
         table.add("rsplit", "sep maxsplit", (x, args) -> {
             Object separator = args.get("sep") == null ? null : reversed(args.text("sep"));
@@ -67,17 +73,39 @@ public final class Methods {
         table.add("splitlines", "", (x, args) -> Python.list(str(x).lines().toList()));
         table.add("partition", "sep", (x, args) -> partition(str(x), args.text("sep"), true));
         table.add("rpartition", "sep", (x, args) -> partition(str(x), args.text("sep"), false));
-        table.add("replace", "old new count", (x, args) -> replaced(str(x), args.text("old"), args.text("new"), args.number("count", -1)));
-        table.add("join", "items", (x, args) -> Python.join(Python.each(args.required("items"), Python::string), str(x)));
+        table.add(
+                "replace",
+                "old new count",
+                (x, args) -> replaced(str(x), args.text("old"), args.text("new"), args.number("count", -1)));
+        table.add(
+                "join", "items", (x, args) -> Python.join(Python.each(args.required("items"), Python::string), str(x)));
         table.add("format", "*", (x, args) -> Formats.braces(str(x), args));
         table.add("find", "sub", (x, args) -> position(str(x), str(x).indexOf(args.text("sub"))));
         table.add("rfind", "sub", (x, args) -> position(str(x), str(x).lastIndexOf(args.text("sub"))));
         table.add("index", "sub", (x, args) -> position(str(x), found(str(x).indexOf(args.text("sub")))));
-        table.add("count", "sub", (x, args) -> Pattern.compile(Pattern.quote(args.text("sub"))).matcher(str(x)).results().count());
-        table.add("zfill", "width", (x, args) -> Formats.padded(str(x), args.number("width", 0), "0", str(x).startsWith(" ") ? ">" : "="));
-        table.add("ljust", "width fillchar", (x, args) -> Formats.padded(str(x), args.number("width", 0), args.text("fillchar", " "), "<"));
-        table.add("rjust", "width fillchar", (x, args) -> Formats.padded(str(x), args.number("width", 0), args.text("fillchar", " "), ">"));
-        table.add("center", "width fillchar", (x, args) -> centered(str(x), args.number("width", 0), args.text("fillchar", " ")));
+        table.add(
+                "count",
+                "sub",
+                (x, args) -> Pattern.compile(Pattern.quote(args.text("sub")))
+                        .matcher(str(x))
+                        .results()
+                        .count());
+        table.add(
+                "zfill",
+                "width",
+                (x, args) -> Formats.padded(str(x), args.number("width", 0), "0", str(x).startsWith(" ") ? ">" : "="));
+        table.add(
+                "ljust",
+                "width fillchar",
+                (x, args) -> Formats.padded(str(x), args.number("width", 0), args.text("fillchar", " "), "<"));
+        table.add(
+                "rjust",
+                "width fillchar",
+                (x, args) -> Formats.padded(str(x), args.number("width", 0), args.text("fillchar", " "), ">"));
+        table.add(
+                "center",
+                "width fillchar",
+                (x, args) -> centered(str(x), args.number("width", 0), args.text("fillchar", " ")));
         table.add("isdigit isnumeric isdecimal", "", (x, args) -> str(x).matches("\\p{Nd}+"));
         table.add("isalpha", "", (x, args) -> str(x).matches("\\p{L}+"));
         table.add("isalnum", "", (x, args) -> str(x).matches("[\\p{L}\\p{N}]+"));
@@ -90,14 +118,22 @@ public final class Methods {
     private static Map<String, Builtin> ofLists() {
         Builtin.Table table = new Builtin.Table();
         table.add("index", "value", (x, args) -> (long) index(x, args.required("value")));
-        table.add("count", "value", (x, args) -> Python.list(x).stream().filter(one -> Python.equal(one, args.required("value"))).count());
+        table.add(
+                "count",
+                "value",
+                (x, args) -> Python.list(x).stream()
+                        .filter(one -> Python.equal(one, args.required("value")))
+                        .count());
         table.add("copy", "", (x, args) -> Python.list(x));
         table.add("append", "value", nothing((x, args) -> list(x).add(args.required("value"))));
         table.add("extend", "items", nothing((x, args) -> list(x).addAll(Python.list(args.required("items")))));
         table.add("remove", "value", nothing((x, args) -> list(x).remove(index(x, args.required("value")))));
         table.add("clear", "", nothing((x, args) -> list(x).removeIf(one -> true)));
         table.add("insert", "index value", (x, args) -> {
-            list(x).add(Python.list(Python.slice(x, null, args.required("index"), null)).size(), args.required("value"));
+            list(x).add(
+                            Python.list(Python.slice(x, null, args.required("index"), null))
+                                    .size(),
+                            args.required("value"));
             return null;
         });
         table.add("pop", "index", (x, args) -> {
@@ -130,7 +166,10 @@ public final class Methods {
             map(x).putAll(dict(args));
             return null;
         });
-        table.add("__setitem__", "key value", nothing((x, args) -> map(x).put(args.required("key"), args.required("value"))));
+        table.add(
+                "__setitem__",
+                "key value",
+                nothing((x, args) -> map(x).put(args.required("key"), args.required("value"))));
         table.add("setdefault", "key default", (x, args) -> {
             if (!Python.contains(x, args.required("key"))) {
                 map(x).put(args.get("key"), args.get("default"));
@@ -188,7 +227,10 @@ public final class Methods {
 
     private static int index(@Nullable Object list, @Nullable Object item) {
         List<@Nullable Object> items = Python.list(list);
-        return IntStream.range(0, items.size()).filter(i -> Python.equal(items.get(i), item)).findFirst().orElseThrow(Methods::notFound);
+        return IntStream.range(0, items.size())
+                .filter(i -> Python.equal(items.get(i), item))
+                .findFirst()
+                .orElseThrow(Methods::notFound);
     }
 
     private static int found(int position) {
@@ -207,7 +249,9 @@ public final class Methods {
     }
 
     private static boolean any(@Nullable Object wanted, Predicate<String> test) {
-        return wanted instanceof List<?> all ? all.stream().map(Python::string).anyMatch(test) : test.test(Python.string(wanted));
+        return wanted instanceof List<?> all
+                ? all.stream().map(Python::string).anyMatch(test)
+                : test.test(Python.string(wanted));
     }
 
     static boolean hasOnly(String text, IntPredicate wanted, IntPredicate other) {
@@ -220,11 +264,14 @@ public final class Methods {
 
     static String capitalized(String text) {
         int first = text.isEmpty() ? 0 : text.offsetByCodePoints(0, 1);
-        return text.substring(0, first).toUpperCase(Locale.ROOT) + text.substring(first).toLowerCase(Locale.ROOT);
+        return text.substring(0, first).toUpperCase(Locale.ROOT)
+                + text.substring(first).toLowerCase(Locale.ROOT);
     }
 
     static String titled(String text, String word) {
-        return Pattern.compile(word).matcher(text).replaceAll(one -> Matcher.quoteReplacement(capitalized(one.group())));
+        return Pattern.compile(word)
+                .matcher(text)
+                .replaceAll(one -> Matcher.quoteReplacement(capitalized(one.group())));
     }
 
     static String centered(String text, int width, String fill) {
@@ -234,7 +281,9 @@ public final class Methods {
     }
 
     static String stripped(String text, @Nullable Object chars, boolean left, boolean right) {
-        IntPredicate goes = c -> chars == null ? Character.isWhitespace(c) || Character.isSpaceChar(c) : Python.string(chars).indexOf(c) >= 0;
+        IntPredicate goes = c -> chars == null
+                ? Character.isWhitespace(c) || Character.isSpaceChar(c)
+                : Python.string(chars).indexOf(c) >= 0;
         int start = 0;
         int end = text.length();
         while (left && start < end && goes.test(text.codePointAt(start))) {
@@ -249,7 +298,8 @@ public final class Methods {
     static List<String> split(String text, @Nullable Object separator, int most) {
         int limit = most < 0 ? -1 : most + 1;
         if (separator == null) {
-            List<String> words = new ArrayList<>(List.of(stripped(text, null, true, false).split("(?U)\\s+", limit)));
+            List<String> words =
+                    new ArrayList<>(List.of(stripped(text, null, true, false).split("(?U)\\s+", limit)));
             words.removeIf(String::isEmpty);
             return words;
         } else if (Python.string(separator).isEmpty()) {
@@ -262,7 +312,9 @@ public final class Methods {
         int[] done = {0};
         return count < 0
                 ? text.replace(old, replacement)
-                : Pattern.compile(Pattern.quote(old)).matcher(text).replaceAll(one -> Matcher.quoteReplacement(done[0]++ < count ? replacement : old));
+                : Pattern.compile(Pattern.quote(old))
+                        .matcher(text)
+                        .replaceAll(one -> Matcher.quoteReplacement(done[0]++ < count ? replacement : old));
     }
 
     private static Tuple partition(String text, String separator, boolean first) {

@@ -23,7 +23,8 @@ public final class Numbers {
     /** The limit for widths and repetitions, which must not exhaust memory. */
     private static final int LARGEST_COUNT = 1024 * 1024;
 
-    private static final Pattern FLOAT = Pattern.compile("[+-]?(\\d+(_\\d+)*\\.?(\\d+(_\\d+)*)?|\\.\\d+)([eE][+-]?\\d+)?");
+    private static final Pattern FLOAT =
+            Pattern.compile("[+-]?(\\d+(_\\d+)*\\.?(\\d+(_\\d+)*)?|\\.\\d+)([eE][+-]?\\d+)?");
 
     private Numbers() {}
 
@@ -123,7 +124,9 @@ public final class Numbers {
     }
 
     private static double real(@Nullable Object value) {
-        return value instanceof Number number ? number.doubleValue() : exact(value).doubleValue();
+        return value instanceof Number number
+                ? number.doubleValue()
+                : exact(value).doubleValue();
     }
 
     public static Object negated(@Nullable Object value) {
@@ -144,7 +147,10 @@ public final class Numbers {
             return Formats.percent(format, b);
         } else if (operator.equals("+") && a instanceof String one && b instanceof String other) {
             return one + other;
-        } else if (operator.equals("+") && a instanceof List && b instanceof List<?> more && (a instanceof Tuple) == (b instanceof Tuple)) {
+        } else if (operator.equals("+")
+                && a instanceof List
+                && b instanceof List<?> more
+                && (a instanceof Tuple) == (b instanceof Tuple)) {
             List<@Nullable Object> both = Python.list(a);
             both.addAll(more);
             return a instanceof Tuple ? new Tuple(both) : both;
@@ -169,9 +175,12 @@ public final class Numbers {
             case "+" -> of(a.add(b));
             case "-" -> of(a.subtract(b));
             case "*" -> of(a.multiply(b));
-            case "/" -> a.signum() == 0
-                    ? Double.valueOf(0.0 * b.signum())
-                    : Double.valueOf(finite(new BigDecimal(a).divide(new BigDecimal(b), MathContext.DECIMAL128).doubleValue()));
+            case "/" ->
+                a.signum() == 0
+                        ? Double.valueOf(0.0 * b.signum())
+                        : Double.valueOf(finite(new BigDecimal(a)
+                                .divide(new BigDecimal(b), MathContext.DECIMAL128)
+                                .doubleValue()));
             case "//" -> of(floor(a, b));
             case "%" -> of(a.subtract(floor(a, b).multiply(b)));
             default -> {
@@ -183,7 +192,9 @@ public final class Numbers {
     }
 
     private static BigInteger floor(BigInteger a, BigInteger b) {
-        return new BigDecimal(a).divide(new BigDecimal(b), 0, RoundingMode.FLOOR).toBigInteger();
+        return new BigDecimal(a)
+                .divide(new BigDecimal(b), 0, RoundingMode.FLOOR)
+                .toBigInteger();
     }
 
     private static double calculate(String operator, double a, double b) {
@@ -207,7 +218,8 @@ public final class Numbers {
             return number != null ? number : args.given("default") ? args.get("default") : Long.valueOf(0);
         });
         filters.add("float", "default", (x, args) -> {
-            Double number = is(x) ? Double.valueOf(real(x)) : Undefined.used(x) instanceof String text ? parse(text) : null;
+            Double number =
+                    is(x) ? Double.valueOf(real(x)) : Undefined.used(x) instanceof String text ? parse(text) : null;
             return number != null ? number : args.given("default") ? args.get("default") : Double.valueOf(0);
         });
         filters.add("abs", "", (x, args) -> isWhole(x) ? of(whole(x).abs()) : Double.valueOf(Math.abs(real(x))));
@@ -222,7 +234,8 @@ public final class Numbers {
         }
         String prefix = base == 16 ? "0[xX]" : base == 8 ? "0[oO]" : base == 2 ? "0[bB]" : "";
         try {
-            return of(new BigInteger(text.strip().replaceFirst("^" + prefix, "").replaceAll("(?<=[^_+-])_(?=[^_])", ""), base));
+            return of(new BigInteger(
+                    text.strip().replaceFirst("^" + prefix, "").replaceAll("(?<=[^_+-])_(?=[^_])", ""), base));
         } catch (NumberFormatException e) {
             return integer(parse(text), base);
         }
@@ -234,7 +247,9 @@ public final class Numbers {
         return switch (args.text("method", "common")) {
             case "common" -> {
                 BigDecimal rounded = exact(value).setScale(places, RoundingMode.HALF_EVEN);
-                yield isWhole(value) ? of(rounded.toBigInteger()) : Double.valueOf(Math.copySign(rounded.doubleValue(), real(value)));
+                yield isWhole(value)
+                        ? of(rounded.toBigInteger())
+                        : Double.valueOf(Math.copySign(rounded.doubleValue(), real(value)));
             }
             case "ceil" -> finite(Math.ceil(real(value) * scale) / scale + 0.0);
             case "floor" -> finite(Math.floor(real(value) * scale) / scale + 0.0);
@@ -243,11 +258,14 @@ public final class Numbers {
     }
 
     private static Object bytes(String size) {
-        Matcher parts = Pattern.compile("\\s*(\\d*\\.?\\d+)\\s*(?:([KMGTPEZYkmgtpezy])B?|B)?\\s*").matcher(size);
+        Matcher parts = Pattern.compile("\\s*(\\d*\\.?\\d+)\\s*(?:([KMGTPEZYkmgtpezy])B?|B)?\\s*")
+                .matcher(size);
         if (!parts.matches()) {
             throw new IllegalArgumentException(Messages.text("Numbers.notSize"));
         }
-        int power = parts.group(2) == null ? 0 : "KMGTPEZY".indexOf(parts.group(2).toUpperCase(Locale.ROOT)) + 1;
-        return of(exact(Math.rint(Double.parseDouble(parts.group(1)) * Math.pow(1024, power))).toBigInteger());
+        int power =
+                parts.group(2) == null ? 0 : "KMGTPEZY".indexOf(parts.group(2).toUpperCase(Locale.ROOT)) + 1;
+        return of(exact(Math.rint(Double.parseDouble(parts.group(1)) * Math.pow(1024, power)))
+                .toBigInteger());
     }
 }

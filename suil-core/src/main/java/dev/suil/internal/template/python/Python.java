@@ -90,8 +90,12 @@ public final class Python {
             int escape = "\n\r\t\\".indexOf(c);
             if (escape >= 0 || c == quote) {
                 out.append('\\').append(escape >= 0 ? "nrt\\".charAt(escape) : quote);
-            } else if (c != ' ' && (Character.isISOControl(c) || Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT)) {
-                out.append(c < 0x100 ? "\\x" : c < 0x10000 ? "\\u" : "\\U").append(hex(c, c < 0x100 ? 2 : c < 0x10000 ? 4 : 8));
+            } else if (c != ' '
+                    && (Character.isISOControl(c)
+                            || Character.isSpaceChar(c)
+                            || Character.getType(c) == Character.FORMAT)) {
+                out.append(c < 0x100 ? "\\x" : c < 0x10000 ? "\\u" : "\\U")
+                        .append(hex(c, c < 0x100 ? 2 : c < 0x10000 ? 4 : 8));
             } else {
                 out.appendCodePoint(c);
             }
@@ -126,7 +130,8 @@ public final class Python {
         if (value instanceof Collection<?> items) {
             return new ArrayList<>(items);
         } else if (value instanceof String text) {
-            return new ArrayList<>(text.codePoints().mapToObj(Character::toString).toList());
+            return new ArrayList<>(
+                    text.codePoints().mapToObj(Character::toString).toList());
         } else if (value instanceof Map || value instanceof Undefined) {
             return new ArrayList<>(mapping(value).keySet());
         }
@@ -158,7 +163,8 @@ public final class Python {
             return Numbers.exact(a).compareTo(Numbers.exact(b)) == 0;
         } else if (a instanceof Map<?, ?> one && b instanceof Map<?, ?> other) {
             return one.size() == other.size()
-                    && one.keySet().stream().allMatch(key -> other.containsKey(key) && equal(one.get(key), other.get(key)));
+                    && one.keySet().stream()
+                            .allMatch(key -> other.containsKey(key) && equal(one.get(key), other.get(key)));
         } else if (a instanceof List<?> one && b instanceof List<?> other) {
             return (a instanceof Tuple) == (b instanceof Tuple)
                     && one.size() == other.size()
@@ -173,7 +179,9 @@ public final class Python {
             return Numbers.exact(a).compareTo(Numbers.exact(b));
         } else if (a instanceof String one && b instanceof String other) {
             return Arrays.compare(one.codePoints().toArray(), other.codePoints().toArray());
-        } else if (a instanceof List<?> one && b instanceof List<?> other && (a instanceof Tuple) == (b instanceof Tuple)) {
+        } else if (a instanceof List<?> one
+                && b instanceof List<?> other
+                && (a instanceof Tuple) == (b instanceof Tuple)) {
             for (int i = 0; i < Math.min(one.size(), other.size()); i++) {
                 if (!equal(one.get(i), other.get(i))) {
                     return compare(one.get(i), other.get(i));
@@ -201,7 +209,10 @@ public final class Python {
         } else if (key instanceof Number || key instanceof Boolean) {
             return map.containsKey(key.toString())
                     ? key.toString()
-                    : map.keySet().stream().filter(one -> equal(one, key)).findFirst().orElse(null);
+                    : map.keySet().stream()
+                            .filter(one -> equal(one, key))
+                            .findFirst()
+                            .orElse(null);
         }
         return null;
     }
@@ -214,7 +225,9 @@ public final class Python {
                 return known.absent(name, otherwise);
             }
             return found == null ? otherwise : map.get(found);
-        } else if (value instanceof Tuple tuple && key instanceof String && tuple.names().contains(key)) {
+        } else if (value instanceof Tuple tuple
+                && key instanceof String
+                && tuple.names().contains(key)) {
             return tuple.get(tuple.names().indexOf(key));
         } else if ((value instanceof List || value instanceof String) && Numbers.isWhole(key)) {
             List<?> items = value instanceof List<?> list ? list : list(value);
@@ -238,7 +251,8 @@ public final class Python {
     }
 
     /** {@code value[start:stop:step]} */
-    public static Object slice(@Nullable Object value, @Nullable Object start, @Nullable Object stop, @Nullable Object by) {
+    public static Object slice(
+            @Nullable Object value, @Nullable Object start, @Nullable Object stop, @Nullable Object by) {
         if (value instanceof Map) {
             throw expected(Messages.text("Kinds.list"), value);
         }

@@ -27,13 +27,17 @@ final class Regex {
 
     private Regex(String source, Builtin.Arguments args) {
         boolean multiline = args.flag("multiline", false) || source.matches("(?s)\\(\\?[a-z]*m.*");
-        int flags = Pattern.UNIX_LINES | Pattern.UNICODE_CHARACTER_CLASS
+        int flags = Pattern.UNIX_LINES
+                | Pattern.UNICODE_CHARACTER_CLASS
                 | (multiline ? Pattern.MULTILINE : 0)
                 | (args.flag("ignorecase", false) ? Pattern.CASE_INSENSITIVE : 0);
         try {
-            pattern = Pattern.compile(PART.matcher(source).replaceAll(part -> Matcher.quoteReplacement(translated(part, multiline))), flags);
+            pattern = Pattern.compile(
+                    PART.matcher(source).replaceAll(part -> Matcher.quoteReplacement(translated(part, multiline))),
+                    flags);
         } catch (PatternSyntaxException e) {
-            throw new IllegalArgumentException(Messages.text("Regex.invalid", e.getDescription().replaceAll(" *[<{'].*", "")));
+            throw new IllegalArgumentException(
+                    Messages.text("Regex.invalid", e.getDescription().replaceAll(" *[<{'].*", "")));
         }
     }
 
@@ -46,7 +50,10 @@ final class Regex {
             return "(?:\\" + names.get(part.group(2)) + ")";
         } else if (text.startsWith("[")) {
             // In Java, [ and && have a meaning inside a class.
-            return "[" + text.substring(1).replaceAll("\\\\([\\[&])|(\\\\.)|([\\[&])", "$1$2$3").replaceAll("[\\[&]", "\\\\$0");
+            return "["
+                    + text.substring(1)
+                            .replaceAll("\\\\([\\[&])|(\\\\.)|([\\[&])", "$1$2$3")
+                            .replaceAll("[\\[&]", "\\\\$0");
         }
         return switch (text) {
             case "\\Z" -> "\\z";
@@ -89,8 +96,9 @@ final class Regex {
             String replacement = args.text("replacement", "");
             int count = args.number("count", 0);
             int[] done = {0};
-            return regex.in(x).replaceAll(match -> Matcher.quoteReplacement(
-                    count > 0 && done[0]++ >= count ? match.group() : regex.expanded(replacement, match)));
+            return regex.in(x)
+                    .replaceAll(match -> Matcher.quoteReplacement(
+                            count > 0 && done[0]++ >= count ? match.group() : regex.expanded(replacement, match)));
         });
         filters.add("regex_search", "regex *", (x, args) -> {
             Regex regex = new Regex(args.text("regex"), args);
@@ -100,7 +108,9 @@ final class Regex {
             }
             return args.from(1).isEmpty()
                     ? match.group()
-                    : Python.each(args.from(1), name -> regex.group(match, Python.string(name).replaceAll("^\\\\(g<)?|>$", "")));
+                    : Python.each(
+                            args.from(1),
+                            name -> regex.group(match, Python.string(name).replaceAll("^\\\\(g<)?|>$", "")));
         });
         filters.add("regex_findall", "regex multiline ignorecase", (x, args) -> {
             List<Object> all = new ArrayList<>();
@@ -113,17 +123,29 @@ final class Regex {
             }
             return all;
         });
-        filters.add("regex_escape", "re_type", (x, args) -> Python.str(x).replaceAll(switch (args.text("re_type", "python")) {
-            case "python" -> "[()\\[\\]{}?*+\\-|^$\\\\.&~#\\s]";
-            case "posix_basic" -> "[\\].\\[^$*\\\\]";
-            default -> throw Python.invalid("re_type");
-        }, "\\\\$0"));
+        filters.add(
+                "regex_escape",
+                "re_type",
+                (x, args) -> Python.str(x)
+                        .replaceAll(
+                                switch (args.text("re_type", "python")) {
+                                    case "python" -> "[()\\[\\]{}?*+\\-|^$\\\\.&~#\\s]";
+                                    case "posix_basic" -> "[\\].\\[^$*\\\\]";
+                                    default -> throw Python.invalid("re_type");
+                                },
+                                "\\\\$0"));
     }
 
     static void addTests(Builtin.Table tests) {
         String parameters = "pattern ignorecase multiline";
-        tests.add("match", parameters, (x, args) -> new Regex(args.text("pattern"), args).in(x).lookingAt());
-        tests.add("search regex", parameters, (x, args) -> new Regex(args.text("pattern"), args).in(x).find());
+        tests.add(
+                "match",
+                parameters,
+                (x, args) -> new Regex(args.text("pattern"), args).in(x).lookingAt());
+        tests.add(
+                "search regex",
+                parameters,
+                (x, args) -> new Regex(args.text("pattern"), args).in(x).find());
     }
 
     /** A string that stops a search which would not end. */

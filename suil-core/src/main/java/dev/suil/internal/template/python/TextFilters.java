@@ -44,38 +44,85 @@ final class TextFilters {
         filters.add("title", "", (x, args) -> Methods.titled(string(x), "[^-\\s({\\[<]+"));
         filters.add("trim", "chars", (x, args) -> Methods.stripped(str(x), args.get("chars"), true, true));
         filters.add("center", "width", (x, args) -> Methods.centered(str(x), args.number("width", 80), " "));
-        filters.add("replace", "old new count", (x, args) -> Methods.replaced(str(x), str(args.required("old")), str(args.required("new")), args.number("count", -1)));
-        filters.add("split", "sep maxsplit", (x, args) -> Methods.split(string(x), args.get("sep"), args.number("maxsplit", -1)));
-        filters.add("format", "*", (x, args) -> Formats.percent(str(x), args.named().isEmpty() ? new Tuple(args.positional()) : args.named()));
+        filters.add(
+                "replace",
+                "old new count",
+                (x, args) -> Methods.replaced(
+                        str(x), str(args.required("old")), str(args.required("new")), args.number("count", -1)));
+        filters.add(
+                "split",
+                "sep maxsplit",
+                (x, args) -> Methods.split(string(x), args.get("sep"), args.number("maxsplit", -1)));
+        filters.add(
+                "format",
+                "*",
+                (x, args) ->
+                        Formats.percent(str(x), args.named().isEmpty() ? new Tuple(args.positional()) : args.named()));
         filters.add("indent", "width first blank", TextFilters::indented);
         filters.add("truncate", "length killwords end leeway", TextFilters::truncated);
-        filters.add("wordcount", "", (x, args) -> Pattern.compile("(?U)\\w+").matcher(str(x)).results().count());
-        filters.add("escape e", "", (x, args) -> str(x).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("'", "&#39;").replace("\"", "&#34;"));
+        filters.add(
+                "wordcount",
+                "",
+                (x, args) ->
+                        Pattern.compile("(?U)\\w+").matcher(str(x)).results().count());
+        filters.add(
+                "escape e",
+                "",
+                (x, args) -> str(x).replace("&", "&amp;")
+                        .replace("<", "&lt;")
+                        .replace(">", "&gt;")
+                        .replace("'", "&#39;")
+                        .replace("\"", "&#34;"));
         filters.add("urlencode", "", (x, args) -> urlEncoded(x));
         filters.add("urlsplit", "query", (x, args) -> urlPart(string(x), args.text("query")));
-        filters.add("comment", "style decoration beginning end prefix postfix prefix_count postfix_count newline", TextFilters::comment);
+        filters.add(
+                "comment",
+                "style decoration beginning end prefix postfix prefix_count postfix_count newline",
+                TextFilters::comment);
         filters.add("quote", "", (x, args) -> quoted(x == null ? "" : str(x)));
         filters.add("basename", "", (x, args) -> string(x).substring(string(x).lastIndexOf('/') + 1));
-        filters.add("dirname", "", (x, args) -> string(x).substring(0, string(x).lastIndexOf('/') + 1).replaceFirst("(?<=[^/])/+\\z", ""));
+        filters.add(
+                "dirname",
+                "",
+                (x, args) ->
+                        string(x).substring(0, string(x).lastIndexOf('/') + 1).replaceFirst("(?<=[^/])/+\\z", ""));
         filters.add("splitext", "", (x, args) -> {
             Matcher extension = Pattern.compile("(?s)(.*[^/.]\\.*)(\\.[^/.]*)").matcher(string(x));
             return extension.matches() ? Tuple.pair(extension.group(1), extension.group(2)) : Tuple.pair(x, "");
         });
-        filters.add("path_join", "", (x, args) -> x instanceof String ? x : Python.list(x).stream().map(Python::string)
-                .reduce("", (a, b) -> b.startsWith("/") || a.isEmpty() ? b : a.endsWith("/") ? a + b : a + "/" + b));
-        filters.add("b64encode", "encoding", (x, args) -> Base64.getEncoder().encodeToString(str(x).getBytes(charset(args))));
+        filters.add(
+                "path_join",
+                "",
+                (x, args) -> x instanceof String
+                        ? x
+                        : Python.list(x).stream()
+                                .map(Python::string)
+                                .reduce(
+                                        "",
+                                        (a, b) -> b.startsWith("/") || a.isEmpty()
+                                                ? b
+                                                : a.endsWith("/") ? a + b : a + "/" + b));
+        filters.add(
+                "b64encode",
+                "encoding",
+                (x, args) -> Base64.getEncoder().encodeToString(str(x).getBytes(charset(args))));
         filters.add("b64decode", "encoding", TextFilters::decoded);
         filters.add("hash", "hashtype", (x, args) -> digest(args.text("hashtype", "sha1"), bytes(x)));
         filters.add("checksum sha1", "", (x, args) -> digest("sha1", bytes(x)));
         filters.add("md5", "", (x, args) -> digest("md5", bytes(x)));
         filters.add("to_uuid", "", (x, args) -> {
-            String hex = digest("sha1", HexFormat.of().parseHex(NAMESPACE + HexFormat.of().formatHex(bytes(x))));
-            return new UUID((HexFormat.fromHexDigitsToLong(hex, 0, 16) & ~0xf000L) | 0x5000, (HexFormat.fromHexDigitsToLong(hex, 16, 32) << 2 >>> 2) | Long.MIN_VALUE).toString();
+            String hex = digest(
+                    "sha1", HexFormat.of().parseHex(NAMESPACE + HexFormat.of().formatHex(bytes(x))));
+            return new UUID(
+                            (HexFormat.fromHexDigitsToLong(hex, 0, 16) & ~0xf000L) | 0x5000,
+                            (HexFormat.fromHexDigitsToLong(hex, 16, 32) << 2 >>> 2) | Long.MIN_VALUE)
+                    .toString();
         });
     }
 
     private static String indented(@Nullable Object value, Builtin.Arguments args) {
-        String indent = args.get("width") instanceof String text ? text : " ".repeat(Math.max(0, args.number("width", 4)));
+        String indent =
+                args.get("width") instanceof String text ? text : " ".repeat(Math.max(0, args.number("width", 4)));
         List<String> lines = (string(value) + "\n").lines().toList();
         boolean blank = args.flag("blank", false);
         StringBuilder out = new StringBuilder(args.flag("first", false) ? indent : "").append(lines.get(0));
@@ -95,7 +142,10 @@ final class TextFilters {
             return text;
         }
         String start = text.substring(0, text.offsetByCodePoints(0, length - end.length()));
-        return (args.flag("killwords", false) || !start.contains(" ") ? start : start.substring(0, start.lastIndexOf(' '))) + end;
+        return (args.flag("killwords", false) || !start.contains(" ")
+                        ? start
+                        : start.substring(0, start.lastIndexOf(' ')))
+                + end;
     }
 
     private static String comment(@Nullable Object value, Builtin.Arguments args) {
@@ -130,11 +180,17 @@ final class TextFilters {
             return inQuery(value).replace("+", "%20").replace("%2F", "/");
         }
         List<@Nullable Object> pairs = value instanceof Map ? Python.items(value) : Python.list(value);
-        return Python.join(Python.each(pairs, pair -> inQuery(Python.attribute(pair, "0")) + "=" + inQuery(Python.attribute(pair, "1"))), "&");
+        return Python.join(
+                Python.each(
+                        pairs,
+                        pair -> inQuery(Python.attribute(pair, "0")) + "=" + inQuery(Python.attribute(pair, "1"))),
+                "&");
     }
 
     private static String inQuery(@Nullable Object value) {
-        return URLEncoder.encode(str(value), StandardCharsets.UTF_8).replace("*", "%2A").replace("%7E", "~");
+        return URLEncoder.encode(str(value), StandardCharsets.UTF_8)
+                .replace("*", "%2A")
+                .replace("%7E", "~");
     }
 
     private static @Nullable Object urlPart(String url, String name) {
@@ -146,7 +202,8 @@ final class TextFilters {
         return switch (name) {
             case "username", "password" -> parts.group(name);
             case "port" -> part.isEmpty() ? null : Long.valueOf(part);
-            case "hostname" -> part.isEmpty() ? null : part.replaceAll("[\\[\\]]", "").toLowerCase(Locale.ROOT);
+            case "hostname" ->
+                part.isEmpty() ? null : part.replaceAll("[\\[\\]]", "").toLowerCase(Locale.ROOT);
             case "scheme" -> part.toLowerCase(Locale.ROOT);
             default -> part;
         };
@@ -163,7 +220,9 @@ final class TextFilters {
     private static String decoded(@Nullable Object value, Builtin.Arguments args) {
         Charset charset = charset(args);
         try {
-            return charset.newDecoder().decode(ByteBuffer.wrap(Base64.getMimeDecoder().decode(str(value)))).toString();
+            return charset.newDecoder()
+                    .decode(ByteBuffer.wrap(Base64.getMimeDecoder().decode(str(value))))
+                    .toString();
         } catch (CharacterCodingException | IllegalArgumentException e) {
             throw new IllegalArgumentException(Messages.text("TextFilters.notBase64"));
         }
@@ -175,7 +234,9 @@ final class TextFilters {
 
     private static String digest(String name, byte[] bytes) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance(name.replaceFirst("^sha(?=\\d+$)", "SHA-")).digest(bytes));
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance(name.replaceFirst("^sha(?=\\d+$)", "SHA-"))
+                            .digest(bytes));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalArgumentException(Messages.text("Filters.unknownDigest"));
         }

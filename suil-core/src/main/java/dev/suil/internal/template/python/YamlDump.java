@@ -23,9 +23,11 @@ final class YamlDump {
             "[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)|\\d{4}-\\d\\d-\\d\\d",
             "\\d{4}-\\d\\d?-\\d\\d?([Tt]|[ \\t]+)\\d\\d?:\\d\\d:\\d\\d(\\.\\d*)?([ \\t]*(Z|[-+]\\d\\d?(:\\d\\d)?))?"));
 
-    private static final Pattern NOT_PLAIN = Pattern.compile("^(---|\\.\\.\\.|[#,\\[\\]{}&*!|>'\"%@` ]|[?-]( |\\z))|:( |\\z)| #| \\z|\n");
+    private static final Pattern NOT_PLAIN =
+            Pattern.compile("^(---|\\.\\.\\.|[#,\\[\\]{}&*!|>'\"%@` ]|[?-]( |\\z))|:( |\\z)| #| \\z|\n");
     private static final Pattern NOT_PLAIN_IN_FLOW = Pattern.compile("[,?\\[\\]{}:]");
-    private static final Pattern NEEDS_ESCAPES = Pattern.compile("[^\n -~\\xa0-\\u2027\\u202a-\\ud7ff\\ue000-\\ufefe\\uff00-\\ufffd]| \n|\n ");
+    private static final Pattern NEEDS_ESCAPES =
+            Pattern.compile("[^\n -~\\xa0-\\u2027\\u202a-\\ud7ff\\ue000-\\ufefe\\uff00-\\ufffd]| \n|\n ");
     private static final int LONGEST_KEY = 128;
 
     private final StringBuilder out = new StringBuilder();
@@ -46,7 +48,9 @@ final class YamlDump {
         step = indent > 1 && indent < 10 ? indent : 2;
         width = wanted < 0 ? Integer.MAX_VALUE : wanted <= step * 2L ? 80 : (int) wanted;
         sorted = args.flag("sort_keys", true);
-        brackets = args.get("default_flow_style") == null && !nice ? null : Boolean.valueOf(args.flag("default_flow_style", false));
+        brackets = args.get("default_flow_style") == null && !nice
+                ? null
+                : Boolean.valueOf(args.flag("default_flow_style", false));
     }
 
     static String text(@Nullable Object value, Builtin.Arguments args, boolean nice) {
@@ -72,7 +76,8 @@ final class YamlDump {
         if (map != null && sorted) {
             items.sort(Python::compare);
         }
-        boolean flat = (map == null ? items : map.values()).stream().noneMatch(one -> one instanceof Map || one instanceof Collection);
+        boolean flat = (map == null ? items : map.values())
+                .stream().noneMatch(one -> one instanceof Map || one instanceof Collection);
         if (flow || items.isEmpty() || (brackets == null ? flat : brackets)) {
             inBrackets(items, map, inner);
             return;
@@ -109,7 +114,10 @@ final class YamlDump {
 
     private void entry(@Nullable Object key, @Nullable Object value, int indent, boolean flow) {
         String name = Python.str(key);
-        if (name.getBytes(StandardCharsets.UTF_8).length > LONGEST_KEY || name.contains("\n") || name.contains("\r") || key instanceof List) {
+        if (name.getBytes(StandardCharsets.UTF_8).length > LONGEST_KEY
+                || name.contains("\n")
+                || name.contains("\r")
+                || key instanceof List) {
             throw new IllegalArgumentException(Messages.text("YamlDump.longKey"));
         }
         node(key, indent, flow, true, true);
@@ -128,7 +136,9 @@ final class YamlDump {
             mark("\"", true, false, false);
             escaped(text, indent, key);
             mark("\"", false, false, false);
-        } else if (TYPED.matcher(text).matches() || NOT_PLAIN.matcher(text).find() || (flow && NOT_PLAIN_IN_FLOW.matcher(text).find())) {
+        } else if (TYPED.matcher(text).matches()
+                || NOT_PLAIN.matcher(text).find()
+                || (flow && NOT_PLAIN_IN_FLOW.matcher(text).find())) {
             mark("'", true, false, false);
             folded(text.replace("'", "''"), indent, key);
             mark("'", false, false, false);
@@ -159,7 +169,11 @@ final class YamlDump {
     }
 
     private boolean canBreak(String text, int at) {
-        return text.charAt(at) == ' ' && column > width && at > 0 && at + 1 < text.length() && text.charAt(at - 1) != ' ';
+        return text.charAt(at) == ' '
+                && column > width
+                && at > 0
+                && at + 1 < text.length()
+                && text.charAt(at - 1) != ' ';
     }
 
     private void escaped(String text, int indent, boolean key) {
@@ -170,7 +184,8 @@ final class YamlDump {
             if (escape >= 0) {
                 written = "\\" + "0abtnvfre\"\\NLP".charAt(escape);
             } else if (NEEDS_ESCAPES.matcher(written).find()) {
-                written = (c < 0x100 ? "\\x" : c < 0x10000 ? "\\u" : "\\U") + Python.hex(c, c < 0x100 ? 2 : c < 0x10000 ? 4 : 8).toUpperCase(Locale.ROOT);
+                written = (c < 0x100 ? "\\x" : c < 0x10000 ? "\\u" : "\\U")
+                        + Python.hex(c, c < 0x100 ? 2 : c < 0x10000 ? 4 : 8).toUpperCase(Locale.ROOT);
             } else if (!key && canBreak(text, i)) {
                 newLine(indent);
                 written = text.charAt(i + 1) == ' ' ? "\\" : "";
