@@ -83,7 +83,7 @@ final class RealNodesPruningTest {
 
     private RandomData prepared(int seed, Random random) throws IOException {
         nodes.reset(USED, FRESH);
-        site = ExampleSite.in(scratch, nodes.host(USED));
+        site = ExampleSite.copy(FILES.resolveSibling("ready/empty"), scratch, nodes.host(USED));
         for (String host : List.of(USED, FRESH)) {
             nodes.shell(host, Files.readString(FILES.resolve("past.sh")));
             site.node(nodes.host(host), "server", "deploy", "  workspace: ours");
