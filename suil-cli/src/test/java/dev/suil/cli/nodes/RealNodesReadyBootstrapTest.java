@@ -55,11 +55,17 @@ final class RealNodesReadyBootstrapTest {
 
         site.file("modules/own/module.yaml", "resources: [{file: /etc/early, content: x, notify: reboot}]\n");
         role(site, "own, firewall, users, sshd", key(host), 2222);
+        // Later runs must ask for this type of key on the new port too.
+        String hostKey = nodes.shell(TRIXIE, "cat /etc/ssh/ssh_host_ecdsa_key.pub");
+        Path knownHosts = scratch.resolve("known_hosts");
+        String all = Files.readString(knownHosts);
+        Files.writeString(knownHosts, host.address() + " " + hostKey + "\n");
         site.apply("--all");
 
         assertThat(nodes.shell(TRIXIE, "ls /run")).doesNotContain("same-boot");
-        assertOnlyLogin(host, 2222);
         site.apply("--all", "--detailed-exit-code");
+        Files.writeString(knownHosts, all);
+        assertOnlyLogin(host, 2222);
     }
 
     @Test

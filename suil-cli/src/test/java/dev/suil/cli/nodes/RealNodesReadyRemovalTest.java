@@ -50,7 +50,10 @@ final class RealNodesReadyRemovalTest {
         site.file(ROLE, "modules: []\n");
         String pruned = site.apply("--all", "--prune").all();
         assertThat(nodes.shell(host, "systemctl list-timers --all")).doesNotContain("restic");
-        nodes.reboot(host);
+        // The nodes script would wait for port 22.
+        site.file("modules/own/module.yaml", "resources: [{file: /etc/boot, content: again, notify: reboot}]\n")
+                .file(ROLE, "modules: [own]\n")
+                .apply("--all");
 
         assertThat(nodes.outside(host, ssh.formatted(2222, "deploy")))
                 .as(pruned)

@@ -60,8 +60,8 @@ final class HostKeyCheck {
                     .filter(some -> !some.isEmpty())
                     .findFirst()
                     .orElse(types);
-        } else if (seen != null && types.isEmpty()) {
-            types = List.of(seen.getKeyType());
+        } else if (types.isEmpty()) {
+            types = seen == null ? known.onAnyPort().keyTypes() : List.of(seen.getKeyType());
         }
         boolean certified = known.hasAuthority() || (ordinary != null && ordinary.known.hasAuthority());
         return Algorithms.hostKeys(types, pin == null && certified);
