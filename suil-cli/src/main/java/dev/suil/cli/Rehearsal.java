@@ -68,6 +68,7 @@ final class Rehearsal {
             Path fresh = ExampleWorkspace.copyTo(scratch.resolve("demo"));
             new Demo(fresh, arguments -> Main.run(arguments, quiet.in(fresh)), nowhere).run(scratch.resolve("host"));
             logIn(scratch, quiet);
+            readyModules(scratch.resolve("ready"), quiet);
         } finally {
             FileTrees.delete(scratch);
         }
@@ -82,6 +83,19 @@ final class Rehearsal {
                     YamlWriter.write(Map.of("role", "demo", "site", site, "deployment", host.deployment())));
             int ignored = Main.run(List.of("apply", "--node", "ssh.example.com", "--dry-run"), quiet);
         }
+    }
+
+    /** Most real workspaces use these modules, whose templates and types the example does not load. */
+    private static void readyModules(Path workspace, ProcessContext quiet) throws IOException {
+        Files.createDirectories(workspace.resolve("data/nodes"));
+        Files.createDirectories(workspace.resolve("data/roles"));
+        Files.writeString(workspace.resolve("data/common.yaml"), "deployment: {workspace: ready}");
+        Files.writeString(workspace.resolve("data/nodes/ready.yaml"), "role: ready");
+        Files.writeString(workspace.resolve("data/roles/ready.yaml"), "modules: [base, nginx]");
+        Files.writeString(
+                workspace.resolve("modules.yaml"), "modules: {base: {builtin: true}, nginx: {builtin: true}}");
+        knowOs(workspace);
+        int ignored = Main.run(List.of("test"), quiet.in(workspace));
     }
 
     /** Saves an OS for every node, because suil checks module declarations only for nodes with a known OS. */

@@ -91,8 +91,8 @@ public final class Site implements AutoCloseable {
         site.write("data/roles/web.yaml", "modules: [motd, site]\n");
         site.write("data/roles/database.yaml", "modules: [motd]\n");
         site.write("data/nodes/db-01.example.com.yaml", "role: database\nmotd: {root: /srv}\n");
-        site.write("modules/site/requires.yaml", "[base]\n");
-        site.write("modules/base/data/main.yaml", "base: {}\n");
+        site.write("modules/site/requires.yaml", "[core]\n");
+        site.write("modules/core/data/main.yaml", "core: {}\n");
         site.write("modules/motd/module.yaml", """
                 resources:
                   - file: "{{ root }}/motd"

@@ -33,7 +33,7 @@ class DirectoryTypeTest {
         Files.writeString(module.resolve("files/www/index"), "x");
         OwnerFields owner = new OwnerFields(Optional.empty(), Optional.empty());
         DirectoryType type = new DirectoryType(
-                "/srv", owner, Optional.empty(), Optional.of("www"), Optional.empty(), false, false, false);
+                "/srv", owner, Optional.empty(), Optional.of("www"), Optional.empty(), false, false, false, false);
         NodeContext node = new NodeContext("n", "r", new OsFacts("debian", "1", null, null, null), Map.of());
 
         assertThat(type.resources(node, new OneFile(module)))

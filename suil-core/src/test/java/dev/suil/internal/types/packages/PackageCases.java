@@ -44,6 +44,7 @@ final class PackageCases implements TypeCases {
                                         Optional.empty(),
                                         Optional.empty(),
                                         Optional.of(true),
+                                        Optional.of(false),
                                         false,
                                         false)))));
     }
