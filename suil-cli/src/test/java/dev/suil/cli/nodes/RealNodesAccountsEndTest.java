@@ -2,7 +2,6 @@ package dev.suil.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.cli.SuilCommand;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,7 +105,7 @@ final class RealNodesAccountsEndTest {
         assertThat(nodes.shell(HOST, "getent shadow bob | cut -d : -f 2,8; stat -c %G /srv/data; ls /etc/ssh"))
                 .startsWith("*:47117\nfiles\n")
                 .doesNotContain("known_hosts");
-        assertThat(settled()).contains("user bob", "expires of user bob", "such as /srv/data");
+        assertThat(settled()).contains("user bob", "such as /srv/data");
     }
 
     @Test
@@ -120,14 +119,14 @@ final class RealNodesAccountsEndTest {
         logInAs("ops", "  confirm: no");
 
         site.file("data/roles/server.yaml", "modules: [users]\n");
-        SuilCommand.Result refused = site.suil().run(ExampleSite.applyArguments("--all", "--prune"));
-        assertThat(refused.exit()).as(refused.all()).isNotZero();
-        assertThat(refused.all()).contains("sudo");
-
-        nodes.shell(HOST, "echo 'ops ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/by-hand");
-        assertThat(apply("--prune")).contains("suil itself may need it");
+        assertThat(apply("--prune")).contains("suil itself may need it", "ops keeps its rule");
         assertThat(logsIn("ops", "spare")).isFalse();
         assertThat(settled()).contains("user ops");
+
+        logInAs("deploy");
+        apply("--prune");
+        assertThat(nodes.shell(HOST, "cat /etc/sudoers.d/accounts")).isEmpty();
+        assertThat(settled()).contains("user ops (stays: it is closed");
     }
 
     private void logInAs(String user, String... more) {

@@ -19,7 +19,7 @@ final class RealNodesRightsEndTest {
 
     @Test
     void postgresqlRightsEnd() {
-        ExampleSite site = site("psql", "postgresql-client");
+        ExampleSite site = site("psql", "postgresql-client-15");
         String role = """
                 modules: [postgresql]
                 postgresql:

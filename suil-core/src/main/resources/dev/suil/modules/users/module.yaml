@@ -3,6 +3,11 @@ facts:
   # The user that suil logs in with
   login: {command: 'echo "${SUDO_USER:-${DOAS_USER:-root}}"'}
   homes: {command: '{% include "homes.sh" %}', output: lines}
+  own_sudo:
+    command: |
+      accounts={{ accounts | keys | join(" ") | sh }}
+      {% include "own-sudo.sh" %}
+    output: lines
 resources:
   - package: sudo
   - each: groups
@@ -28,6 +33,11 @@ resources:
   - file: /etc/sudoers.d/accounts
     template: sudoers
     mode: "0440"
+  - when: facts.own_sudo
+    assert: only the declared accounts have sudo
+    that: not facts.own_sudo
+    optional: yes
+    message: "{{ facts.login }} keeps its rule, because suil logs in with it: log in as another user"
 
   - each: accounts
     when: item.absent

@@ -172,6 +172,7 @@ public record UserRemoval(String name) implements Removable {
         return true;
     }
 
+    @Override
     public boolean givesAccess(Facts facts) {
         return !isClosed(facts.get(UsersSource.of(name, false)));
     }

@@ -62,6 +62,6 @@ public record KeptDatabase(DatabaseServer server, String name, String field, Str
 
     @Override
     public List<Claim> inside() {
-        return List.of(Claim.of(server.id("database", name)));
+        return field.equals("name") ? List.of() : List.of(Claim.of(server.id("database", name)));
     }
 }

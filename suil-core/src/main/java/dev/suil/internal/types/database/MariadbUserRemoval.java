@@ -4,6 +4,7 @@ import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
+import dev.suil.internal.types.database.DatabaseEntries.Server;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
@@ -92,7 +93,8 @@ public record MariadbUserRemoval(String name) implements DatabaseThing {
         return true;
     }
 
+    @Override
     public boolean givesAccess(Facts facts) {
-        return !isClosed(facts.get(fact()));
+        return facts.get(fact()).server() != Server.MISSING && !isClosed(facts.get(fact()));
     }
 }

@@ -3,6 +3,7 @@ package dev.suil.internal.types.database;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
+import dev.suil.internal.types.database.DatabaseEntries.Server;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Change;
@@ -121,7 +122,8 @@ public record PostgresqlRoleRemoval(DatabaseServer server, String role) implemen
         return true;
     }
 
+    @Override
     public boolean givesAccess(Facts facts) {
-        return !isClosed(facts.get(fact()));
+        return facts.get(fact()).server() != Server.MISSING && !isClosed(facts.get(fact()));
     }
 }

@@ -1,6 +1,7 @@
-# Fails if the only sudo rule of the user that suil logs in with is in this module's file.
+# Prints the rule in this module's file for the user that suil logs in with, if that user is not one of $accounts and
+# has no other rule.
 # shellcheck shell=sh
-[ -n "${SUDO_USER:-}" ] && grep -qs "^$SUDO_USER ALL=" /etc/sudoers.d/accounts || exit 0
-[ "$(sudo -l -U "$SUDO_USER" | grep -c '^ *(')" = 1 ] || exit 0
-echo "$SUDO_USER would lose sudo, which suil needs: log in as another user, or keep the account with sudo: yes"
-exit 1
+# shellcheck disable=SC2154 # set earlier: $accounts
+case " root $accounts " in *" ${SUDO_USER:-root} "*) exit 0 ;; esac
+rule=$(grep -s "^$SUDO_USER ALL=" /etc/sudoers.d/accounts) || exit 0
+[ "$(sudo -l -U "$SUDO_USER" | grep -c '^ *(')" != 1 ] || printf '%s\n' "$rule"
