@@ -1,11 +1,11 @@
 package dev.suil.internal.template;
 
 import dev.suil.internal.problem.Suggest;
-import dev.suil.internal.template.python.Builtins;
 import dev.suil.internal.text.Messages;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Suggests suil equivalents for the parts of Jinja and Ansible that it does not have. */
@@ -26,7 +26,7 @@ final class Jinja {
         return switch (name) {
             case "lookup", "query", "q" -> Messages.text("Jinja.lookup");
             case "now" -> Messages.text("Jinja.sameEachTime");
-            default -> Suggest.hint(name, Builtins.FUNCTIONS.keySet());
+            default -> Suggest.hint(name, new TreeSet<>(Calls.FUNCTIONS));
         };
     }
 

@@ -317,11 +317,11 @@ public final class Methods {
                         .replaceAll(one -> Matcher.quoteReplacement(done[0]++ < count ? replacement : old));
     }
 
-    private static Tuple partition(String text, String separator, boolean first) {
-        int at = first ? text.indexOf(separator) : text.lastIndexOf(separator);
+    private static Tuple partition(String whole, String separator, boolean first) {
+        int at = first ? whole.indexOf(separator) : whole.lastIndexOf(separator);
         if (at < 0) {
-            return new Tuple(first ? List.of(text, "", "") : List.of("", "", text));
+            return new Tuple(first ? List.of(whole, "", "") : List.of("", "", whole));
         }
-        return new Tuple(List.of(text.substring(0, at), separator, text.substring(at + separator.length())));
+        return new Tuple(List.of(whole.substring(0, at), separator, whole.substring(at + separator.length())));
     }
 }
