@@ -1,6 +1,8 @@
 package dev.suil.resource;
 
 import dev.suil.OsFacts;
+import dev.suil.internal.data.LabelMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -16,6 +18,11 @@ public record NodeContext(
     /** Creates a context with no labels or probe results. */
     public NodeContext(String name, String role, OsFacts os, Map<String, Object> host) {
         this(name, role, Map.of(), os, host, Facts.none());
+    }
+
+    /** The values of each label, in order. {@link #labels} joins those of a list with commas. */
+    public Map<String, List<String>> labelValues() {
+        return LabelMap.values(labels);
     }
 
     /** Returns a copy with the given labels. */

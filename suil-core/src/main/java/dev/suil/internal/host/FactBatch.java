@@ -6,6 +6,7 @@ import dev.suil.resource.FactException;
 import dev.suil.resource.FactSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
 
+    /** Slow sources that take no lock. Others stay in order, because package managers refuse to run twice at once. */
+    private static final Set<String> ASIDE = Set.of("reply", "service.systemd", "package.apt");
+
     public FactBatch {
         keys = List.copyOf(keys);
     }
@@ -33,6 +37,7 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
         }
         List<FactBatch<?, ?>> batches = new ArrayList<>();
         bySource.forEach((source, members) -> batches.add(batch(source, members)));
+        batches.sort(Comparator.comparing(FactBatch::isAside));
         return batches;
     }
 
@@ -45,7 +50,11 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
 
     /** The script that reads these facts. */
     public Section section() {
-        return new Section(Messages.text("FactBatch.facts", source.name()), source.script(keys));
+        return new Section(Messages.text("FactBatch.facts", source.name()), source.script(keys), isAside());
+    }
+
+    private boolean isAside() {
+        return ASIDE.contains(source.name());
     }
 
     /**

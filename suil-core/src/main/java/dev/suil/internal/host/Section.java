@@ -5,5 +5,11 @@ package dev.suil.internal.host;
  *
  * @param name the name for messages, such as {@code the package.apt facts}
  * @param script POSIX sh; runs in its own subshell with empty standard input
+ * @param aside whether it runs at the same time as the sections before it
  */
-public record Section(String name, String script) {}
+public record Section(String name, String script, boolean aside) {
+
+    public Section(String name, String script) {
+        this(name, script, false);
+    }
+}

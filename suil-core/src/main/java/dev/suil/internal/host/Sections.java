@@ -27,8 +27,18 @@ public final class Sections {
                 .append(mark)
                 .append("\n")
                 .append(Bundled.script(Sections.class, "sections.sh"));
+        List<StringBuilder> lanes = new ArrayList<>();
         for (Section section : sections) {
-            script.append("section ").append(Sh.quote(section.script())).append('\n');
+            if (lanes.isEmpty() || section.aside()) {
+                lanes.add(new StringBuilder());
+            }
+            lanes.get(lanes.size() - 1).append("section ").append(Sh.quote(section.script())).append('\n');
+        }
+        // The parts of a pipeline run at the same time. Each prints its own answers, and then those of the later lanes.
+        for (int lane = lanes.size() - 1; lane >= 0; lane--) {
+            script.append(lanes.size() == 1 ? "" : "{\n").append(lanes.get(lane));
+            script.append(lane < lanes.size() - 1 ? "cat\n" : "");
+            script.append(lanes.size() == 1 ? "" : lane > 0 ? "} |\n" : "}\n");
         }
         return script.append("}\n").toString();
     }

@@ -12,6 +12,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
+import dev.suil.internal.data.LabelMap;
 import dev.suil.internal.json.PublicTree;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
@@ -56,7 +57,7 @@ public final class NixEvaluation {
         ObjectNode nodes = mapper.createObjectNode();
         for (Node node : whole.nodes()) {
             ObjectNode one = nodes.putObject(node.name()).put("role", node.role());
-            node.labels().forEach(one.putObject("labels")::put);
+            one.set("labels", mapper.valueToTree(LabelMap.written(node.labels())));
             if (node.provisional()) {
                 one.putNull("os");
             } else {

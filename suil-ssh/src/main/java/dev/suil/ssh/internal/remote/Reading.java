@@ -20,7 +20,7 @@ public final class Reading {
     private Reading() {}
 
     /**
-     * Runs the sections in order.
+     * Runs the sections.
      *
      * @param limit the time limit for all sections together
      * @return the answer to each section, in order
