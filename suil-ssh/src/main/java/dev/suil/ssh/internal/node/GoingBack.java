@@ -16,6 +16,7 @@ import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Outcome;
 import dev.suil.ssh.internal.remote.Request;
+import dev.suil.ssh.internal.steps.StepItem;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;

@@ -8,6 +8,7 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Operation;
+import dev.suil.ssh.internal.steps.StepItem;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;

@@ -160,7 +160,7 @@ final class NodeApply {
         }
     }
 
-    /** Waits before an assertion is asked again; false if no try is left. Its {@code retries} follow the usual tries. */
+    /** Waits before an assertion is asked again; false if the usual tries and its retries are over. */
     private boolean awaitTry(int tries) throws TransportException {
         if (tries < TRIES) {
             return Confirmation.pause();

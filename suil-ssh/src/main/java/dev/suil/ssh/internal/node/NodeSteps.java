@@ -11,6 +11,8 @@ import dev.suil.ssh.internal.node.OnceBoard.Job;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.Outcome;
 import dev.suil.ssh.internal.remote.Request;
+import dev.suil.ssh.internal.steps.RunElsewhere;
+import dev.suil.ssh.internal.steps.StepItem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

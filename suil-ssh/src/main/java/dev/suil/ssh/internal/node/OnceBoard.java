@@ -1,6 +1,8 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.Node;
+import dev.suil.ssh.internal.steps.RoleHosts;
+import dev.suil.ssh.internal.steps.StepItem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

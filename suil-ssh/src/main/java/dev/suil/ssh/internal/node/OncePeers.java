@@ -9,6 +9,8 @@ import dev.suil.resource.NodeContext;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.Probe;
+import dev.suil.ssh.internal.steps.RoleHosts;
+import dev.suil.ssh.internal.steps.StepItem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the other hosts of a role about a {@code once} item. It only reads, and each host once in a run. Thread-safe. */
+/** Asks the other hosts of a role about a {@code once} item. It changes nothing. Thread-safe. */
 final class OncePeers {
 
     /** How long a shard waits for another one to start the node that runs an item. */

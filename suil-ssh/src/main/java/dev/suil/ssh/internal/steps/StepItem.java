@@ -1,4 +1,4 @@
-package dev.suil.ssh.internal.node;
+package dev.suil.ssh.internal.steps;
 
 import dev.suil.Node;
 import dev.suil.internal.plan.Desired;
@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  * A {@code once} item or an irreversible command, as one node declares it. It has digests in place of secrets.
  *
  * @param alone whether its place in the module declares nothing else
- * @param key its name in {@link HostSteps}
+ * @param key its name in the host's file of steps
  * @param version changes when the item has to be done again
  */
-record StepItem(
+public record StepItem(
         String node, String role, String module, DeclaredResource declared, boolean alone, String key, String version) {
 
     /** The steps of the modules that the run applies. */
-    static List<StepItem> of(Node node, List<Desired> desired) {
+    public static List<StepItem> of(Node node, List<Desired> desired) {
         List<StepItem> steps = new ArrayList<>();
         for (Desired module : desired) {
             for (Desired.Item item : module.touched() ? module.resources() : List.<Desired.Item>of()) {
@@ -58,7 +58,7 @@ record StepItem(
                 node.name(), node.role(), module.module(), declared.with(resource), alone, key, digest(content));
     }
 
-    static boolean isStep(DeclaredResource declared) {
+    public static boolean isStep(DeclaredResource declared) {
         return declared.once() || isIrreversible(declared.resource());
     }
 
@@ -71,20 +71,20 @@ record StepItem(
         return plain instanceof CommandResource command ? Optional.of(command) : Optional.empty();
     }
 
-    ResourceId id() {
+    public ResourceId id() {
         return declared.resource().id();
     }
 
-    boolean once() {
+    public boolean once() {
         return declared.once();
     }
 
-    boolean irreversible() {
+    public boolean irreversible() {
         return isIrreversible(declared.resource());
     }
 
     /** The services that an irreversible command names. */
-    List<String> affects() {
+    public List<String> affects() {
         return command(declared.resource())
                 .map(CommandResource::irreversible)
                 .map(CommandResource.Irreversible::services)
@@ -95,7 +95,7 @@ record StepItem(
      * Whether {@code other} is this item on another node. Values of a node may make the two differ, even in name. Only
      * other triggers make it another job, such as the migration of another version.
      */
-    boolean isSame(StepItem other) {
+    public boolean isSame(StepItem other) {
         boolean samePlace =
                 alone && other.alone && Objects.equals(declared.place(), other.declared.place());
         return once()

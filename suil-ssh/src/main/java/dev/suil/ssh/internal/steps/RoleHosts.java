@@ -1,4 +1,4 @@
-package dev.suil.ssh.internal.node;
+package dev.suil.ssh.internal.steps;
 
 import dev.suil.Directory;
 import dev.suil.Node;

@@ -1,4 +1,4 @@
-package dev.suil.ssh.internal.node;
+package dev.suil.ssh.internal.steps;
 
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -9,7 +9,7 @@ import dev.suil.resource.ResourceId;
 import java.util.Set;
 
 /** A {@code once} item on a node that does not run it. It stays declared, but has nothing on this host. */
-record RunElsewhere(Resource resource) implements Resource {
+public record RunElsewhere(Resource resource) implements Resource {
 
     @Override
     public ResourceId id() {
