@@ -149,7 +149,7 @@ final class RealNodesPruningTest {
         List<String> arguments = new ArrayList<>(List.of("apply", "--confirm", "--prune", "--json", "--node", host));
         arguments.addAll(List.of(more));
         SuilCommand.Result result = site.suil().run(arguments.toArray(String[]::new));
-        assertThat(result.exit()).as(result.all()).isLessThan(2);
+        assertThat(result.exit()).as(result.all().substring(Math.max(0, result.all().length() - 2000))).isLessThan(2);
         listed.clear();
         StringBuilder failures = new StringBuilder(result.err());
         for (String line : result.out().lines().toList()) {

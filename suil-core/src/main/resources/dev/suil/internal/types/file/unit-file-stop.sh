@@ -8,7 +8,7 @@ done
 systemctl daemon-reload
 case $unit in
   *@.*) systemctl --no-ask-password stop -- "${unit%%@*}@*.${unit##*.}" </dev/null ;;
-  *) ! systemctl is-active -q -- "$unit" && [ "$(systemctl show -p ActiveState -- "$unit")" != ActiveState=activating ] ||
+  *) [ "$(systemctl show -p ActiveState -- "$unit")" = ActiveState=inactive ] ||
     systemctl --no-ask-password stop -- "$unit" </dev/null ;;
 esac
 systemctl --no-ask-password disable -- "$unit" </dev/null || :

@@ -2,7 +2,7 @@
 # followed by `newer` if a file was written after the file LAST. Of Git's own files, only the references count.
 # shellcheck shell=sh
 suil_print() (
-  [ -d "$1" ] && [ ! -L "$1" ] || { echo absent; exit; }
+  if [ ! -d "$1" ] || [ -L "$1" ]; then echo absent; exit; fi
   cd "$1" || exit 1
   [ -n "$(ls -A)" ] || { echo empty; exit; }
   files=$(
