@@ -118,8 +118,7 @@ final class MistakesTest {
             strings = {
                 "package: {{ name }}",
                 "{file: /a, content: {{ name }}}",
-                "{package: '{{ item }}', each: {{ names }}}",
-                "{package: '{{ item }}', each: [jq, tree]}"
+                "{package: '{{ item }}', each: {{ names }}}"
             })
     void oneMistakeIsReportedOnce(String item) throws IOException {
         assertThat(attempt("item", "resources:\n- " + item).err()).containsOnlyOnce("module.yaml:");

@@ -110,6 +110,25 @@ final class RealNodesCookbookTest {
     }
 
     @Test
+    void releaseMigratesOnOneHostAndABrokenOneIsTakenBack() throws IOException {
+        for (String host : List.of(ONE, TWO)) {
+            nodes.copy(host, Path.of("src/test/resources/nodes/release/releases.sh"), "/root/releases.sh");
+            nodes.shell(host, "sh /root/releases.sh");
+        }
+        fleet.follow("Drain from a load balancer");
+
+        fleet.with(Map.of(
+                        "repository: https://git.example.com/shop.git", "url: file:///srv/shop-{version}.tar.gz",
+                        "bin/shop ", "./run "))
+                .follow("Release an application");
+
+        fleet.awaitServers(ONE + " UP", TWO + " UP");
+        assertThat(greeting(LB)).isEqualTo("v2");
+        assertThat(nodes.shell(ONE, "cat /var/lib/app/shop/log")).containsOnlyOnce("migrate v2");
+        assertThat(nodes.shell(TWO, "cat /var/lib/app/shop/log")).doesNotContain("migrate");
+    }
+
+    @Test
     void upgradeRebootsOnlyTheHostThatNeedsIt() throws IOException {
         nodes.shell(ONE, """
                 mkdir -p /tmp/old/DEBIAN && cd /tmp/old/DEBIAN
