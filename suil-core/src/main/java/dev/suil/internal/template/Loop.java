@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     own variables
  */
 record Loop(
-        Target target,
+        AssignedNames target,
         Expression<?> items,
         @Nullable Expression<?> filter,
         BodyNode body,

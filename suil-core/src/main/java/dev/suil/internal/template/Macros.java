@@ -34,7 +34,7 @@ final class Macros {
     private Macros() {}
 
     static Statement definition(String name, ArgumentsNode parameters, BodyNode body, int line) {
-        return Statement.assignment(new Target(name, List.of()), macro(parameters, body, line), true, line);
+        return Statement.assignment(new AssignedNames(name, List.of()), macro(parameters, body, line), true, line);
     }
 
     /** The term whose value is the macro. */

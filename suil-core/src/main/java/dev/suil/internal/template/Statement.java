@@ -51,7 +51,7 @@ record Statement(
     }
 
     /** {@code set}. In Jinja, it never changes a variable outside of the loop or macro that it is in. */
-    static Statement assignment(Target target, Expression<?> value, boolean jinja, int line) {
+    static Statement assignment(AssignedNames target, Expression<?> value, boolean jinja, int line) {
         return new Statement(List.of(value), target.names(), null, List.of(), line, (self, writer, context) -> {
             ScopeChain scopes = context.getScopeChain();
             target.assign(value.evaluate(self, context), jinja ? scopes::put : scopes::set);

@@ -162,7 +162,7 @@ final class TemplateParser implements Parser {
     }
 
     private RenderableNode loop(int line) {
-        Target target = Target.read(reader);
+        AssignedNames target = AssignedNames.read(reader);
         reader.expect("in");
         Expression<?> items = reader.tuple(reader::withoutIf);
         Expression<?> filter = reader.take("if") ? operators.condition(reader.parseExpression()) : null;
@@ -173,7 +173,7 @@ final class TemplateParser implements Parser {
     }
 
     private RenderableNode assignment(int line) {
-        Target target = Target.read(reader);
+        AssignedNames target = AssignedNames.read(reader);
         String key = target.name() != null && reader.take(".") ? reader.name() : null;
         Expression<?> value =
                 reader.take("=") ? reader.tuple(reader::parseExpression) : captured(reader.take("|"), "endset", line);

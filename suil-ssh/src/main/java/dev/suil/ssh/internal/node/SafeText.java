@@ -25,7 +25,7 @@ public final class SafeText {
 
     /** Fields that hold workspace names or suil keywords. They are preserved even if they match a password. */
     private static final Set<String> WORDS = Set.of(
-            "fate", "node", "module", "phase", "role", "place", "when", "outcome", "result", "time", "by", "machine", "commit");
+            "node", "module", "phase", "role", "place", "when", "outcome", "result", "time", "by", "machine", "commit");
 
     private final List<Revealer> revealers;
     private final @Nullable String sudoPassword;

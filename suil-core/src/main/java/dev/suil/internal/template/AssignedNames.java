@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name null if there are several
  */
-record Target(@Nullable String name, List<Target> parts) {
+record AssignedNames(@Nullable String name, List<AssignedNames> parts) {
 
-    static Target read(ExpressionReader reader) {
-        List<Target> parts = new ArrayList<>();
+    static AssignedNames read(ExpressionReader reader) {
+        List<AssignedNames> parts = new ArrayList<>();
         do {
             if (reader.take("(")) {
                 parts.add(read(reader));
                 reader.expect(")");
             } else {
-                parts.add(new Target(reader.parseNewVariableName(), List.of()));
+                parts.add(new AssignedNames(reader.parseNewVariableName(), List.of()));
             }
         } while (reader.take(","));
-        return parts.size() == 1 ? parts.get(0) : new Target(null, parts);
+        return parts.size() == 1 ? parts.get(0) : new AssignedNames(null, parts);
     }
 
     List<String> names() {
@@ -44,7 +44,7 @@ record Target(@Nullable String name, List<Target> parts) {
                 ? Arrays.asList(entry.getKey(), entry.getValue())
                 : Python.list(value);
         if (items.size() != parts.size()) {
-            throw new IllegalArgumentException(Messages.text("Target.count", parts.size()));
+            throw new IllegalArgumentException(Messages.text("AssignedNames.count", parts.size()));
         }
         for (int i = 0; i < items.size(); i++) {
             parts.get(i).assign(items.get(i), variables);
