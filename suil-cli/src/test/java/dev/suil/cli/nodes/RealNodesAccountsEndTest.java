@@ -22,6 +22,11 @@ final class RealNodesAccountsEndTest {
     @BeforeEach
     void site() {
         nodes.reset(HOST);
+        // A newer sshd refuses everyone from an address after a few failed logins.
+        nodes.shell(HOST, """
+                if sshd -T | grep -q ^persourcepenalties; then
+                  echo 'PerSourcePenalties no' >/etc/ssh/sshd_config.d/tries.conf; systemctl reload ssh
+                fi""");
         site = ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, nodes.host(HOST))
                 .file("modules.yaml", "modules: {users: {builtin: true}}\n")
                 .file("modules/own/module.yaml", "resources: []\n")
@@ -64,7 +69,7 @@ final class RealNodesAccountsEndTest {
                 pgrep -u ann; getent group team; find /var/spool/cron /var/lib/systemd/linger -name ann""")
                         .lines())
                 .containsExactly(uid, "ann", "mine", "@daily true", "!");
-        assertThat(settled()).contains("user ann", "it is closed").doesNotContain("of user ann");
+        assertThat(settled()).contains("user ann", "a closed account").doesNotContain("of user ann");
 
         site.file("data/roles/server.yaml", ann).apply("--all");
         assertThat(ssh("ann", "ann", "cat notes; echo words | sudo -S -p \"\" id -u").lines())
@@ -126,7 +131,7 @@ final class RealNodesAccountsEndTest {
         logInAs("deploy");
         apply("--prune");
         assertThat(nodes.shell(HOST, "cat /etc/sudoers.d/accounts")).isEmpty();
-        assertThat(settled()).contains("user ops (stays: it is closed");
+        assertThat(settled()).contains("user ops (stays: a closed account");
     }
 
     private void logInAs(String user, String... more) {

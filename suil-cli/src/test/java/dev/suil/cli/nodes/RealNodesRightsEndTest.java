@@ -72,7 +72,7 @@ final class RealNodesRightsEndTest {
         apply(site, taken, "--prune");
         assertThat(psql("bob", "x", "")).contains("authentication failed");
         RealNodes.await("the end of the session", () -> postgres(sessions).equals("0"));
-        assertThat(apply(site, taken, "--prune")).contains("nothing to do", "postgresql_user bob", "it is closed");
+        assertThat(apply(site, taken, "--prune")).contains("nothing to do", "postgresql_user bob", "a closed account");
 
         apply(site, given);
         assertThat(psql("bob", "x", "FROM a")).isEqualTo("yes");
@@ -137,7 +137,7 @@ final class RealNodesRightsEndTest {
         apply(site, taken, "--prune");
         assertThat(mariadb("bob", "x", "DO 0")).contains("Access denied");
         RealNodes.await("the end of the session", () -> root(sessions).equals("0"));
-        assertThat(apply(site, taken, "--prune")).contains("nothing to do", "mariadb_user bob@", "it is closed");
+        assertThat(apply(site, taken, "--prune")).contains("nothing to do", "mariadb_user bob@", "a closed account");
 
         apply(site, given);
         assertThat(mariadb("bob", "x", "DO (SELECT 1 FROM shop.a)")).isEqualTo("yes");

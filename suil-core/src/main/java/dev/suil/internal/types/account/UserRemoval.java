@@ -59,10 +59,11 @@ public record UserRemoval(String name) implements Removable {
         return past.going().contains(Claim.user(name).toString());
     }
 
-    static Operation reopen(String name) {
+    static Operation reopen(String name, boolean system) {
         return Operation.of(
                 Messages.text("UserRemoval.reopen", name),
-                "name=" + Sh.quote(name) + "\n" + Bundled.script(UserRemoval.class, "user-reopen.sh"));
+                "name=" + Sh.quote(name) + " system=" + (system ? "yes" : "") + "\n"
+                        + Bundled.script(UserRemoval.class, "user-reopen.sh"));
     }
 
     @Override

@@ -217,7 +217,7 @@ public record UserResource(
         opened.putAll(facts.known(List.of(ShadowSource.of(name)), is -> ShadowSource.Entry.ABSENT));
         Change change = new Change.Attribute("account", "closed", "open");
         return new Parts(facts, force)
-                .add("", new Plan(List.of(change), List.of(UserRemoval.reopen(name)), opened))
+                .add("", new Plan(List.of(change), List.of(UserRemoval.reopen(name, create.system())), opened))
                 .add("", plan(facts.with(opened), force, true))
                 .plan();
     }

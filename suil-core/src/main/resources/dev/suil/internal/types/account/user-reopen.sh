@@ -1,7 +1,11 @@
 # Gives the closed account $name the settings of a new one.
 # shellcheck shell=sh
-# shellcheck disable=SC2154 # set earlier: $name
-suil_default() { awk -v key="$1" '$1 == key { days = $2 } END { print days == "" ? -1 : days }' /etc/login.defs 2>/dev/null || echo -1; }
+# shellcheck disable=SC2154 # set earlier: $name, $system
+suil_default() {
+  # The password of a system user does not age.
+  if [ -n "$system" ] || [ ! -f /etc/login.defs ]; then echo -1; return; fi
+  awk -v key="$1" '$1 == key { days = $2 } END { print (days == "" ? -1 : days) }' /etc/login.defs
+}
 chage -E -1 -I -1 -d "$(($(date +%s) / 86400))" -m "$(suil_default PASS_MIN_DAYS)" -M "$(suil_default PASS_MAX_DAYS)" \
   -W "$(suil_default PASS_WARN_AGE)" -- "$name"
 usermod -c '' -s "$(useradd -D | sed -n 's/^SHELL=//p')" -- "$name"
