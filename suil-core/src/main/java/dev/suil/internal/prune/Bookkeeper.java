@@ -1,6 +1,7 @@
 package dev.suil.internal.prune;
 
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
@@ -96,7 +97,7 @@ public final class Bookkeeper {
         for (Claims.Tracked claim : new Claims(desired).tracked().values()) {
             Sighting sighting = expected.get(claim.key());
             if (sighting != null) {
-                Holding holding = holding(claim, sighting, applied(claim.module(), run.commit(), modules));
+                Holding holding = unfinished(claim, sighting, applied(claim.module(), run.commit(), modules));
                 // The digest of a file proves that suil wrote it. Of other things, only the end of the apply does.
                 boolean sure = before.containsKey(claim.key()) || claim.removal().kind().equals("file");
                 holdings.put(claim.key(), sure ? holding : holding.doubted(Holding.UNFINISHED));
@@ -112,7 +113,7 @@ public final class Bookkeeper {
         for (Claims.Tracked claim : new Claims(desired).tracked().values()) {
             Sighting sighting = seen.get(claim.key());
             if (sighting != null) {
-                holdings.put(claim.key(), holding(claim, sighting, applied(claim.module(), run.commit(), modules)));
+                holdings.put(claim.key(), unfinished(claim, sighting, applied(claim.module(), run.commit(), modules)));
             }
         }
         return ledger(holdings.values(), desired);
@@ -197,6 +198,18 @@ public final class Bookkeeper {
         boolean created = sighting != null && sighting.how == Holding.Beginning.CREATED;
         return sighting != null && (created || beginning == Holding.Beginning.FOUND)
                 ? (created ? holding.leaving("") : holding).begun(sighting.how, sighting.note)
+                : holding;
+    }
+
+    /** If an apply does not succeed, a file may still or again have the content that suil wrote before. */
+    private Holding unfinished(Claims.Tracked claim, Sighting sighting, Applied applied) {
+        Holding holding = holding(claim, sighting, applied);
+        Holding old = before.get(claim.key());
+        return old != null
+                        && holding.left().isEmpty()
+                        && Removables.of(old.removal(), run.host()) instanceof FileRemoval file
+                        && file.part() == FileRemoval.Part.CONTENT
+                ? holding.leaving(file.written())
                 : holding;
     }
 

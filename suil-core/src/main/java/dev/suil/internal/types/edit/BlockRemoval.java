@@ -4,29 +4,41 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.file.AccessFiles;
 import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Removes a block that suil added, with its markers. */
 record BlockRemoval(String path, BlockEdit absent) implements EditRemoval {
 
     private List<String> lines(Facts facts) {
         Bytes content = content(facts);
-        List<String> lines = new ArrayList<>(TextLines.of(content).all());
-        TextLines.of(absent.apply(content)).all().forEach(lines::remove);
-        return lines;
+        List<String> all = TextLines.of(content).all();
+        List<String> others = TextLines.of(absent.apply(content)).all();
+        int from = 0;
+        while (from < others.size() && all.get(from).equals(others.get(from))) {
+            from++;
+        }
+        return all.subList(from, from + all.size() - others.size());
     }
 
     @Override
     public Optional<String> note(Facts facts) {
         List<String> lines = lines(facts);
         return lines.isEmpty() ? Optional.empty() : Optional.of(AccessFiles.mark(String.join("\n", lines)));
+    }
+
+    @Override
+    public String left(String earlier, Facts facts) {
+        return note(facts).orElse(earlier);
     }
 
     @Override
@@ -39,13 +51,29 @@ record BlockRemoval(String path, BlockEdit absent) implements EditRemoval {
         List<String> lines = lines(facts);
         if (lines.stream().anyMatch(line -> AccessFiles.isOwnRule(path, line, facts))) {
             return Verdict.keep(Messages.text("FileRemoval.ownRule"));
-        } else if (lines.stream().noneMatch(line -> AccessFiles.isGrant(path, line))) {
-            if (lines.stream().anyMatch(line -> AccessFiles.isLimit(path, line))) {
-                return Verdict.keep(Messages.text("FileRemoval.limits"));
-            } else if (!past.created()) {
-                return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
-            }
+        }
+        boolean grants = lines.stream().anyMatch(line -> AccessFiles.isGrant(path, line));
+        if (lines.stream().anyMatch(line -> AccessFiles.isLimit(path, line))) {
+            String why = Messages.text("FileRemoval.limits");
+            return grants ? new Verdict(withoutGrants(lines).plan(facts, false), why) : Verdict.keep(why);
+        } else if (Precious.mounts(path, String.join("\n", lines))) {
+            return Verdict.keep(Messages.text("Precious.mount"));
+        } else if (!grants && !past.created()) {
+            return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
+        } else if (!grants && !past.left().isEmpty() && !past.left().equals(left("", facts))) {
+            return Verdict.keep(Messages.text("FileRemoval.changed"));
         }
         return Verdict.remove(new BlockResource(file(), absent).plan(facts, false));
+    }
+
+    private BlockResource withoutGrants(List<String> lines) {
+        String inside = String.join("\n", lines.subList(1, lines.size() - 1)) + "\n";
+        // A line that ends in a backslash includes the next.
+        String rest = Pattern.compile("(?<=(?<!\\\\)\n)")
+                .splitAsStream(inside)
+                .filter(rule -> !AccessFiles.isGrant(path, rule.replace("\\\n", " ")))
+                .collect(Collectors.joining());
+        Bytes content = Bytes.of(rest.getBytes(StandardCharsets.ISO_8859_1));
+        return new BlockResource(file(), new BlockEdit(absent.marker(), content, Anchor.END, false, false));
     }
 }

@@ -5,6 +5,7 @@ import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.file.AccessFiles;
 import dev.suil.internal.types.file.Originals;
 import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
@@ -80,6 +81,8 @@ record LineRemoval(String path, String written, String how, String match, boolea
             return Verdict.keep(Messages.text("FileRemoval.ownRule"));
         } else if (AccessFiles.isLimit(path, line)) {
             return Verdict.keep(Messages.text("FileRemoval.limits"));
+        } else if (Precious.mounts(path, line)) {
+            return Verdict.keep(Messages.text("Precious.mount"));
         } else if (found == null || AccessFiles.isGrant(path, line) || how.equals("none")) {
             return Verdict.remove(new LineResource(file(), line, null, Anchor.END, true).plan(facts, false));
         } else if (!matching(content).map(LineRemoval::text).equals(Optional.of(line))) {

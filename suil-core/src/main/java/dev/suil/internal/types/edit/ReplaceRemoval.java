@@ -6,6 +6,7 @@ import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.Originals;
 import dev.suil.internal.types.file.PathNote;
 import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -39,8 +40,11 @@ record ReplaceRemoval(String path) implements EditRemoval {
     @Override
     public Verdict prune(Past past, Facts facts) {
         String found = past.found();
-        if (AccessFiles.grants(path) || AccessFiles.limits(path, new String(content(facts).toArray(), StandardCharsets.ISO_8859_1))) {
+        String content = new String(content(facts).toArray(), StandardCharsets.ISO_8859_1);
+        if (AccessFiles.grants(path) || AccessFiles.limits(path, content)) {
             return Verdict.keep(Messages.text("FileRemoval.limits"));
+        } else if (Precious.mounts(path, content)) {
+            return Verdict.keep(Messages.text("Precious.mount"));
         } else if (found == null) {
             return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
         }

@@ -10,6 +10,7 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
@@ -139,7 +140,9 @@ public record FileRemoval(String path, Part part, String written, List<String> m
             return Verdict.keep(part == Part.PRECIOUS ? Messages.text("FileRemoval.precious") : Messages.text("FileRemoval.link"));
         } else if (AccessFiles.limits(path, content)) {
             return Verdict.keep(Messages.text("FileRemoval.limits"));
-        } else if (part == Part.KEY || content.contains("PRIVATE KEY-----") || content.contains("AGE-SECRET-KEY-")) {
+        } else if (Precious.mounts(path, content)) {
+            return Verdict.keep(Messages.text("Precious.mount"));
+        } else if (part == Part.KEY || Precious.holdsPrivateKey(path, content)) {
             return Verdict.keep(Messages.text("FileRemoval.privateKey"));
         }
         String now = PathNote.digest(is.sha256());

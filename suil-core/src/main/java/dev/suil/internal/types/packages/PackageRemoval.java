@@ -2,6 +2,7 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Change;
@@ -53,7 +54,7 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        return manager == Apt.INSTANCE && !GUARDS.matcher(name).matches() ? Set.of(AptNeeds.of(name)) : Set.of();
+        return manager == Apt.INSTANCE && !stays(name) ? Set.of(AptNeeds.of(name)) : Set.of();
     }
 
     @Override
@@ -68,12 +69,14 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
             return is.held() && !"held".equals(past.found()) ? Verdict.remove(released(facts)) : Verdict.DONE;
         } else if (GUARDS.matcher(name).matches()) {
             return Verdict.keep(Messages.text("FileRemoval.limits"));
+        } else if (Precious.isMountPackage(name)) {
+            return Verdict.keep(Messages.text("Precious.mount"));
         } else if (manager != Apt.INSTANCE) {
             return Verdict.keep(Messages.text("PackageRemoval.cannotTell"));
         }
         AptNeeds.Others others = facts.get(AptNeeds.of(name));
         List<String> needing = others.needing().stream()
-                .filter(other -> !past.going().contains("package " + other) || GUARDS.matcher(other).matches())
+                .filter(other -> !past.going().contains("package " + other) || stays(other))
                 .toList();
         if (!needing.isEmpty()) {
             return Verdict.keep(Messages.text("PackageRemoval.needed", String.join(", ", needing)));
@@ -81,12 +84,16 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         Set<String> removed = new LinkedHashSet<>(List.of(name));
         removed.addAll(others.needing());
         List<String> wanted = others.brought().stream()
-                .filter(other -> past.declared().contains("package " + other) || GUARDS.matcher(other).matches())
+                .filter(other -> past.declared().contains("package " + other) || stays(other))
                 .toList();
         if (wanted.isEmpty()) {
             removed.addAll(others.brought());
         }
         return Verdict.remove(removal(List.copyOf(removed), is, facts));
+    }
+
+    private static boolean stays(String name) {
+        return GUARDS.matcher(name).matches() || Precious.isMountPackage(name);
     }
 
     private Plan released(Facts facts) {

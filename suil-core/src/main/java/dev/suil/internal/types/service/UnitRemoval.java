@@ -3,6 +3,7 @@ package dev.suil.internal.types.service;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.HostFacts;
 import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Claim;
@@ -72,6 +73,8 @@ public record UnitRemoval(String unit, String declared, boolean openRc) implemen
         String found = Objects.requireNonNullElse(past.found(), "nnn");
         if (GUARDS.matcher(unit).matches() || found.length() != 3 || declared.length() != 3) {
             return Verdict.keep(Messages.text("FileRemoval.limits"));
+        } else if (Precious.isMountUnit(unit) && declared.contains("y") && declared.charAt(2) != 'y') {
+            return Verdict.keep(Messages.text("Precious.mount"));
         }
         @Nullable Boolean running = restored(found, 0);
         @Nullable Boolean enabled = restored(found, 1);

@@ -68,7 +68,9 @@ public record TreeRemoval(String path, String last) implements Removable {
     @Override
     public Verdict prune(Past past, Facts facts) {
         String now = facts.get(print());
-        if (!past.created() && !EMPTY.equals(past.found()) || !now.equals(past.left()) || now.endsWith("newer")) {
+        if (past.created() && past.left().isEmpty()) {
+            return Verdict.keep(Messages.text("TreeRemoval.unrecorded"));
+        } else if (!past.created() && !EMPTY.equals(past.found()) || !now.equals(past.left()) || now.endsWith("newer")) {
             return Verdict.keep(Messages.text("TreeRemoval.otherFiles"));
         } else if (!MountedBelow.points(path, facts).isEmpty()) {
             return Verdict.keep(Messages.text("MountRemoval.data"));

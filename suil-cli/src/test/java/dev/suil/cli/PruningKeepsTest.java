@@ -1,0 +1,109 @@
+package dev.suil.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What pruning leaves in place, because data or a limit of access depends on it. */
+@Tag("slow")
+final class PruningKeepsTest extends PruningHost {
+
+    @Test
+    void blockLosesItsGrantsAndKeepsWhatItRejects() throws IOException {
+        Path rules = Files.writeString(host.resolve("pg_hba.conf"), "host all all all md5\n");
+        resources("{block: HOST/pg_hba.conf, content: \"host all eve all reject\\nhost shop bob all trust\\n\"}");
+        apply();
+        resources();
+
+        prune();
+
+        assertThat(rules).content().contains("eve all reject", "all all all md5").doesNotContain("bob");
+        assertThat(prune()).contains("more users could get in", "nothing to do");
+    }
+
+    @Test
+    void blockStaysIfItWasEditedInside() throws IOException {
+        Path inside = Files.writeString(host.resolve("inside"), "");
+        Path outside = Files.writeString(host.resolve("outside"), "");
+        resources("{block: [HOST/inside, HOST/outside], content: \"one\\ntwo\\n\"}");
+        apply();
+        Files.writeString(inside, Files.readString(inside).replace("one\n", "one\nby hand\n"));
+        Files.writeString(outside, Files.readString(outside) + "one\n");
+        resources();
+
+        assertThat(prune()).contains("it has changed since suil wrote it");
+
+        assertThat(inside).content().contains("by hand");
+        assertThat(outside).hasContent("one\n");
+    }
+
+    @Test
+    void whatMountsDataStaysHoweverItWasWritten() throws IOException {
+        Files.createDirectories(host.resolve("etc/systemd/system"));
+        Path fstab = Files.writeString(host.resolve("etc/fstab"), "");
+        resources(
+                "{line: HOST/etc/fstab, text: /dev/sdb /srv ext4 defaults}",
+                "{line: HOST/etc/fstab, text: /swap none swap sw}",
+                "{block: HOST/etc/fstab, content: 'nas:/a /mnt nfs defaults'}",
+                "{file: HOST/etc/crypttab, content: data /dev/sdc}",
+                "{file: HOST/etc/systemd/system/data.mount, content: What=/dev/sdd}");
+        apply();
+        resources();
+
+        assertThat(prune()).contains("4 leftovers");
+
+        assertThat(fstab).content().contains("/srv", "/mnt").doesNotContain("swap");
+        assertThat(host.resolve("etc/crypttab")).exists();
+        assertThat(host.resolve("etc/systemd/system/data.mount")).exists();
+    }
+
+    @Test
+    void privateKeysOfOtherFormatsStay() throws IOException {
+        resources(
+                "{file: HOST/pgp, content: '-----BEGIN PGP PRIVATE KEY BLOCK-----'}",
+                "{file: HOST/putty, content: 'PuTTY-User-Key-File-3: ssh-ed25519'}",
+                "{file: HOST/store.p12, content: binary}",
+                "{file: HOST/public, content: '-----BEGIN PGP PUBLIC KEY BLOCK-----'}");
+        apply();
+        resources();
+
+        assertThat(prune()).contains("3 leftovers");
+
+        assertThat(host.resolve("public")).doesNotExist();
+    }
+
+    @Test
+    void fileThatAFailedApplyTookBackIsStillAsSuilWroteIt() throws IOException {
+        String module = """
+                resources: [{file: HOST/conf, content: %s, notify: check}]
+                handlers: {check: {command: '! grep -s bad HOST/conf'}}
+                """;
+        module("m", module.formatted("good"));
+        apply();
+        module("m", module.formatted("bad"));
+        suil(1, "apply --all --confirm");
+        Files.writeString(host.resolve("conf"), "good");
+        resources();
+
+        prune();
+
+        assertThat(host.resolve("conf")).doesNotExist();
+    }
+
+    @Test
+    void archiveOfAFailedApplyStaysForThatReason() throws Exception {
+        Files.writeString(host.resolve("program"), "a");
+        ProcessBuilder tar = new ProcessBuilder("tar", "cf", "a.tar", "program").directory(host.toFile());
+        assertThat(tar.start().waitFor()).isZero();
+        resources("{archive: HOST/tree, url: 'file://HOST/a.tar'}", "{command: 'false', creates: HOST/never}");
+        suil(1, "apply --all --confirm");
+        resources();
+
+        assertThat(prune()).contains("the apply that filled it failed");
+        assertThat(host.resolve("tree/program")).exists();
+    }
+}
