@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Objects;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -87,7 +88,7 @@ class SameAsJinjaTest {
     }
 
     private String generated(char type, int depth) {
-        List<String> forms = FORMS.get(type).stream()
+        List<String> forms = Objects.requireNonNull(FORMS.get(type)).stream()
                 .filter(form -> depth > 0 || !form.contains("$"))
                 .toList();
         return Pattern.compile("\\$([A-Z])")
