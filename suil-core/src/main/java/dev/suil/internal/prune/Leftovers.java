@@ -153,8 +153,21 @@ public final class Leftovers {
             }
         }
         candidates.stream().filter(candidate -> removals.containsKey(candidate.key())).forEach(this::emptyFirst);
+        listed.removeIf(this::goesWithPackage);
         listed.sort(Comparator.comparing(leftover -> !leftover.givesAccess()));
         return listed;
+    }
+
+    /** A package starts its service, which suil then finds running. To say that the service stays would be wrong. */
+    private boolean goesWithPackage(Leftover service) {
+        Holding holding = service.holding();
+        return service.ends()
+                && !service.verdict().changes()
+                && holding.removal().kind().equals("unit")
+                && removals.values().stream()
+                        .map(Removing::holding)
+                        .anyMatch(other -> other.removal().kind().equals("package")
+                                && other.applied().module().equals(holding.applied().module()));
     }
 
     private void plan(Unclaimed candidate, Leftover leftover, Past past) {
