@@ -28,8 +28,9 @@ public final class AccessFiles {
     private static final Pattern DATABASE_ACCESS = Pattern.compile("(?mi)^\\s*(bind[-_]address|skip[-_]networking"
             + "|require[-_]secure[-_]transport|listen_addresses|hba_file|datadir|data_directory)\\b");
 
-    /** Lines of sudoers that give no right, or take one away. */
-    private static final Pattern NO_GRANT = Pattern.compile("(?s)(Defaults|[@#]include|\\w+_Alias).*|.*[\\s,:=)]!.*");
+    /** Lines of sudoers that give no right: settings, and rules that only forbid. */
+    private static final Pattern NO_GRANT = Pattern.compile("(?s)(Defaults|[@#]include|\\w+_Alias).*"
+            + "|[^=]*=([\\s\\\\]*(\\([^)]*\\))?([\\s\\\\]*[A-Z_]+:)*[\\s\\\\]*![^,]*(,|$))+");
 
     private static final Fact<Command, CommandOutput.Output> OWN_LOGIN = CommandOutput.of(new Command(
             List.of("[ -z \"${SUDO_USER:-}\" ] || { echo \"$SUDO_USER\"; printf '%%%s\\n' $(id -Gn \"$SUDO_USER\"); }"),

@@ -150,7 +150,9 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         List<String> own = AccessFiles.rules(content).stream()
                 .filter(rule -> AccessFiles.isOwnRule(path, rule, facts))
                 .toList();
-        if (AccessFiles.grants(path) && (found != null || !asWritten || !own.isEmpty())) {
+        boolean forbids = AccessFiles.grants(path)
+                && AccessFiles.rules(content).stream().anyMatch(rule -> AccessFiles.isLimit(path, rule));
+        if (AccessFiles.grants(path) && (found != null || !asWritten || !own.isEmpty() || forbids)) {
             return withoutGrants(is, found, own, facts);
         } else if (found == null) {
             return asWritten ? removed(past, facts) : Verdict.keep(Messages.text("FileRemoval.changed"));

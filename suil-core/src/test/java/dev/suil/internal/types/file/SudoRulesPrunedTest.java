@@ -1,0 +1,49 @@
+package dev.suil.internal.types.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.CommandOutput;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Which sudo rules pruning takes away. */
+final class SudoRulesPrunedTest {
+
+    private static final String PATH = "/etc/sudoers.d/a";
+
+    @Test
+    void ruleWithAnExceptionStillGivesARight() {
+        assertThat(AccessFiles.isGrant(PATH, "bob ALL=(ALL) NOPASSWD: ALL, !/usr/bin/su")).isTrue();
+        assertThat(AccessFiles.isGrant(PATH, "bob ALL=(ALL, !root) /bin/id")).isTrue();
+        assertThat(AccessFiles.isGrant(PATH, "bob ALL=(ALL:ALL) NOPASSWD: !/bin/su, \\\n !/bin/sh")).isFalse();
+        assertThat(AccessFiles.isGrant(PATH, "Defaults:bob requiretty")).isFalse();
+    }
+
+    @Test
+    void fileThatSuilCreatedKeepsWhatItForbids() {
+        assertThat(pruned("bob ALL=(ALL) !/bin/su\n").changes()).isFalse();
+        assertThat(pruned("Defaults requiretty\nbob ALL=(ALL) ALL\n").stays()).isNotNull();
+        assertThat(pruned("Defaults requiretty\nbob ALL=(ALL) ALL\n").changes()).isTrue();
+        assertThat(pruned("# Bob\nbob ALL=(ALL) ALL, !/bin/su\n").stays()).isNull();
+    }
+
+    private static Verdict pruned(String text) {
+        Bytes content = Bytes.of(text);
+        FileState is = Attributes.ANY.predict(FileState.Type.FILE, FileState.ABSENT, "0440").withContent(content);
+        FileRemoval file = FileRemoval.of(FileRemoval.stated(PATH, FileRemoval.Part.CONTENT, content).arguments());
+        Map<Fact<?, ?>, Object> facts = new HashMap<>(FilesSource.predict(PATH, is));
+        AccessFiles.ownLogin(PATH).forEach(fact -> facts.put(fact, CommandOutput.Output.NONE));
+        facts.put(Originals.of(PATH), new Originals.Original(null, null));
+        return file.prune(new Past(null, "", Set.of(), Set.of()), Facts.of(facts));
+    }
+}
