@@ -24,7 +24,7 @@ types:
       notify: restart NAME
     - {service: NAME, running: yes, enabled: yes}
   found-service: |
-    - {service: apt-daily.timer, masked: yes, running: no}
+    - {service: dpkg-db-backup.timer, masked: yes, running: no}
   package: |
     - package: socat
   archive: |

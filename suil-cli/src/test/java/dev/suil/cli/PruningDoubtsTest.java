@@ -36,7 +36,7 @@ final class PruningDoubtsTest extends PruningHost {
 
     @Test
     void workspaceWithoutAName() throws IOException {
-        named(null);
+        named("");
         applied();
         assertThat(suil(3, "apply --all --confirm --prune")).contains("deployment.workspace");
         named("ours");

@@ -36,7 +36,7 @@ abstract class PruningHost {
         node.close();
     }
 
-    /** @param name null for none */
+    /** @param name empty for none */
     void named(String name) throws IOException {
         Map<String, Object> deployment = new LinkedHashMap<>(node.deployment());
         deployment.put("workspace", name);

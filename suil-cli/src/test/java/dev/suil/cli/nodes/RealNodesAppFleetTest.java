@@ -23,6 +23,7 @@ final class RealNodesAppFleetTest {
     @TempDir
     private Path scratch;
 
+    @SuppressWarnings("NullAway.Init") // the test sets it first
     private ExampleSite site;
 
     @Test

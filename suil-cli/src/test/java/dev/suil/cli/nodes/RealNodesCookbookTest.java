@@ -72,6 +72,16 @@ final class RealNodesCookbookTest {
     }
 
     @Test
+    void cronJobsFollowTheirModuleAndLeaveWithIt() throws IOException {
+        fleet.follow("Remove or rename a cron job");
+        assertThat(nodes.shell(TWO, "ls /etc/cron.d")).contains("tidy").doesNotContain("cleanup", "report");
+
+        fleet.follow("Take a module out");
+        assertThat(nodes.shell(TWO, "ls /etc/cron.d")).doesNotContain("tidy");
+        assertThat(greeting(TWO)).isEqualTo("Hello");
+    }
+
+    @Test
     void hostsFollowTheInventoryUnlessItIsEmpty() throws IOException {
         sh("sed -i /" + SPARE + "/d ~/known_hosts");
 
@@ -126,6 +136,12 @@ final class RealNodesCookbookTest {
         assertThat(greeting(LB)).isEqualTo("v2");
         assertThat(nodes.shell(ONE, "cat /var/lib/app/shop/log")).containsOnlyOnce("migrate v2");
         assertThat(nodes.shell(TWO, "cat /var/lib/app/shop/log")).doesNotContain("migrate");
+
+        fleet.follow("Rename an application");
+        fleet.awaitServers(ONE + " UP", TWO + " UP");
+        assertThat(greeting(LB)).isEqualTo("v2");
+        assertThat(nodes.shell(ONE, "cat /var/lib/app/store/log")).contains("migrate v1");
+        assertThat(nodes.shell(ONE, "ls /etc/systemd/system")).contains("store.service").doesNotContain("shop");
     }
 
     @Test

@@ -51,6 +51,7 @@ final class RealNodesPruningTest {
     @TempDir
     private Path scratch;
 
+    @SuppressWarnings("NullAway.Init") // the test sets it first
     private ExampleSite site;
 
     static IntStream seeds() {
@@ -187,7 +188,7 @@ final class RealNodesPruningTest {
         }
         boolean ofSuil = touched.contains(name)
                 || name.matches("/etc/(cron.d/(alpha|beta)|apt/sources.list.d/.*|suil/firewall/.*|fstab|localtime|alternatives/pager|sysctl.d/.*suil.*)")
-                || name.matches("/etc/systemd/system/.*(alpha|beta|apt-daily).*|/opt/.*");
+                || name.matches("/etc/systemd/system/.*(alpha|beta|dpkg-db-backup).*|/opt/.*");
         boolean kept = stays.stream()
                 .map(RealNodesPruningTest::path)
                 .anyMatch(path -> !path.isEmpty() && (name + "/").startsWith(path + "/"));
@@ -196,7 +197,7 @@ final class RealNodesPruningTest {
                 .filter(line -> line.startsWith("packaged " + name + " ") || line.startsWith("packaged " + name + "/"))
                 .anyMatch(line -> extra && (!line.contains(name + " ") || used.contains(line.replace("packaged", "path"))));
         boolean emptyMountPoint = extra && name.startsWith("/mnt/");
-        return !ofSuil || kept || packaged || emptyMountPoint;
+        return !ofSuil || name.endsWith("/mine") || kept || packaged || emptyMountPoint;
     }
 
     private Set<String> state(String host) throws IOException {

@@ -48,7 +48,7 @@ final class HostLogTest {
         assertThat(probe(shell).memory()).isEqualTo(HostMemory.NONE);
         assertThat(probe(shell).damage()).contains("/var/lib/suil/state.json");
 
-        Files.writeString(folder.resolve("state.json"), "{\"x\": \"" + "x".repeat(5 << 20) + "\"}");
+        Files.writeString(folder.resolve("state.json"), "{\"x\": \"" + "x".repeat(13 << 20) + "\"}");
         assertThat(probe(shell).damage()).contains("/var/lib/suil/state.json");
     }
 
