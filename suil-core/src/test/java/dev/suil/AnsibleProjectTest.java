@@ -101,7 +101,8 @@ class AnsibleProjectTest {
                         ansible_user: ops
                         open: [1]
                         data: "{{ app.root }}/{{inventory_hostname}}/${X}{{ app['ports'][0] }} {{ ansible_user }}"
-                        """).file("inventory/group_vars/web.yml", "open: '{{ app.ports }}'\n");
+                        """)
+                .file("inventory/group_vars/web.yml", "open: '{{ app.ports }}'\n");
         imported();
         Directory nodes = Suil.open(folder.resolve("new")).resolve(Run.all().set("vars.app.root=/opt"));
 

@@ -50,7 +50,9 @@ class LayersOfNodesTest {
     void modulesOfLabelsComeAfterTheRolesAndBeforeTheNodes() {
         assertThat(node("a").moduleNames()).containsExactly("app", "backup", "own");
         assertThat(node("b").moduleNames()).containsExactly("app");
-        assertThat(Suil.open(folder).modules()).extracting(module -> module.name()).contains("backup");
+        assertThat(Suil.open(folder).modules())
+                .extracting(module -> module.name())
+                .contains("backup");
     }
 
     @Test

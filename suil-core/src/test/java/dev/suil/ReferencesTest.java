@@ -199,10 +199,15 @@ class ReferencesTest {
         assertThat(provisional.probed("a", BOOKWORM).get("app.home", String.class))
                 .isEqualTo("/home/www-data");
         assertThat(Suil.open(folder).check().problems()).isEmpty();
-        assertThat(problems()).singleElement().extracting(Problem::hint).asString().contains("suil facts");
+        assertThat(problems())
+                .singleElement()
+                .extracting(Problem::hint)
+                .asString()
+                .contains("suil facts");
 
         node("deployment: {ssh_user: !REF '{app.user}'}");
-        assertThat(catchThrowableOfType(SuilException.class, () -> Suil.open(folder).resolveProvisionally(Run.all()))
+        assertThat(catchThrowableOfType(
+                                SuilException.class, () -> Suil.open(folder).resolveProvisionally(Run.all()))
                         .problems())
                 .extracting(Problem::path)
                 .containsExactly(KeyPath.of("deployment", "ssh_user"));
@@ -262,7 +267,9 @@ class ReferencesTest {
             assertThat(part.value()).isInstanceOf(Scalar.class).hasToString("{app.m}");
         });
         assertThat(explanation.references())
-                .extracting(part -> part.path().toString(), part -> part.contributions().size())
+                .extracting(
+                        part -> part.path().toString(),
+                        part -> part.contributions().size())
                 .containsExactly(tuple("app.m.k", 1), tuple("app.data", 1), tuple("app.root", 2));
     }
 

@@ -221,9 +221,8 @@ final class BootstrapTest {
 
     private Path state() throws IOException {
         write("data/nodes/a.yaml", node());
-        return Path.of(suil.run("exec", "--all", "echo \"<$SUIL_NODE_STATE>\"")
-                .out()
-                .replaceAll("(?s).*<(/.*)>.*", "$1"));
+        return Path.of(
+                suil.run("exec", "--all", "echo \"<$SUIL_NODE_STATE>\"").out().replaceAll("(?s).*<(/.*)>.*", "$1"));
     }
 
     private void know(EmbeddedNode owner, String name) throws IOException {

@@ -67,7 +67,9 @@ final class ImportAnsibleTest {
             String host = explained.contains("cache_1")
                     ? node.path("name").asText().replace("cache-1", "cache_1")
                     : node.path("name").asText();
-            assertThat(different(evaluated(expected.path(host), host), node.path("config").path("vars")))
+            assertThat(different(
+                            evaluated(expected.path(host), host),
+                            node.path("config").path("vars")))
                     .as("variables of %s", host)
                     .allMatch(variable -> isExplained(variable, explained));
         }

@@ -115,7 +115,8 @@ final class PruningDoubtsTest extends PruningHost {
         suil(0, "facts --node b");
         suil(0, "apply --role web --confirm --scope workspace");
         for (int run = 0; run < 2; run++) {
-            assertThat(suil(0, "apply --role web --confirm --prune --scope run")).contains("fewer nodes");
+            assertThat(suil(0, "apply --role web --confirm --prune --scope run"))
+                    .contains("fewer nodes");
         }
     }
 
@@ -163,7 +164,8 @@ final class PruningDoubtsTest extends PruningHost {
     }
 
     private boolean git(String arguments) throws Exception {
-        ProcessBuilder git = new ProcessBuilder("sh", "-c", "git " + arguments).directory(workspace().toFile());
+        ProcessBuilder git = new ProcessBuilder("sh", "-c", "git " + arguments)
+                .directory(workspace().toFile());
         Stream.of("AUTHOR", "COMMITTER").forEach(who -> {
             git.environment().put("GIT_" + who + "_NAME", "test");
             git.environment().put("GIT_" + who + "_EMAIL", "test@example.com");

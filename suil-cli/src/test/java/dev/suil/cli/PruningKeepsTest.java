@@ -21,7 +21,10 @@ final class PruningKeepsTest extends PruningHost {
 
         prune();
 
-        assertThat(rules).content().contains("eve all reject", "all all all md5").doesNotContain("bob");
+        assertThat(rules)
+                .content()
+                .contains("eve all reject", "all all all md5")
+                .doesNotContain("bob");
         assertThat(prune()).contains("more users could get in", "nothing to do");
     }
 

@@ -161,7 +161,10 @@ final class PruningTest extends PruningHost {
     @Test
     void unpackedArchiveGoesUnlessItsFolderHasOtherFiles() throws Exception {
         Files.writeString(host.resolve("program"), "a");
-        assertThat(new ProcessBuilder("tar", "cf", "a.tar", "program").directory(host.toFile()).start().waitFor())
+        assertThat(new ProcessBuilder("tar", "cf", "a.tar", "program")
+                        .directory(host.toFile())
+                        .start()
+                        .waitFor())
                 .isZero();
         resources(
                 "{directory: HOST/made}",
@@ -177,6 +180,23 @@ final class PruningTest extends PruningHost {
         assertThat(host.resolve("made")).doesNotExist();
         assertThat(host.resolve("later/data")).exists();
         assertThat(host.resolve("early/data")).exists();
+    }
+
+    @Test
+    void archiveOfAFailedApplyIsPruned() throws Exception {
+        Files.writeString(host.resolve("program"), "a");
+        assertThat(new ProcessBuilder("tar", "cf", "a.tar", "program")
+                        .directory(host.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
+        resources("{archive: HOST/bad, url: 'file://HOST/a.tar'}", "{command: 'false', creates: HOST/never}");
+        suil(1, "apply --all --confirm");
+        resources();
+
+        prune();
+
+        assertThat(host.resolve("bad")).doesNotExist();
     }
 
     @Test

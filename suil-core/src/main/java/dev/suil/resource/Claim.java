@@ -148,11 +148,12 @@ public final class Claim {
             return removal;
         }
         return switch (kind) {
-            case PATH -> share == Share.SHARED
-                    ? Removal.NONE
-                    : share == Share.WHOLE && name.startsWith("/") && isPath(name)
-                            ? Removal.of(PATH, name)
-                            : Removal.IMPOSSIBLE;
+            case PATH ->
+                share == Share.SHARED
+                        ? Removal.NONE
+                        : share == Share.WHOLE && name.startsWith("/") && isPath(name)
+                                ? Removal.of(PATH, name)
+                                : Removal.IMPOSSIBLE;
             case ENTRIES -> share == Share.WHOLE ? Removal.CLEARED : Removal.IMPOSSIBLE;
             case "unit" -> backup == Backup.Copy.UNIT ? Removal.of(kind, name) : Removal.IMPOSSIBLE;
             case "package" -> backup == Backup.Copy.PACKAGES ? Removal.of(kind, name) : Removal.IMPOSSIBLE;

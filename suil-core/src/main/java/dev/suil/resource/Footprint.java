@@ -41,7 +41,8 @@ public record Footprint(List<Claim> claims) {
 
     /** Returns a copy in which every claim is {@link Claim#removed} with {@code removal}. */
     public Footprint removed(Removal removal) {
-        return new Footprint(claims.stream().map(claim -> claim.removed(removal)).toList());
+        return new Footprint(
+                claims.stream().map(claim -> claim.removed(removal)).toList());
     }
 
     /** What is known of a resource that does not state its footprint. */

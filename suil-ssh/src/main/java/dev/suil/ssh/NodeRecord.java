@@ -73,8 +73,28 @@ public record NodeRecord(
             Map<String, String> digests,
             @Nullable Map<String, Set<String>> lookups,
             @Nullable List<String> secrets) {
-        this(node, role, phase, result, message, hint, started, took, os, seen, steps, planned, operations, remaining,
-                problems, resources, digests, lookups, secrets, List.of(), List.of());
+        this(
+                node,
+                role,
+                phase,
+                result,
+                message,
+                hint,
+                started,
+                took,
+                os,
+                seen,
+                steps,
+                planned,
+                operations,
+                remaining,
+                problems,
+                resources,
+                digests,
+                lookups,
+                secrets,
+                List.of(),
+                List.of());
     }
 
     /** Creates a record that does not say which resources have secrets. */

@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param reason why it stays, or why a part of it does; null if nothing stays
  */
 public record PlannedLeftover(
-        String module, String name, boolean access, String fate, @Nullable String reason) {
+        String module,
+        String name,
+        boolean access,
+        String fate,
+        @Nullable String reason) {
 
     /** The plan removes it. */
     public static final String PRUNED = "pruned";

@@ -253,7 +253,8 @@ public final class RunSettings {
         }
         directory.nodes().stream()
                 .filter(node -> prune || DeploymentReader.prunes(node))
-                .filter(node -> !node.provisional() && DeploymentReader.workspace(node).isEmpty())
+                .filter(node ->
+                        !node.provisional() && DeploymentReader.workspace(node).isEmpty())
                 .findFirst()
                 .ifPresent(node -> problems.add(Problem.of(
                                 ProblemCode.DEPLOYMENT_BAD_VALUE,

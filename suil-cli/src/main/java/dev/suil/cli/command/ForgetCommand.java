@@ -33,8 +33,8 @@ final class ForgetCommand implements Subcommand {
     public int run(Invocation invocation) {
         List<String> names = invocation.arguments().positionals();
         Set<String> unmatched = new LinkedHashSet<>(names);
-        RunListener shown = HostCommands.listener(
-                invocation, HostCommands.text(invocation, invocation.out(), false, Diffs.NONE));
+        RunListener shown =
+                HostCommands.listener(invocation, HostCommands.text(invocation, invocation.out(), false, Diffs.NONE));
         RunResult result = HostCommands.runWithListener(
                 invocation,
                 RunOptions.of(invocation),

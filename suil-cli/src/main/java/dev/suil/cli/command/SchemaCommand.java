@@ -8,7 +8,6 @@ import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 

@@ -61,12 +61,12 @@ public final class PlanMarkdown {
         if (totals.isEmpty()) {
             totals.add(Messages.text("PlanMarkdown.noChanges"));
         }
-        int leftovers = plan.nodes().stream().mapToInt(node -> node.leftovers().size()).sum();
+        int leftovers =
+                plan.nodes().stream().mapToInt(node -> node.leftovers().size()).sum();
         if (leftovers > 0) {
             totals.add(RunText.count(leftovers, "leftover"));
         }
-        text.append(String.join(", ", totals))
-                .append("\n\n");
+        text.append(String.join(", ", totals)).append("\n\n");
         if (plan.commit() != null) {
             text.append("Commit ").append(code(plan.commit()));
             text.append(plan.dirty() ? " " + Messages.text("PlanMarkdown.localChanges") + "\n\n" : "\n\n");
@@ -103,7 +103,9 @@ public final class PlanMarkdown {
         for (boolean access : List.of(true, false)) {
             nodes.forEach(node -> node.leftovers().stream()
                     .filter(leftover -> leftover.access() == access)
-                    .forEach(leftover -> leftovers.computeIfAbsent(leftover, key -> new ArrayList<>()).add(node)));
+                    .forEach(leftover -> leftovers
+                            .computeIfAbsent(leftover, key -> new ArrayList<>())
+                            .add(node)));
         }
         if (!leftovers.isEmpty()) {
             text.append(Messages.text("PlanMarkdown.leftovers")).append("\n| --- | --- | --- |\n");

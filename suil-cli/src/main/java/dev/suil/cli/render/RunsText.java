@@ -72,7 +72,9 @@ public final class RunsText {
             text.append("  ").append(node.message()).append('\n');
             text.append(node.hint() == null ? "" : "  " + node.hint() + "\n");
         }
-        node.leftovers().forEach(leftover -> text.append("  ").append(LeftoverText.line(leftover)).append('\n'));
+        node.leftovers()
+                .forEach(leftover ->
+                        text.append("  ").append(LeftoverText.line(leftover)).append('\n'));
         if (more) {
             node.steps()
                     .forEach(step -> text.append("  step ")

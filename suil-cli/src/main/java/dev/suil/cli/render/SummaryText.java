@@ -71,7 +71,8 @@ final class SummaryText {
         }
         text.append(" (").append(Durations.text(event.took())).append(")\n");
         if (leftovers > 0) {
-            text.append(Messages.text("SummaryText.leftovers", RunText.count(leftovers, "leftover"))).append('\n');
+            text.append(Messages.text("SummaryText.leftovers", RunText.count(leftovers, "leftover")))
+                    .append('\n');
         }
         if (event.record() != null) {
             text.append(Messages.text("SummaryText.recorded", event.record())).append('\n');

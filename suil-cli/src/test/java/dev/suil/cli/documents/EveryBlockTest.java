@@ -92,7 +92,7 @@ final class EveryBlockTest {
 
     @Test
     void everyCookbookRecipeIsTested() throws IOException {
-        String tests = source("RealNodesCookbookTest") + source("CookbookFleet");
+        String tests = source("RealNodesCookbookTest") + source("CookbookFleet") + source("RealNodesReadyRecipesTest");
 
         assertThat(Pattern.compile("\n\n##+ ").splitAsStream(Pages.text(Pages.DOCS.resolve("cookbook.md"))))
                 .filteredOn(section -> !CodeBlock.in(section).isEmpty())

@@ -88,7 +88,12 @@ final class NearMissesTest {
         for (Run run : List.of(Run.node("a"), Run.node("b"), Run.role("web"), Run.all())) {
             List<String> warnings = warnings(run);
             if (concerned.contains(run.name().isEmpty() ? "all" : run.name())) {
-                assertThat(warnings).as("%s", run).singleElement().asString().startsWith(path + ":").contains(says);
+                assertThat(warnings)
+                        .as("%s", run)
+                        .singleElement()
+                        .asString()
+                        .startsWith(path + ":")
+                        .contains(says);
             } else {
                 assertThat(warnings).as("%s", run).isEmpty();
             }

@@ -58,7 +58,8 @@ final class RandomData {
                     items.append(choice.in(types.get(piece)));
                 }
             });
-            site.file("modules/" + module + "/module.yaml", "resources:\n" + items + (module.equals("two") ? last : ""));
+            site.file(
+                    "modules/" + module + "/module.yaml", "resources:\n" + items + (module.equals("two") ? last : ""));
         }
         List<String> modules = new ArrayList<>(MODULES);
         StringBuilder settings = new StringBuilder();

@@ -52,7 +52,11 @@ final class RealNodesAccountsEndTest {
                 systemctl reload ssh; loginctl enable-linger ann || { mkdir -p /var/lib/systemd/linger; : >/var/lib/systemd/linger/ann; }
                 mkdir -p /var/spool/cron/crontabs; echo '@daily true' >/var/spool/cron/crontabs/ann
                 """.formatted(key("signer")));
-        ssh("ann", "ann", "echo mine >notes; echo " + key("own") + " >>.ssh/authorized_keys; setsid -f sleep 999 >/dev/null 2>&1");
+        ssh(
+                "ann",
+                "ann",
+                "echo mine >notes; echo " + key("own")
+                        + " >>.ssh/authorized_keys; setsid -f sleep 999 >/dev/null 2>&1");
         assertThat(logsIn("ann", "own")).isTrue();
         assertThat(logsIn("ann", "certified")).isTrue();
 
@@ -66,18 +70,19 @@ final class RealNodesAccountsEndTest {
         assertThat(logsIn("ann", "certified")).isFalse();
         assertThat(nodes.shell(HOST, """
                 id -u ann; id -Gn ann; cat ~ann/notes /var/backups/crontab-ann.*; getent shadow ann | cut -d : -f 2
-                pgrep -u ann; getent group team; find /var/spool/cron /var/lib/systemd/linger -name ann""")
-                        .lines())
-                .containsExactly(uid, "ann", "mine", "@daily true", "!");
+                pgrep -u ann; getent group team; find /var/spool/cron /var/lib/systemd/linger -name ann""").lines()).containsExactly(uid, "ann", "mine", "@daily true", "!");
         assertThat(settled()).contains("user ann", "a closed account").doesNotContain("of user ann");
 
         site.file("data/roles/server.yaml", ann).apply("--all");
-        assertThat(ssh("ann", "ann", "cat notes; echo words | sudo -S -p \"\" id -u").lines())
+        assertThat(ssh("ann", "ann", "cat notes; echo words | sudo -S -p \"\" id -u")
+                        .lines())
                 .containsExactly("mine", "0");
         assertThat(logsIn("ann", "own")).isFalse();
         assertThat(settled()).doesNotContain("leftover");
 
-        site.file("data/roles/server.yaml", "modules: [users]\nusers: {accounts: {ann: {absent: yes}}, groups: {team: {absent: yes}}}");
+        site.file(
+                "data/roles/server.yaml",
+                "modules: [users]\nusers: {accounts: {ann: {absent: yes}}, groups: {team: {absent: yes}}}");
         assertThat(apply()).doesNotContain("leftover");
     }
 
@@ -105,7 +110,8 @@ final class RealNodesAccountsEndTest {
         resources("  []");
         apply("--prune");
         assertThat(logsIn("bob", "new")).isFalse();
-        assertThat(ssh("bob", "old", "id -Gn; getent passwd bob | cut -d : -f 5-").lines())
+        assertThat(ssh("bob", "old", "id -Gn; getent passwd bob | cut -d : -f 5-")
+                        .lines())
                 .containsExactly("bob staff", ":/home/bob:/bin/sh");
         assertThat(nodes.shell(HOST, "getent shadow bob | cut -d : -f 2,8; stat -c %G /srv/data; ls /etc/ssh"))
                 .startsWith("*:47117\nfiles\n")

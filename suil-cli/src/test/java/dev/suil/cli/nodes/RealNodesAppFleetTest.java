@@ -39,9 +39,12 @@ final class RealNodesAppFleetTest {
                 .node(nodes.host(TWO), "web", "deploy");
         SuilCommand.Result first = site.suil().run(ExampleSite.applyArguments("--all"));
         assertThat(first.exit()).as(first.all()).isZero();
-        RealNodes.await("both hosts are in service", () -> nodes.shell(
-                        LB, "echo 'show stat' | socat - /run/haproxy/admin.sock | grep -c '^shop,web.*,UP,' || :")
-                .equals("2"));
+        RealNodes.await(
+                "both hosts are in service",
+                () -> nodes.shell(
+                                LB,
+                                "echo 'show stat' | socat - /run/haproxy/admin.sock | grep -c '^shop,web.*,UP,' || :")
+                        .equals("2"));
         nodes.copy(LB, FILES.resolve("client.pl"), "/root/client.pl");
         nodes.shell(LB, "systemd-run -u client -p StandardOutput=file:/root/answers perl /root/client.pl");
 

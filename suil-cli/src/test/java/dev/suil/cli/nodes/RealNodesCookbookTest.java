@@ -141,7 +141,9 @@ final class RealNodesCookbookTest {
         fleet.awaitServers(ONE + " UP", TWO + " UP");
         assertThat(greeting(LB)).isEqualTo("v2");
         assertThat(nodes.shell(ONE, "cat /var/lib/app/store/log")).contains("migrate v1");
-        assertThat(nodes.shell(ONE, "ls /etc/systemd/system")).contains("store.service").doesNotContain("shop");
+        assertThat(nodes.shell(ONE, "ls /etc/systemd/system"))
+                .contains("store.service")
+                .doesNotContain("shop");
     }
 
     @Test

@@ -130,7 +130,8 @@ final class RealNodesFootprintTest {
 
     @Test
     void thingsOfTypesInAJarArePrunedAfterTheJarIsGone() throws IOException {
-        String flag = FILLING.replace("NoteType", "FlagType").replace("\"note\"", "\"flag\"")
+        String flag = FILLING.replace("NoteType", "FlagType")
+                .replace("\"note\"", "\"flag\"")
                 .replace("public Set<String> fills() { return Set.of(path); }", """
                         public Footprint footprint() {
                             return Footprint.of(Claim.thing("flag", path, Removal.script(

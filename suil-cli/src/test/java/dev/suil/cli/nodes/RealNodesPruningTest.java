@@ -89,17 +89,24 @@ final class RealNodesPruningTest {
             nodes.shell(host, Files.readString(FILES.resolve("past.sh")));
             site.node(nodes.host(host), "server", "deploy", "  workspace: ours");
         }
-        JsonNode pieces = JSON.valueToTree(
-                new Load(LoadSettings.builder().build()).loadFromString(Files.readString(FILES.resolve("pieces.yaml"))));
-        String key = Files.readString(Path.of(nodes.host(USED).identityFile() + ".pub")).strip();
+        JsonNode pieces = JSON.valueToTree(new Load(LoadSettings.builder().build())
+                .loadFromString(Files.readString(FILES.resolve("pieces.yaml"))));
+        String key = Files.readString(Path.of(nodes.host(USED).identityFile() + ".pub"))
+                .strip();
         Map<String, String> types = new TreeMap<>();
-        pieces.get("types").properties().forEach(piece -> types.put(piece.getKey(), piece.getValue().asText().replace("KEY", key)));
+        pieces.get("types")
+                .properties()
+                .forEach(piece ->
+                        types.put(piece.getKey(), piece.getValue().asText().replace("KEY", key)));
         List<String> names = new ArrayList<>();
         pieces.get("ready").fieldNames().forEachRemaining(names::add);
-        site.file("modules.yaml", names.stream().collect(Collectors.joining(": {builtin: true}, ", "modules: {", ": {builtin: true}}")));
+        site.file(
+                "modules.yaml",
+                names.stream().collect(Collectors.joining(": {builtin: true}, ", "modules: {", ": {builtin: true}}")));
         Collections.rotate(names, -3 * (seed - 1));
         Map<String, String> ready = new TreeMap<>();
-        names.subList(0, seed == 0 ? 0 : 3).forEach(name -> ready.put(name, pieces.get("ready").get(name).toString()));
+        names.subList(0, seed == 0 ? 0 : 3)
+                .forEach(name -> ready.put(name, pieces.get("ready").get(name).toString()));
         return new RandomData(random, types, ready);
     }
 
@@ -131,16 +138,21 @@ final class RealNodesPruningTest {
     private void writeByHand(int step) {
         String first = "for d in %s; do [ ! -d $d ] || { echo row >$d/mine; echo $d/mine; break; }; done";
         if (step == 1) {
-            nodes.shell(USED, first.formatted("/srv/*/conf") + ";" + first.formatted("/opt/*-*") + ";" + first.formatted("/home/alpha"))
+            nodes.shell(
+                            USED,
+                            first.formatted("/srv/*/conf") + ";" + first.formatted("/opt/*-*") + ";"
+                                    + first.formatted("/home/alpha"))
                     .lines()
                     .forEach(file -> foreign.add("cat " + file));
         }
         String psql = "cd /; runuser -u postgres -- psql -qAt shop -c \"%s\"";
-        if (nodes.shell(USED, psql.formatted(WRITE_ROW + "; checkpoint") + " 2>&1 && echo ok || :").endsWith("ok")) {
+        if (nodes.shell(USED, psql.formatted(WRITE_ROW + "; checkpoint") + " 2>&1 && echo ok || :")
+                .endsWith("ok")) {
             foreign.add("if pgrep postgres >/dev/null; then " + psql.formatted(ROW)
                     + "; elif [ -s /var/lib/postgresql/15/main/global/pg_control ]; then echo row; fi");
         }
-        if (nodes.shell(USED, "mariadb shop -e \"" + WRITE_ROW + "\" 2>&1 && echo ok || :").endsWith("ok")) {
+        if (nodes.shell(USED, "mariadb shop -e \"" + WRITE_ROW + "\" 2>&1 && echo ok || :")
+                .endsWith("ok")) {
             foreign.add("if pgrep mariadbd >/dev/null; then mariadb -N shop -e '" + ROW
                     + "'; elif [ -s /var/lib/mysql/shop/mine.ibd ]; then echo row; fi");
         }
@@ -150,14 +162,19 @@ final class RealNodesPruningTest {
         List<String> arguments = new ArrayList<>(List.of("apply", "--confirm", "--prune", "--json", "--node", host));
         arguments.addAll(List.of(more));
         SuilCommand.Result result = site.suil().run(arguments.toArray(String[]::new));
-        assertThat(result.exit()).as(result.all().substring(Math.max(0, result.all().length() - 2000))).isLessThan(2);
+        assertThat(result.exit())
+                .as(result.all().substring(Math.max(0, result.all().length() - 2000)))
+                .isLessThan(2);
         listed.clear();
         StringBuilder failures = new StringBuilder(result.err());
         for (String line : result.out().lines().toList()) {
             JsonNode event = JSON.readTree(line);
             switch (event.path("event").asText()) {
-                case "resource_planned" -> touched.add(path(event.get("resource").asText()));
-                case "leftover_found" -> listed.add(event.get("name").asText() + " # " + event.get("reason").asText());
+                case "resource_planned" ->
+                    touched.add(path(event.get("resource").asText()));
+                case "leftover_found" ->
+                    listed.add(event.get("name").asText() + " # "
+                            + event.get("reason").asText());
                 case "node_ended" -> failures.append(line);
                 default -> {}
             }
@@ -184,10 +201,13 @@ final class RealNodesPruningTest {
         String name = words[1];
         if (!words[0].equals("path")) {
             return words[0].equals("packaged")
-                    || extra && words[0].equals("package") && stays.stream().anyMatch(kept -> kept.startsWith("package " + name + " "));
+                    || extra
+                            && words[0].equals("package")
+                            && stays.stream().anyMatch(kept -> kept.startsWith("package " + name + " "));
         }
         boolean ofSuil = touched.contains(name)
-                || name.matches("/etc/(cron.d/(alpha|beta)|apt/sources.list.d/.*|suil/firewall/.*|fstab|localtime|alternatives/pager|sysctl.d/.*suil.*)")
+                || name.matches(
+                        "/etc/(cron.d/(alpha|beta)|apt/sources.list.d/.*|suil/firewall/.*|fstab|localtime|alternatives/pager|sysctl.d/.*suil.*)")
                 || name.matches("/etc/systemd/system/.*(alpha|beta|dpkg-db-backup).*|/opt/.*");
         boolean kept = stays.stream()
                 .map(RealNodesPruningTest::path)
@@ -195,18 +215,22 @@ final class RealNodesPruningTest {
         // A package is never purged, so the files that it brought stay.
         boolean packaged = used.stream()
                 .filter(line -> line.startsWith("packaged " + name + " ") || line.startsWith("packaged " + name + "/"))
-                .anyMatch(line -> extra && (!line.contains(name + " ") || used.contains(line.replace("packaged", "path"))));
+                .anyMatch(line ->
+                        extra && (!line.contains(name + " ") || used.contains(line.replace("packaged", "path"))));
         boolean emptyMountPoint = extra && name.startsWith("/mnt/");
         return !ofSuil || name.endsWith("/mine") || kept || packaged || emptyMountPoint;
     }
 
     private Set<String> state(String host) throws IOException {
-        Set<String> state = new TreeSet<>(
-                nodes.shell(host, Files.readString(FILES.resolve("state.sh"))).lines().toList());
+        Set<String> state = new TreeSet<>(nodes.shell(host, Files.readString(FILES.resolve("state.sh")))
+                .lines()
+                .toList());
         RealNodes.Host at = nodes.host(host);
         String ssh = "for name in alpha beta found; do ssh -F /dev/null -o BatchMode=yes -o IdentitiesOnly=yes -i %s"
                 + " -o UserKnownHostsFile=%s $name@%s echo login ssh $name 2>/dev/null; done; :";
-        state.addAll(nodes.outside(host, ssh.formatted(at.identityFile(), at.knownHosts(), at.address())).lines().toList());
+        state.addAll(nodes.outside(host, ssh.formatted(at.identityFile(), at.knownHosts(), at.address()))
+                .lines()
+                .toList());
         return state;
     }
 }

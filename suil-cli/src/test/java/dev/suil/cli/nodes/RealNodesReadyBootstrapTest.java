@@ -124,11 +124,12 @@ final class RealNodesReadyBootstrapTest {
     }
 
     private static ExampleSite role(ExampleSite site, String modules, String key, int port) {
-        return site.file("data/roles/server.yaml", """
+        return site.file(
+                "data/roles/server.yaml",
+                """
                 modules: [%s]
                 users: {accounts: {ann: {sudo: yes, keys: ['%s']}}}
-                """.formatted(modules, key)
-                + (modules.contains("sshd") ? "sshd: {port: " + port + "}\n" : ""));
+                """.formatted(modules, key) + (modules.contains("sshd") ? "sshd: {port: " + port + "}\n" : ""));
     }
 
     private static String key(Host host) throws IOException {
@@ -143,7 +144,8 @@ final class RealNodesReadyBootstrapTest {
 
     /** Who the user can become with sudo, or the error of ssh. */
     private String ssh(Host host, String user, int port) {
-        return nodes.outside(host.name(), """
+        return nodes.outside(
+                host.name(), """
                 ssh -F /dev/null -i %s -o UserKnownHostsFile=%s -o UpdateHostKeys=no -o BatchMode=yes \
                 -o ConnectTimeout=3 -p %d "%s@$ADDRESS" 'sudo -n id -un 2>/dev/null' || true
                 """.formatted(host.identityFile(), scratch.resolve("known_hosts"), port, user));

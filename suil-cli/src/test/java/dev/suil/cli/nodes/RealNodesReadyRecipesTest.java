@@ -85,8 +85,7 @@ final class RealNodesReadyRecipesTest {
         assertThat(nodes.shell(SERVER, """
                         cd / && cat /srv/upload && mariadb blog -Ne 'SELECT id FROM posts' &&
                         runuser -u postgres -- psql shop -tAc 'SELECT id FROM orders' &&
-                        systemctl is-active restic-backup.timer""").lines())
-                .containsExactly("photo", "7", "42", "active");
+                        systemctl is-active restic-backup.timer""").lines()).containsExactly("photo", "7", "42", "active");
         assertThat(nodes.shell(SERVER, "systemctl start restic-backup && restic-backup list keys -q")
                         .lines())
                 .hasSize(1);

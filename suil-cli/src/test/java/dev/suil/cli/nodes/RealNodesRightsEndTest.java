@@ -43,7 +43,9 @@ final class RealNodesRightsEndTest {
                 """;
         apply(site, given);
         for (String user : new String[] {"dba", "reader", "writer", "member", "ann", "bob"}) {
-            assertThat(psql(user, "x", user.equals("ann") ? "" : "FROM a")).as(user).isEqualTo("yes");
+            assertThat(psql(user, "x", user.equals("ann") ? "" : "FROM a"))
+                    .as(user)
+                    .isEqualTo("yes");
         }
         postgres("GRANT TRUNCATE ON b TO reader");
 
@@ -55,7 +57,8 @@ final class RealNodesRightsEndTest {
                     ann: {}
                     old: {}
                 """;
-        assertThat(apply(site, taken)).contains("access ends: attribute superuser", "postgresql_user bob", "gives access");
+        assertThat(apply(site, taken))
+                .contains("access ends: attribute superuser", "postgresql_user bob", "gives access");
         for (String user : new String[] {"dba", "reader", "writer", "member"}) {
             assertThat(psql(user, "x", "FROM a")).as(user).contains("permission denied");
         }
@@ -66,7 +69,10 @@ final class RealNodesRightsEndTest {
                 .isEqualTo("yes");
         assertThat(psql("bob", "x", "FROM a")).isEqualTo("yes");
 
-        nodes.shell(CLIENT, "PGPASSWORD=x setsid -f psql -h " + address() + " -U bob shop -c 'SELECT pg_sleep(999)' >/dev/null 2>&1");
+        nodes.shell(
+                CLIENT,
+                "PGPASSWORD=x setsid -f psql -h " + address()
+                        + " -U bob shop -c 'SELECT pg_sleep(999)' >/dev/null 2>&1");
         String sessions = "SELECT count(*) FROM pg_stat_activity WHERE usename = 'bob'";
         RealNodes.await("the session", () -> postgres(sessions).equals("1"));
         apply(site, taken, "--prune");
@@ -76,7 +82,8 @@ final class RealNodesRightsEndTest {
 
         apply(site, given);
         assertThat(psql("bob", "x", "FROM a")).isEqualTo("yes");
-        assertThat(apply(site, given.replaceFirst("bob: .*", "bob: {absent: yes}"))).doesNotContain("leftover");
+        assertThat(apply(site, given.replaceFirst("bob: .*", "bob: {absent: yes}")))
+                .doesNotContain("leftover");
 
         apply(site, "modules: []", "--prune");
         assertThat(nodes.shell(SERVER, "ss -Hltn; pgrep -l postgres; :")).doesNotContain("5432", "postgres");
@@ -131,7 +138,8 @@ final class RealNodesRightsEndTest {
         assertThat(mariadb("old", "old", "DELETE FROM shop.a")).contains("DELETE command denied");
         assertThat(mariadb("reader", "x", "INSERT INTO shop.a VALUES (1)")).isEqualTo("yes");
 
-        nodes.shell(CLIENT, "MYSQL_PWD=x setsid -f mariadb -h " + address() + " -u bob -e 'DO SLEEP(999)' >/dev/null 2>&1");
+        nodes.shell(
+                CLIENT, "MYSQL_PWD=x setsid -f mariadb -h " + address() + " -u bob -e 'DO SLEEP(999)' >/dev/null 2>&1");
         String sessions = "SELECT count(*) FROM information_schema.processlist WHERE user = 'bob'";
         RealNodes.await("the session", () -> root(sessions).equals("1"));
         apply(site, taken, "--prune");
@@ -141,7 +149,8 @@ final class RealNodesRightsEndTest {
 
         apply(site, given);
         assertThat(mariadb("bob", "x", "DO (SELECT 1 FROM shop.a)")).isEqualTo("yes");
-        assertThat(apply(site, given.replaceFirst("bob: .*", "bob: {absent: yes}"))).doesNotContain("leftover");
+        assertThat(apply(site, given.replaceFirst("bob: .*", "bob: {absent: yes}")))
+                .doesNotContain("leftover");
 
         apply(site, "modules: []", "--prune");
         assertThat(nodes.shell(SERVER, "ss -Hltn; pgrep -l mariadb; :")).doesNotContain("3306", "mariadb");
@@ -151,7 +160,8 @@ final class RealNodesRightsEndTest {
 
     private ExampleSite site(String program, String client) {
         nodes.reset(SERVER);
-        nodes.shell(CLIENT, "command -v " + program + " || { apt-get -q update; apt-get -q -y install " + client + "; }");
+        nodes.shell(
+                CLIENT, "command -v " + program + " || { apt-get -q update; apt-get -q -y install " + client + "; }");
         return ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, nodes.host(SERVER))
                 .file("modules.yaml", "modules: {postgresql: {builtin: true}, mariadb: {builtin: true}}\n")
                 .node(nodes.host(SERVER), "server", "deploy", "  workspace: ours");

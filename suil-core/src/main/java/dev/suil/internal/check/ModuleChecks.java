@@ -103,9 +103,11 @@ public final class ModuleChecks {
     /** The warnings that concern the nodes of {@code directory}. Call {@link #check} first. */
     List<Problem> warnings(Directory directory) {
         ProblemCollector all = new ProblemCollector();
-        all.addAll(RunChecks.warnings(directory, node -> code(node).stream()
-                .flatMap(code -> Stream.ofNullable(modules.get(code)))
-                .toList()));
+        all.addAll(RunChecks.warnings(
+                directory,
+                node -> code(node).stream()
+                        .flatMap(code -> Stream.ofNullable(modules.get(code)))
+                        .toList()));
         scripts.values().forEach(ofNode -> all.addAll(List.copyOf(ofNode)));
         return all.list();
     }
@@ -114,12 +116,13 @@ public final class ModuleChecks {
         for (Desired.Item item : module.resources()) {
             if (item.declared().resource() instanceof FileResource file
                     && file.wanted() instanceof GivenContent given) {
-                given.scriptWarning().ifPresent(text -> scripts.computeIfAbsent(node, name -> new LinkedHashSet<>())
-                        .add(Problem.of(
-                                        ProblemCode.MODULE_RESOURCE,
-                                        item.declared().place(),
-                                        item.id() + ": " + text)
-                                .withNode(node)));
+                given.scriptWarning()
+                        .ifPresent(text -> scripts.computeIfAbsent(node, name -> new LinkedHashSet<>())
+                                .add(Problem.of(
+                                                ProblemCode.MODULE_RESOURCE,
+                                                item.declared().place(),
+                                                item.id() + ": " + text)
+                                        .withNode(node)));
             }
         }
     }

@@ -179,9 +179,8 @@ final class Trace {
             return null;
         }
         List<? extends Written> items = Contents.items(wrote.value());
-        int position = wrote.byName()
-                ? position(items, Merge.itemName(item))
-                : wrote.tag() == Tag.REPLACE ? at : at - below;
+        int position =
+                wrote.byName() ? position(items, Merge.itemName(item)) : wrote.tag() == Tag.REPLACE ? at : at - below;
         return position < 0 || position >= items.size() ? null : Wrote.of(items.get(position));
     }
 

@@ -32,7 +32,10 @@ public final class Sections {
             if (lanes.isEmpty() || section.aside()) {
                 lanes.add(new StringBuilder());
             }
-            lanes.get(lanes.size() - 1).append("section ").append(Sh.quote(section.script())).append('\n');
+            lanes.get(lanes.size() - 1)
+                    .append("section ")
+                    .append(Sh.quote(section.script()))
+                    .append('\n');
         }
         // The parts of a pipeline run at the same time. Each prints its own answers, and then those of the later lanes.
         for (int lane = lanes.size() - 1; lane >= 0; lane--) {

@@ -42,9 +42,7 @@ final class ReferenceProblems {
             keys.addAll(rest.isRoot() ? List.of("node", "role") : List.of("labels"));
         }
         return Problem.of(
-                        ProblemCode.REF_MISSING,
-                        reference.origin(),
-                        Messages.text("ReferenceProblems.missing", wanted))
+                        ProblemCode.REF_MISSING, reference.origin(), Messages.text("ReferenceProblems.missing", wanted))
                 .withHint(Suggest.nearest(wanted.segments().get(found), keys)
                         .map(near -> Messages.text(
                                 "Suggest.didYouMean", parent.child(near).join(rest)))
@@ -88,7 +86,8 @@ final class ReferenceProblems {
                 .map(WrittenText::of)
                 .collect(Collectors.joining(" -> ", "", round.size() > SHOWN ? " -> ..." : ""));
         return Problem.of(ProblemCode.REF_CYCLE, round.get(0).origin(), Messages.text("ReferenceProblems.cycle", way))
-                .withOther(round.size() == 1 ? null : round.get(round.size() - 1).origin())
+                .withOther(
+                        round.size() == 1 ? null : round.get(round.size() - 1).origin())
                 .withHint(Messages.text("ReferenceProblems.cycleHint"));
     }
 

@@ -28,7 +28,8 @@ public record ItemOptions(boolean once, Retries retries) {
     public static List<String> keys(TypeRecord type) {
         return KEYS.stream()
                 .filter(key -> !key.equals(type.name())
-                        && type.fields().stream().noneMatch(field -> field.name().equals(key)))
+                        && type.fields().stream()
+                                .noneMatch(field -> field.name().equals(key)))
                 .toList();
     }
 
@@ -49,7 +50,8 @@ public record ItemOptions(boolean once, Retries retries) {
 
         <T> Optional<T> value(String key, Class<T> type) {
             return Optional.ofNullable(given.get(key))
-                    .filter(value -> !(value instanceof Scalar scalar && scalar.text().isEmpty()))
+                    .filter(value ->
+                            !(value instanceof Scalar scalar && scalar.text().isEmpty()))
                     .map(value -> binder.value(value, type, item.child(key), value.origin()))
                     .map(type::cast);
         }

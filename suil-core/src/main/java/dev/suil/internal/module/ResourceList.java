@@ -69,15 +69,17 @@ public record ResourceList(
             ItemOptions options = ItemOptions.of(written, item, confidential || path == null, wrong);
             Map<String, Value> fields = new LinkedHashMap<>(given);
             fields.keySet().removeAll(written.keySet());
-            if (options.once() && type.name().equals("command") && GUARDS.stream().noneMatch(fields::containsKey)) {
+            if (options.once()
+                    && type.name().equals("command")
+                    && GUARDS.stream().noneMatch(fields::containsKey)) {
                 // The host's record is enough to know that it is done.
                 fields.put("triggers", new Texts.Rendered(List.of("once"), true).value(about.origin()));
             }
             for (ResourceType one : type.bind(about, fields, place, item, confidential || path == null, wrong)) {
                 for (Resource resource : one.resources(node, content)) {
                     Resource declared = as.map(user -> as(resource, user)).orElse(resource);
-                    resources.add(
-                            new DeclaredResource(declared, notifies, optional, place, options.once(), options.retries()));
+                    resources.add(new DeclaredResource(
+                            declared, notifies, optional, place, options.once(), options.retries()));
                 }
             }
         } catch (BadResource e) {

@@ -60,7 +60,8 @@ public final class BuiltInHandlers {
     /** Like {@link #find}, for a resource that is pruned. A service that does not run is not started. */
     public static Optional<Operation> findIfRunning(String notify) {
         String service = Sh.quote(notify.substring(notify.indexOf(' ') + 1).strip());
-        return find(notify).map(operation -> Operation.of(notify, """
+        return find(notify)
+                .map(operation -> Operation.of(notify, """
                 if [ -e /run/openrc/softlevel ]; then rc-service %s status >/dev/null 2>&1 || exit 0
                 elif command -v systemctl >/dev/null 2>&1; then systemctl is-active -q -- %s || exit 0
                 fi

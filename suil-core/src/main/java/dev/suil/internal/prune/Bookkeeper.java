@@ -48,7 +48,9 @@ public final class Bookkeeper {
         for (PlannedResource resource : resources) {
             Set<Fact<?, ?>> own = resource.reads();
             for (Claims.Tracked claim : tracked(resource)) {
-                thing(claim).reads().stream().filter(fact -> !own.contains(fact)).forEach(reads::add);
+                thing(claim).reads().stream()
+                        .filter(fact -> !own.contains(fact))
+                        .forEach(reads::add);
             }
         }
         return reads;
@@ -68,7 +70,8 @@ public final class Bookkeeper {
     }
 
     private static Collection<Claims.Tracked> tracked(PlannedResource resource) {
-        Desired.Item item = new Desired.Item(resource.declared(), resource.declared().resource());
+        Desired.Item item =
+                new Desired.Item(resource.declared(), resource.declared().resource());
         return new Claims(List.of(new Desired("", List.of(item), Map.of(), true, false)))
                 .tracked()
                 .values();
@@ -99,21 +102,29 @@ public final class Bookkeeper {
             if (sighting != null) {
                 Holding holding = unfinished(claim, sighting, applied(claim.module(), run.commit(), modules));
                 // The digest of a file proves that suil wrote it. Of other things, only the end of the apply does.
-                boolean sure = before.containsKey(claim.key()) || claim.removal().kind().equals("file");
+                boolean sure = before.containsKey(claim.key())
+                        || claim.removal().kind().equals("file");
                 holdings.put(claim.key(), sure ? holding : holding.doubted(Holding.UNFINISHED));
             }
         }
         return ledger(holdings.values(), desired);
     }
 
-    /** The ledger to store after an apply that failed or was interrupted. It makes no leftovers. */
-    public Ledger failed(List<Desired> desired) {
+    /**
+     * The ledger to store after an apply that failed or was interrupted. It makes no leftovers.
+     *
+     * @param facts only {@link #moreReads} were read after the changes
+     */
+    public Ledger failed(List<Desired> desired, Facts facts) {
         Map<String, Holding> holdings = new LinkedHashMap<>(before);
         Map<String, Applied> modules = new HashMap<>();
         for (Claims.Tracked claim : new Claims(desired).tracked().values()) {
             Sighting sighting = seen.get(claim.key());
             if (sighting != null) {
-                holdings.put(claim.key(), unfinished(claim, sighting, applied(claim.module(), run.commit(), modules)));
+                Holding holding = unfinished(claim, sighting, applied(claim.module(), run.commit(), modules));
+                boolean unpacked =
+                        claim.removal().kind().equals("tree") && !sighting.note.equals(left(claim, "", facts));
+                holdings.put(claim.key(), unpacked ? holding.leaving(left(claim, holding.left(), facts)) : holding);
             }
         }
         return ledger(holdings.values(), desired);
@@ -145,14 +156,18 @@ public final class Bookkeeper {
             }
         }
         // Two workspaces on one host would otherwise reorder each other's things in every run.
-        boolean shared = holdings.keySet().equals(before.keySet()) && !leftovers.foreign().isEmpty();
+        boolean shared = holdings.keySet().equals(before.keySet())
+                && !leftovers.foreign().isEmpty();
         return ledger(shared ? before.keySet().stream().map(holdings::get).toList() : holdings.values(), desired);
     }
 
     /** The stored ledger without some things. */
     public Ledger without(Set<String> keys) {
         return ledger(
-                before.values().stream().filter(holding -> !keys.contains(holding.key())).toList(), List.of());
+                before.values().stream()
+                        .filter(holding -> !keys.contains(holding.key()))
+                        .toList(),
+                List.of());
     }
 
     /** Takes this workspace off a thing that another one applied last. */
@@ -246,7 +261,11 @@ public final class Bookkeeper {
             String now = thing.left(untouched ? "" : earlier, facts);
             return now.equals(earlier)
                             || !claim.item().declared().optional()
-                            || claim.item().applied().plan(facts, false).operations().isEmpty()
+                            || claim.item()
+                                    .applied()
+                                    .plan(facts, false)
+                                    .operations()
+                                    .isEmpty()
                     ? now
                     : earlier;
         } catch (PlanException | FactException e) {
@@ -266,7 +285,8 @@ public final class Bookkeeper {
                 String name = holding.applied().module() + "/" + notify;
                 Desired.Handler own = module == null ? null : module.handlers().get(notify);
                 if (own == null || holding.leftover() || module == null || !module.touched()) {
-                    Optional.ofNullable(stored.handlers().get(name)).ifPresent(script -> handlers.putIfAbsent(name, script));
+                    Optional.ofNullable(stored.handlers().get(name))
+                            .ifPresent(script -> handlers.putIfAbsent(name, script));
                 } else if (isPlain(own) && !isOfRemoval(module, notify)) {
                     handlers.put(name, own.shown().script());
                 }
@@ -277,12 +297,15 @@ public final class Bookkeeper {
 
     private static boolean isOfRemoval(Desired module, String notify) {
         return module.resources().stream()
-                .noneMatch(item -> !Removing.is(item) && item.declared().notifies().contains(notify));
+                .noneMatch(
+                        item -> !Removing.is(item) && item.declared().notifies().contains(notify));
     }
 
     /** Whether its script is all of it. A handler with input may hold a secret. */
     private static boolean isPlain(Desired.Handler handler) {
         Operation applied = handler.applied();
-        return applied.input() == null && applied.user() == null && applied.script().equals(handler.shown().script());
+        return applied.input() == null
+                && applied.user() == null
+                && applied.script().equals(handler.shown().script());
     }
 }

@@ -73,7 +73,8 @@ final class Claims {
             }
             Tracked first = tracked.get(key);
             // Of several claims to one file, the one that decides its content says most.
-            if (first == null || removal.arguments().size() > first.removal.arguments().size()) {
+            if (first == null
+                    || removal.arguments().size() > first.removal.arguments().size()) {
                 String name = own.size() == 1 ? item.id().toString() : key;
                 tracked.put(key, new Tracked(key, name, removal, module, item));
             }
@@ -109,7 +110,8 @@ final class Claims {
             }
         }
         boolean beside = thing.inside().stream()
-                .anyMatch(above -> above.kind().equals(Claim.PATH) && !on(above.toString()).isEmpty());
+                .anyMatch(above ->
+                        above.kind().equals(Claim.PATH) && !on(above.toString()).isEmpty());
         if (thing.wholePath().isPresent()) {
             return coverOfPath(thing.wholePath().get(), holding.removal());
         }
@@ -123,19 +125,23 @@ final class Claims {
     private Cover coverOfPath(String path, Removal removal) {
         List<Claim> same = on(Claim.PATH + " " + path);
         if (same.stream().anyMatch(Claims::clears)
-                || removal.kind().equals("tree") && on(Claim.ENTRIES + " " + path).stream().anyMatch(Claims::clears)) {
+                || removal.kind().equals("tree")
+                        && on(Claim.ENTRIES + " " + path).stream().anyMatch(Claims::clears)) {
             return Cover.CLEARED;
         }
         boolean content = removal.kind().equals("tree");
         if (!content && same.stream().anyMatch(claim -> isTracked(claim.removal()))) {
             boolean otherType = OF_ONE_TYPE.contains(removal.kind())
-                    && same.stream().anyMatch(claim -> OF_ONE_TYPE.contains(claim.removal().kind()));
+                    && same.stream()
+                            .anyMatch(claim ->
+                                    OF_ONE_TYPE.contains(claim.removal().kind()));
             return otherType ? Cover.IN_THE_WAY : Cover.HIDDEN;
         }
         boolean below = paths().anyMatch(claim ->
                 !clears(claim) && (content ? claim.name() : claim.name() + "/").startsWith(path + "/"));
         if (below) {
-            boolean folder = removal.kind().equals("directory") || removal.kind().equals(Claim.PATH);
+            boolean folder =
+                    removal.kind().equals("directory") || removal.kind().equals(Claim.PATH);
             return folder ? Cover.HIDDEN : Cover.USED;
         }
         for (String above = Check.parent(path); !above.equals("/"); above = Check.parent(above)) {

@@ -20,7 +20,9 @@ record Doubts(Circumstances run, Set<String> modules) {
     Optional<String> of(Unclaimed candidate, Facts facts) {
         Holding holding = candidate.holding();
         Applied applied = holding.applied();
-        if (candidate.cover() == Claims.Cover.HIDDEN || candidate.cover() == Claims.Cover.USED || isAlias(candidate, facts)) {
+        if (candidate.cover() == Claims.Cover.HIDDEN
+                || candidate.cover() == Claims.Cover.USED
+                || isAlias(candidate, facts)) {
             return Optional.of(Messages.text("Leftovers.used"));
         } else if (holding.beginning() == Holding.Beginning.UNKNOWN) {
             return Optional.of(Messages.text("Leftovers.unknown"));

@@ -59,11 +59,13 @@ public record Holding(
     }
 
     Holding doubted(String why) {
-        return new Holding(key, resource, name, removal, notifies, applied, beginning, found, left, others, why, leftover);
+        return new Holding(
+                key, resource, name, removal, notifies, applied, beginning, found, left, others, why, leftover);
     }
 
     Holding undeclared() {
-        return new Holding(key, resource, name, removal, notifies, applied, beginning, found, left, others, doubt, true);
+        return new Holding(
+                key, resource, name, removal, notifies, applied, beginning, found, left, others, doubt, true);
     }
 
     Holding sharedWith(List<String> workspaces) {

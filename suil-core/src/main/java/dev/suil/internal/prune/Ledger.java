@@ -32,21 +32,22 @@ public record Ledger(List<Holding> holdings, Map<String, String> handlers) {
         resources.forEach((module, ids) -> {
             Applied applied = new Applied(module, "", "", "", List.of(), List.of());
             for (String id : ids) {
-                claims(id).forEach((key, removal) -> holdings.put(
-                        key,
-                        new Holding(
+                claims(id)
+                        .forEach((key, removal) -> holdings.put(
                                 key,
-                                id,
-                                id.startsWith("package ") ? key : id,
-                                removal,
-                                List.of(),
-                                applied,
-                                Holding.Beginning.UNKNOWN,
-                                "",
-                                "",
-                                List.of(),
-                                "",
-                                false)));
+                                new Holding(
+                                        key,
+                                        id,
+                                        id.startsWith("package ") ? key : id,
+                                        removal,
+                                        List.of(),
+                                        applied,
+                                        Holding.Beginning.UNKNOWN,
+                                        "",
+                                        "",
+                                        List.of(),
+                                        "",
+                                        false)));
             }
         });
         return new Ledger(List.copyOf(holdings.values()), Map.of());
@@ -61,8 +62,8 @@ public record Ledger(List<Holding> holdings, Map<String, String> handlers) {
             case "file", "link", "directory", "user", "group" -> claims.put(id, Removal.of(type, name));
             case "cron" -> claims.put("file /etc/cron.d/" + name, Removal.of("file", "/etc/cron.d/" + name));
             case "service" -> claims.put("unit " + name, Removal.of("unit", name));
-            case "package" -> Stream.of(name.split(", "))
-                    .forEach(one -> claims.put("package " + one, Removal.of("package", one)));
+            case "package" ->
+                Stream.of(name.split(", ")).forEach(one -> claims.put("package " + one, Removal.of("package", one)));
             case "command" -> claims.put(id, Removal.IMPOSSIBLE);
             default -> {
                 if (!CHECKS.contains(type)) {

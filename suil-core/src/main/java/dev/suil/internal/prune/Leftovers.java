@@ -3,7 +3,6 @@ package dev.suil.internal.prune;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.RealPaths;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
@@ -77,8 +76,8 @@ public final class Leftovers {
         if (cover == Claims.Cover.CLEARED || onlyAnId && claims.declares(holding.resource())) {
             cleared.add(holding.key());
         } else {
-            boolean touched =
-                    holding.beginning() == Holding.Beginning.CREATED || holding.beginning() == Holding.Beginning.CHANGED;
+            boolean touched = holding.beginning() == Holding.Beginning.CREATED
+                    || holding.beginning() == Holding.Beginning.CHANGED;
             boolean revoked = holding.removal().revoked() && claims.declares(holding.resource());
             boolean deep = touched && cover != Claims.Cover.HIDDEN && (!thing.isCostly() || run.prunes() || revoked);
             Inquiry inquiry = new Inquiry(holding.removal(), deep, folders(thing));
@@ -91,7 +90,9 @@ public final class Leftovers {
         List<String> namesakes = thing.wholePath().map(claims::namesakes).orElse(List.of());
         return namesakes.isEmpty()
                 ? List.of()
-                : Stream.concat(thing.wholePath().stream(), namesakes.stream()).map(Check::parent).toList();
+                : Stream.concat(thing.wholePath().stream(), namesakes.stream())
+                        .map(Check::parent)
+                        .toList();
     }
 
     /** The facts that {@link #judge} needs, in one set for each leftover. */
@@ -148,11 +149,14 @@ public final class Leftovers {
                 plan(candidate, leftover, past);
                 listed.add(leftover);
             } else if (candidate.cover() != Claims.Cover.HIDDEN
+                    && !(candidate.revoked() && leftover.ends())
                     && candidate.thing().inside().stream().noneMatch(whole -> present.contains(whole.toString()))) {
                 listed.add(leftover);
             }
         }
-        candidates.stream().filter(candidate -> removals.containsKey(candidate.key())).forEach(this::emptyFirst);
+        candidates.stream()
+                .filter(candidate -> removals.containsKey(candidate.key()))
+                .forEach(this::emptyFirst);
         listed.removeIf(this::goesWithPackage);
         listed.sort(Comparator.comparing(leftover -> !leftover.givesAccess()));
         return listed;
@@ -167,7 +171,9 @@ public final class Leftovers {
                 && removals.values().stream()
                         .map(Removing::holding)
                         .anyMatch(other -> other.removal().kind().equals("package")
-                                && other.applied().module().equals(holding.applied().module()));
+                                && other.applied()
+                                        .module()
+                                        .equals(holding.applied().module()));
     }
 
     private void plan(Unclaimed candidate, Leftover leftover, Past past) {
@@ -191,7 +197,8 @@ public final class Leftovers {
                 .toList();
         String module = folder.holding().applied().module();
         if (first.contains(folder.key())
-                || content.stream().anyMatch(holding -> !holding.applied().module().equals(module))) {
+                || content.stream()
+                        .anyMatch(holding -> !holding.applied().module().equals(module))) {
             first.add(folder.key());
             content.forEach(holding -> first.add(holding.key()));
         }
@@ -205,7 +212,8 @@ public final class Leftovers {
         boolean access = candidate.givesAccess(facts);
         if (holding.removal().equals(Removal.IMPOSSIBLE)) {
             String impossible = Messages.text("Removables.impossible");
-            return holding.beginning() == Holding.Beginning.FOUND || holding.doubt().equals(Holding.UNFINISHED)
+            return holding.beginning() == Holding.Beginning.FOUND
+                            || holding.doubt().equals(Holding.UNFINISHED)
                     ? Optional.empty()
                     : Optional.of(new Leftover(holding, thing, Verdict.DONE, false, run.isWhole(), impossible));
         } else if (!candidate.reads().stream().allMatch(facts::has)) {
@@ -243,9 +251,15 @@ public final class Leftovers {
 
     private Optional<Leftover> kept(Unclaimed candidate, boolean access, String why) {
         Holding holding = candidate.holding();
-        boolean narrowed = holding.doubt().isEmpty() && run.isNarrowed(holding.applied().module());
+        boolean narrowed =
+                holding.doubt().isEmpty() && run.isNarrowed(holding.applied().module());
         return Optional.of(new Leftover(
-                narrowed ? holding.doubted(Holding.LOOKUP) : holding, candidate.thing(), Verdict.keep(why), access, false, ""));
+                narrowed ? holding.doubted(Holding.LOOKUP) : holding,
+                candidate.thing(),
+                Verdict.keep(why),
+                access,
+                false,
+                ""));
     }
 
     /** How many undeclared things each other workspace has applied. */
@@ -255,7 +269,9 @@ public final class Leftovers {
 
     /** Returns the modules with the removals of this run among their resources. */
     public List<Desired> into(List<Desired> desired) {
-        return removals.isEmpty() ? desired : new RemovalOrder(ledger, judged, first).merged(removals.values(), desired);
+        return removals.isEmpty()
+                ? desired
+                : new RemovalOrder(ledger, judged, first).merged(removals.values(), desired);
     }
 
     /**

@@ -56,8 +56,9 @@ public final class Removables {
             case "firewall" -> new FirewallRemoval(arguments.get(0));
             case "unit" -> UnitRemoval.of(arguments, host);
             case "package" -> PackageRemoval.of(arguments.get(0), host);
-            default -> AccessRemovables.of(kind, arguments, host)
-                    .orElseGet(() -> new Untouchable(Messages.text("Removables.unknown")));
+            default ->
+                AccessRemovables.of(kind, arguments, host)
+                        .orElseGet(() -> new Untouchable(Messages.text("Removables.unknown")));
         };
     }
 

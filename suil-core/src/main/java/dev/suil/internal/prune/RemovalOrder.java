@@ -30,6 +30,9 @@ public final class RemovalOrder {
     /** The modules that lose a service or a package. Their own handlers could start it again, or need it. */
     private final Set<String> dismantled = new HashSet<>();
 
+    /** The services that pruning stops, by the names in handlers. */
+    private final Set<String> stopped = new HashSet<>();
+
     /** @param first the keys of the leftovers that go before the first module in any case */
     RemovalOrder(Ledger ledger, List<Leftover> leftovers, Set<String> first) {
         this.ledger = ledger;
@@ -37,6 +40,11 @@ public final class RemovalOrder {
         for (Leftover leftover : leftovers) {
             if (leftover.thing().goesFirst() && leftover.verdict().changes()) {
                 dismantled.add(leftover.holding().applied().module());
+                if (leftover.holding().beginning() == Holding.Beginning.CREATED
+                        && !leftover.holding().key().startsWith("file ")) {
+                    stopped.add(
+                            leftover.holding().key().replaceFirst("^\\S+ ", "").replaceFirst("\\.service$", ""));
+                }
             }
         }
     }
@@ -58,7 +66,8 @@ public final class RemovalOrder {
         }
         return parts.values().stream()
                 .map(Part::desired)
-                .filter(module -> !module.module().equals(MODULE) || !module.resources().isEmpty())
+                .filter(module ->
+                        !module.module().equals(MODULE) || !module.resources().isEmpty())
                 .toList();
     }
 
@@ -78,7 +87,9 @@ public final class RemovalOrder {
         }
         Optional<Operation> builtIn = BuiltInHandlers.findIfRunning(notify);
         if (builtIn.isPresent()) {
-            return Optional.of(part.define(notify, builtIn.get()));
+            return stopped.contains(BuiltInHandlers.service(notify))
+                    ? Optional.empty()
+                    : Optional.of(part.define(notify, builtIn.get()));
         }
         return HandlerRef.parse(notify).flatMap(other -> handler(other.module(), other.name(), part, parts));
     }
@@ -98,7 +109,8 @@ public final class RemovalOrder {
 
         boolean knows(String handler) {
             return module.handlers().containsKey(handler)
-                    || module.resources().stream().anyMatch(item -> item.declared().notifies().contains(handler));
+                    || module.resources().stream()
+                            .anyMatch(item -> item.declared().notifies().contains(handler));
         }
 
         String define(String name, Operation operation) {

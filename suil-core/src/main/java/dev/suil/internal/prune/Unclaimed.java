@@ -41,7 +41,9 @@ record Unclaimed(Holding holding, Removable thing, Claims.Cover cover, Inquiry i
     boolean givesAccess(Facts facts) {
         try {
             return holding.removal().access() || thing.givesAccess(facts);
-        } catch (PlanException | FactException e) {
+        } catch (PlanException e) {
+            return false; // a server that does not answer lets no user in
+        } catch (FactException e) {
             return thing.givesAccess();
         }
     }

@@ -203,8 +203,7 @@ final class IgnoredFiles {
 
     /** Whether a node of the run would read the file if it had the right name, or the file would add a node. */
     private boolean concerns(String path, List<Match> matches) {
-        return matches.stream()
-                .anyMatch(match -> isOfRun(match) || isNodes(match.pattern()) && joinsRun(path));
+        return matches.stream().anyMatch(match -> isOfRun(match) || isNodes(match.pattern()) && joinsRun(path));
     }
 
     private boolean isOfRun(Match match) {
@@ -227,7 +226,8 @@ final class IgnoredFiles {
 
     /** Warns if the file can only be matched with a value that is almost one of the run's. */
     private void checkValues(String path, String layer, List<Match> matches) {
-        if (!matches.isEmpty() && matches.stream().noneMatch(match -> match.pattern().has("node"))) {
+        if (!matches.isEmpty()
+                && matches.stream().noneMatch(match -> match.pattern().has("node"))) {
             shared.add(layer);
         }
         Problem first = null;

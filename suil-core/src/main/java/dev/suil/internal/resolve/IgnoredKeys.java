@@ -222,9 +222,10 @@ final class IgnoredKeys {
     private Stream<String> osData(String module) {
         WorkspaceFiles files = data.layers().files();
         String folder = "modules/" + module + "/data/os";
-        return files.names(folder).stream().flatMap(family -> files.layerNames(folder + "/" + family).stream()
-                .filter(name -> name.endsWith(YamlFiles.YAML))
-                .map(name -> folder + "/" + family + "/" + name));
+        return files.names(folder).stream()
+                .flatMap(family -> files.layerNames(folder + "/" + family).stream()
+                        .filter(name -> name.endsWith(YamlFiles.YAML))
+                        .map(name -> folder + "/" + family + "/" + name));
     }
 
     private Others readOthers() {
@@ -258,7 +259,8 @@ final class IgnoredKeys {
         }
         return new Others(
                 complete,
-                new UsedKeys(data.common(), List.of(), layers.stream().distinct().toList()),
+                new UsedKeys(
+                        data.common(), List.of(), layers.stream().distinct().toList()),
                 modules);
     }
 
@@ -266,8 +268,7 @@ final class IgnoredKeys {
     private boolean goesToNix() {
         return data.common().exports().values().stream()
                         .anyMatch(export -> CommonFile.nixFile(export).isPresent())
-                || data.modules().names().stream()
-                        .anyMatch(module -> hasNix("modules/" + module, 1))
+                || data.modules().names().stream().anyMatch(module -> hasNix("modules/" + module, 1))
                 || nodes.stream()
                         .flatMap(node -> Stream.ofNullable(node.os()))
                         .anyMatch(os -> os.family().equals("nixos"));

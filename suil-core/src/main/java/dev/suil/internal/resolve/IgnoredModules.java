@@ -33,8 +33,8 @@ final class IgnoredModules {
     private static final List<String> FILES = List.of(CODE, "requires.yaml", "schema.yaml");
 
     /** Systems that are their own family. */
-    private static final Set<String> OTHER_FAMILIES = Set.of(
-            "linux", "void", "slackware", "openwrt", "solus", "altlinux", "flatcar", "wolfi", "chimera", "guix");
+    private static final Set<String> OTHER_FAMILIES =
+            Set.of("linux", "void", "slackware", "openwrt", "solus", "altlinux", "flatcar", "wolfi", "chimera", "guix");
 
     private final WorkspaceData data;
     private final WorkspaceFiles files;
@@ -127,11 +127,11 @@ final class IgnoredModules {
                     .findFirst()
                     .orElseThrow();
             Origin place = listed(first, name);
-            warnings.add(Problem.of(
-                            ProblemCode.MODULE_DATA_ONLY, place, Messages.text("WorkspaceWarnings.dataOnly", name))
-                    .withNode(first.name())
-                    .withPath(place == null ? null : KeyPath.of("modules"))
-                    .withHint(hint.get()));
+            warnings.add(
+                    Problem.of(ProblemCode.MODULE_DATA_ONLY, place, Messages.text("WorkspaceWarnings.dataOnly", name))
+                            .withNode(first.name())
+                            .withPath(place == null ? null : KeyPath.of("modules"))
+                            .withHint(hint.get()));
         }
     }
 

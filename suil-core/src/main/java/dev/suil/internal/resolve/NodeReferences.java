@@ -85,6 +85,7 @@ final class NodeReferences {
                 || (!has(node, key)
                         && node.modules().stream()
                                 .map(module -> data.layers().requires(module.code()))
-                                .anyMatch(requires -> requires.value().anywhere().containsKey(key)));
+                                .anyMatch(
+                                        requires -> requires.value().anywhere().containsKey(key)));
     }
 }

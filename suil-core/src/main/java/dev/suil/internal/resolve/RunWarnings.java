@@ -69,8 +69,8 @@ final class RunWarnings {
             if (near.isPresent()
                     && !UsedKeys.isForOthers(data.keyOrigin(i))
                     && !new UsedKeys(common, List.of(), nodeLayers.found(node.files())).has(key)) {
-                warnings.addAll(List.of(
-                        UsedKeys.unused(key, data.keyOrigin(i), near).withNode(node.name())));
+                warnings.addAll(
+                        List.of(UsedKeys.unused(key, data.keyOrigin(i), near).withNode(node.name())));
             }
         }
     }
@@ -97,8 +97,7 @@ final class RunWarnings {
         }
         for (String module : modules.names()) {
             files.moduleData(module)
-                    .forEach(path ->
-                            Optional.ofNullable(files.ofModule(path)).ifPresent(layers::add));
+                    .forEach(path -> Optional.ofNullable(files.ofModule(path)).ifPresent(layers::add));
         }
         return new UsedKeys(common, names, layers);
     }

@@ -205,7 +205,8 @@ public final class WorkspaceData {
 
         private static boolean hasCode(WorkspaceFiles files, String folder, boolean top) {
             for (String name : files.names(folder)) {
-                if (name.endsWith(".java") || top && (YamlFiles.asYaml(name).equals("module.yaml") || name.endsWith(".jar"))) {
+                if (name.endsWith(".java")
+                        || top && (YamlFiles.asYaml(name).equals("module.yaml") || name.endsWith(".jar"))) {
                     return true;
                 }
                 boolean code = !top || !name.equals("data") && !name.equals("tests");

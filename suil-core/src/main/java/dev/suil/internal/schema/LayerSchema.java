@@ -60,7 +60,12 @@ final class LayerSchema {
         definitions.set(
                 "reference",
                 Json.object(
-                        "description", Messages.text("LayerSchema.reference"), "type", "string", "pattern", "\\{.+\\}"));
+                        "description",
+                        Messages.text("LayerSchema.reference"),
+                        "type",
+                        "string",
+                        "pattern",
+                        "\\{.+\\}"));
         definitions
                 .withObjectProperty("unresolved")
                 .withArrayProperty("anyOf")

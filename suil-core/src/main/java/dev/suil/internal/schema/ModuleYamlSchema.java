@@ -34,7 +34,10 @@ final class ModuleYamlSchema {
                         case "description" -> Json.object("description", Messages.text("ModuleYamlSchema.description"));
                         case "templates" ->
                             Json.object(
-                                    "description", Messages.text("ModuleYamlSchema.templates"), "enum", List.of("jinja"));
+                                    "description",
+                                    Messages.text("ModuleYamlSchema.templates"),
+                                    "enum",
+                                    List.of("jinja"));
                         case "facts" -> Json.of("""
                                     {
                                       'description': '?',

@@ -70,16 +70,15 @@ public final class DataFiles {
 
     /** Whether any YAML or JSON file matches {@code pattern}. */
     public boolean anyFits(LayerPattern pattern) {
-        return Stream.of(paths, fromJson)
-                .flatMap(Set::stream)
-                .anyMatch(path -> values(pattern, path) != null);
+        return Stream.of(paths, fromJson).flatMap(Set::stream).anyMatch(path -> values(pattern, path) != null);
     }
 
     /**
      * The value of each placeholder of {@code pattern} in {@code path}; null if the path does not match the pattern.
      */
     public @Nullable Map<String, String> values(LayerPattern pattern, String path) {
-        Matcher matcher = regexes.computeIfAbsent(pattern.text(), text -> regex(pattern)).matcher(path);
+        Matcher matcher =
+                regexes.computeIfAbsent(pattern.text(), text -> regex(pattern)).matcher(path);
         if (!matcher.matches() && !matcher.reset(YamlFiles.asYaml(path)).matches()) {
             return null;
         }

@@ -42,8 +42,7 @@ final class Inputs {
         public ReadFile apply(byte[] bytes, String name) {
             CRC32 sum = new CRC32();
             sum.update(bytes);
-            content =
-                    31 * content + name.hashCode() + (sum.getValue() << 32 | Arrays.hashCode(bytes) & 0xffffffffL);
+            content = 31 * content + name.hashCode() + (sum.getValue() << 32 | Arrays.hashCode(bytes) & 0xffffffffL);
             return reader.apply(bytes, name);
         }
 

@@ -84,8 +84,7 @@ public record ModuleHomes(
             return ready(name, builtin, problems);
         }
         if (modules.present() && modules.problems().isEmpty()) {
-            Origin place =
-                    source == null ? Origin.file(YamlFiles.stored(workspace, ModulesFile.FILE)) : source.place();
+            Origin place = source == null ? Origin.file(YamlFiles.stored(workspace, ModulesFile.FILE)) : source.place();
             problems.add(missing(name, place, Messages.text("ModuleHomes.missingFolder", name))
                     .withHint(
                             source == null

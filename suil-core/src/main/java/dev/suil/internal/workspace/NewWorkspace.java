@@ -36,7 +36,10 @@ public final class NewWorkspace {
         complete(workspace);
         String deployment = Messages.text("NewWorkspace.deployment", name(workspace));
         Files.writeString(workspace.resolve(CommonFile.FILE), template().replace("deployment: {}", deployment));
-        add(workspace.resolve(ATTRIBUTES), Messages.text("NewWorkspace.attributesHeader"), List.of("* text=auto eol=lf"));
+        add(
+                workspace.resolve(ATTRIBUTES),
+                Messages.text("NewWorkspace.attributesHeader"),
+                List.of("* text=auto eol=lf"));
         return List.of(CommonFile.FILE, IGNORE, ATTRIBUTES);
     }
 
@@ -46,7 +49,8 @@ public final class NewWorkspace {
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("[^a-z0-9]+", "-")
                 .replaceAll("^[-0-9]+|-$", "");
-        return (folder.isEmpty() ? "suil" : folder) + String.format(Locale.ROOT, "-%06x", new SecureRandom().nextInt(1 << 24));
+        return (folder.isEmpty() ? "suil" : folder)
+                + String.format(Locale.ROOT, "-%06x", new SecureRandom().nextInt(1 << 24));
     }
 
     /** Throws an error if {@code folder} already contains part of a workspace. */
@@ -92,9 +96,7 @@ public final class NewWorkspace {
         String before = Files.exists(file) ? Files.readString(file) : "";
         if (!before.lines().toList().containsAll(lines)) {
             String start = before.isEmpty() || before.endsWith("\n") ? before : before + "\n";
-            Files.writeString(
-                    file,
-                    start + header + "\n" + String.join("\n", lines) + "\n");
+            Files.writeString(file, start + header + "\n" + String.join("\n", lines) + "\n");
         }
     }
 

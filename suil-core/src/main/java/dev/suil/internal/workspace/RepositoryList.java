@@ -47,8 +47,8 @@ record RepositoryList(Map<String, ModuleSource> sources, Problems problems) {
             if (item instanceof Mapping entry
                     && entry.entries().get("modules") instanceof Sequence names
                     && names.items().stream()
-                            .anyMatch(name ->
-                                    name instanceof Scalar scalar && scalar.text().equals(module))) {
+                            .anyMatch(name -> name instanceof Scalar scalar
+                                    && scalar.text().equals(module))) {
                 return entry;
             }
         }

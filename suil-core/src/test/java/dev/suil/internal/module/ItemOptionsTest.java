@@ -96,7 +96,9 @@ class ItemOptionsTest {
                         """).declare("m", "{}");
 
         assertThat(declared).extracting(DeclaredResource::once).containsExactly(true);
-        assertThat(declared).extracting(DeclaredResource::retries).containsExactly(new Retries(2, Duration.ofSeconds(1)));
+        assertThat(declared)
+                .extracting(DeclaredResource::retries)
+                .containsExactly(new Retries(2, Duration.ofSeconds(1)));
     }
 
     @ParameterizedTest

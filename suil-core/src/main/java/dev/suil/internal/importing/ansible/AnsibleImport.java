@@ -125,7 +125,8 @@ public final class AnsibleImport {
     private Result result() {
         Map<Host, String> names = names();
         names.forEach((host, node) -> {
-            List<String> own = Inventory.groupsOf(host).stream().map(Group::name).toList();
+            List<String> own =
+                    Inventory.groupsOf(host).stream().map(Group::name).toList();
             HostIdentity owner = new HostIdentity(host.name(), node, own);
             Map<String, Value> effective = variables.effective(host, inventory.all());
             values.put(host.name(), new HostValues(owner, effective, files::isUnsafe, values::get));
@@ -187,8 +188,7 @@ public final class AnsibleImport {
         Stream<LayerDraft> ofGroups = groups.kinds().stream()
                 .flatMap(kind -> kind.equals(RolesAndLabels.ROLE)
                         ? Stream.of(role(name(groups.role(host))))
-                        : groups.groups(kind, host).stream()
-                                .map(group -> Objects.requireNonNull(byGroup.get(group))));
+                        : groups.groups(kind, host).stream().map(group -> Objects.requireNonNull(byGroup.get(group))));
         return Stream.concat(Stream.of(all), ofGroups).toList();
     }
 
@@ -302,7 +302,11 @@ public final class AnsibleImport {
             if (!groups.groups().contains(group) && !variables.own(group).isEmpty()) {
                 data.note(Note.Kind.UNUSED, group.place(), KeyPath.of(group.name()), "");
             } else if (groups.isPartialRole(group)) {
-                data.note(Note.Kind.PARTIAL_ROLE, group.place(), KeyPath.of(group.name()), role(name(group)).file());
+                data.note(
+                        Note.Kind.PARTIAL_ROLE,
+                        group.place(),
+                        KeyPath.of(group.name()),
+                        role(name(group)).file());
             }
         }
         variables.unused().forEach(place -> note(Note.Kind.UNUSED, place));

@@ -152,7 +152,8 @@ final class AnsibleSettings {
         if (!(below instanceof Mapping lower) || !(above instanceof Mapping higher)) {
             return above;
         }
-        Entries.Builder<Value> entries = Entries.Builder.startingWith(lower.entries(), higher.entries().size());
+        Entries.Builder<Value> entries =
+                Entries.Builder.startingWith(lower.entries(), higher.entries().size());
         for (int i = 0; i < higher.entries().size(); i++) {
             String key = higher.entries().key(i);
             Value value = higher.entries().value(i);
@@ -170,7 +171,8 @@ final class AnsibleSettings {
     void notFollowed(Path inventory, BiConsumer<Origin, KeyPath> note) {
         settings.forEach((key, value) -> {
             boolean otherInventory = key.equals("defaults.inventory")
-                    && list(key).anyMatch(name -> !folder.resolve(name).normalize().startsWith(inventory));
+                    && list(key)
+                            .anyMatch(name -> !folder.resolve(name).normalize().startsWith(inventory));
             if (otherInventory
                     || (NOT_FOLLOWED.matcher(key).matches() && !value.text().matches("(?i)|false|no|0"))) {
                 note.accept(value.origin(), KeyPath.of(key.split("\\.", 2)));

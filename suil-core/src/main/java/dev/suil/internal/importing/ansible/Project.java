@@ -59,9 +59,7 @@ final class Project {
                 .filter(one -> hasMore(one, List.of(folder)))
                 .ifPresent(variables::add);
         for (Path other : folders) {
-            variableFolders(other)
-                    .filter(one -> !isAmong(one, variables))
-                    .forEach(passedOver::add);
+            variableFolders(other).filter(one -> !isAmong(one, variables)).forEach(passedOver::add);
         }
     }
 

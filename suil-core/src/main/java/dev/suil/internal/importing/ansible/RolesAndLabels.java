@@ -73,7 +73,7 @@ final class RolesAndLabels {
         kinds.put(ROLE, new ArrayList<>());
         wanted.forEach((kind, names) -> names.forEach(name -> left.remove(want(kind, name, left))));
         for (Group group : List.copyOf(left)) {
-            if (ENVIRONMENTS.contains(group.name()) && !wanted.containsKey(ENVIRONMENT) ) {
+            if (ENVIRONMENTS.contains(group.name()) && !wanted.containsKey(ENVIRONMENT)) {
                 add(ENVIRONMENT, group);
                 left.remove(group);
             }
@@ -161,9 +161,8 @@ final class RolesAndLabels {
 
     /** Whether {@code group} is the role of some of its hosts, but not of all. */
     boolean isPartialRole(Group group) {
-        long count = members(group).stream()
-                .filter(host -> role(host).equals(group))
-                .count();
+        long count =
+                members(group).stream().filter(host -> role(host).equals(group)).count();
         return count > 0 && count < members(group).size();
     }
 

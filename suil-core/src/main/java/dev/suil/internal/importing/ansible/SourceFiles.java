@@ -81,8 +81,7 @@ final class SourceFiles {
     /** Lists a folder, sorted by name, without hidden files and backups. Returns an empty list if it cannot be read. */
     List<Path> list(Path folder) {
         try (Stream<Path> entries = Files.list(folder)) {
-            return entries.filter(entry ->
-                            !name(entry).startsWith(".") && !TemporaryFiles.matches(name(entry)))
+            return entries.filter(entry -> !name(entry).startsWith(".") && !TemporaryFiles.matches(name(entry)))
                     .sorted()
                     .toList();
         } catch (IOException e) {

@@ -98,7 +98,8 @@ final class VariableData {
         return host.isTemplate(value) ? Stream.of((Scalar) value) : Stream.empty();
     }
 
-    private void add(String name, Value value, HostValues host, LayerDraft layer, Map<KeyPath, Optional<Written>> data) {
+    private void add(
+            String name, Value value, HostValues host, LayerDraft layer, Map<KeyPath, Optional<Written>> data) {
         if (!ConnectionSettings.isSetting(name)) {
             KeyPath path = KeyPath.of(MODULE, name);
             data.put(path, value(value, host, path, layer.file(path)));

@@ -52,9 +52,8 @@ final class VariableFiles {
         Consumer<Map<String, Value>> add = more -> configuration.override(effective, more);
         ordered.forEach(group -> add.accept(group.variables()));
         of(GROUPS, Inventory.ALL).forEach(add);
-        List<List<Map<String, Value>>> ofGroups = ordered.stream()
-                .map(group -> of(GROUPS, group.name()))
-                .toList();
+        List<List<Map<String, Value>>> ofGroups =
+                ordered.stream().map(group -> of(GROUPS, group.name())).toList();
         List<Map<String, Value>> ofHost = of(HOSTS, host.name());
         for (int i = 0; i < ofHost.size(); i++) {
             for (List<Map<String, Value>> ofGroup : ofGroups) {
@@ -98,7 +97,8 @@ final class VariableFiles {
 
     private void add(Path path, Map<String, Value> variables) {
         if (!Files.isDirectory(path)) {
-            configuration.override(variables, YamlSource.variables(files.mapping(path).entries()));
+            configuration.override(
+                    variables, YamlSource.variables(files.mapping(path).entries()));
             return;
         }
         for (Path entry : files.list(path)) {

@@ -256,8 +256,8 @@ public final class ModuleTests {
         found.addAll(merged.problems());
         NodeContext node = test.node();
         References references = new References(merged.data(), node.name(), node.role(), node.labels());
-        Written value = Objects.requireNonNullElse(references.resolve(), merged.data())
-                .get(module.name());
+        Written value =
+                Objects.requireNonNullElse(references.resolve(), merged.data()).get(module.name());
         references.broken().stream()
                 .map(References.Broken::problem)
                 .filter(problem -> KeyPath.of(module.name()).isPrefixOf(Objects.requireNonNull(problem.path())))

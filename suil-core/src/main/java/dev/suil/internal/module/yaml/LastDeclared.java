@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class LastDeclared {
 
     /** The ways in which the ready modules read a value of one node. */
-    private static final Pattern OF_ONE_NODE = Pattern.compile("node\\.(name|role|labels)|host\\.[a-z]|templates: jinja");
+    private static final Pattern OF_ONE_NODE =
+            Pattern.compile("node\\.(name|role|labels)|host\\.[a-z]|templates: jinja");
 
     private final boolean usable;
     private volatile @Nullable Entry last;

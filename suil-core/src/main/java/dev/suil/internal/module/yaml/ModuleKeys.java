@@ -14,7 +14,8 @@ import java.util.Optional;
 public final class ModuleKeys {
 
     /** The keys at the top level of the file. */
-    public static final List<String> FILE = List.of("description", "templates", "facts", "vars", "resources", "handlers");
+    public static final List<String> FILE =
+            List.of("description", "templates", "facts", "vars", "resources", "handlers");
 
     /** The kinds of fact, each with a description of its value. */
     public static final Map<String, String> FACTS = facts();

@@ -153,7 +153,8 @@ record YamlResources(
             }
             List<Round> rounds = new ArrayList<>();
             for (Map<String, Variables.Found> one : each(common.each(), variables)) {
-                Variables inside = definitions.withOuter(configuration, variables, outer).with(one);
+                Variables inside =
+                        definitions.withOuter(configuration, variables, outer).with(one);
                 if (!common.asksOfEach() || wanted(common, inside)) {
                     rounds.add(new Round(
                             inside, Objects.requireNonNull(one.get("key")).open(), one));

@@ -39,7 +39,8 @@ public record KeyFileRemoval(String path) implements Removable {
     @Override
     public Verdict prune(Past past, Facts facts) {
         FileState is = facts.get(FilesSource.content(path, null));
-        if (is.type() != FileState.Type.FILE || is.bytes().filter(bytes -> bytes.size() == 0).isEmpty()) {
+        if (is.type() != FileState.Type.FILE
+                || is.bytes().filter(bytes -> bytes.size() == 0).isEmpty()) {
             return Verdict.DONE;
         }
         return Verdict.remove(new Plan(

@@ -24,8 +24,7 @@ public record MembershipRemoval(String user, String group) implements Removable 
     private static final String FOR_LOGIN = ".*(sudo|wheel|admin|ssh).*";
 
     static Claim claim(String user, String group) {
-        return Claim.thing(
-                "membership of", Claim.user(user) + " in " + group, Removal.of("membership", user, group));
+        return Claim.thing("membership of", Claim.user(user) + " in " + group, Removal.of("membership", user, group));
     }
 
     /** For a resource that removes the user from all other groups. */

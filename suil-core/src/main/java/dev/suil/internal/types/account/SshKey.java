@@ -80,7 +80,9 @@ public record SshKey(String blob, String line) {
             key = Bytes.of(blob); // a damaged line on the host
         }
         return "SHA256:"
-                + Base64.getEncoder().withoutPadding().encodeToString(HexFormat.of().parseHex(key.sha256()));
+                + Base64.getEncoder()
+                        .withoutPadding()
+                        .encodeToString(HexFormat.of().parseHex(key.sha256()));
     }
 
     /** The last characters of the key: short enough to read, but still unique. */

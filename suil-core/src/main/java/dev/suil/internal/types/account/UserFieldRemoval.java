@@ -84,7 +84,8 @@ public record UserFieldRemoval(String name, String field, String declared) imple
             case SHELL -> Optional.ofNullable(is.shell());
             case COMMENT -> Optional.ofNullable(is.comment());
             case GROUP -> Optional.ofNullable(is.group()).map(Ident::shown);
-            case LOCK -> Optional.of(String.valueOf(facts.get(ShadowSource.of(name)).password() == Password.LOCKED));
+            case LOCK ->
+                Optional.of(String.valueOf(facts.get(ShadowSource.of(name)).password() == Password.LOCKED));
             default -> days().map(facts.get(ShadowSource.of(name)).days()::get).map(String::valueOf);
         };
     }
@@ -129,7 +130,8 @@ public record UserFieldRemoval(String name, String field, String declared) imple
                         new UserResource.Create(false, false),
                         new Expiry(
                                 field.equals(LOCK) ? Boolean.valueOf(then) : null,
-                                days().map(days -> Map.of(days, Long.valueOf(then))).orElse(Map.of())))
+                                days().map(days -> Map.of(days, Long.valueOf(then)))
+                                        .orElse(Map.of())))
                 .plan(facts, false));
     }
 
@@ -139,12 +141,13 @@ public record UserFieldRemoval(String name, String field, String declared) imple
             case SHELL -> "/bin/sh";
             case COMMENT, GROUP -> "";
             case LOCK -> "false";
-            default -> switch (days().orElse(Days.EXPIRES)) {
-                case MIN -> "0";
-                case WARN -> "7";
-                case MAX -> String.valueOf(NEVER);
-                case INACTIVE, EXPIRES -> "-1";
-            };
+            default ->
+                switch (days().orElse(Days.EXPIRES)) {
+                    case MIN -> "0";
+                    case WARN -> "7";
+                    case MAX -> String.valueOf(NEVER);
+                    case INACTIVE, EXPIRES -> "-1";
+                };
         };
     }
 

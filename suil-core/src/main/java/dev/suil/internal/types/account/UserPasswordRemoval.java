@@ -69,7 +69,9 @@ public record UserPasswordRemoval(String name) implements Removable {
         return Verdict.remove(new Plan(
                 List.of(new Change.Attribute("password", Check.presence(true), Check.presence(false))),
                 List.of(remove),
-                Map.of(UsersSource.of(name, true), facts.get(UsersSource.of(name, true)).withPassword(NONE.get(0)))));
+                Map.of(
+                        UsersSource.of(name, true),
+                        facts.get(UsersSource.of(name, true)).withPassword(NONE.get(0)))));
     }
 
     @Override

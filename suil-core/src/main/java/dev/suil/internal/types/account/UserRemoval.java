@@ -86,7 +86,8 @@ public record UserRemoval(String name) implements Removable {
     }
 
     private List<KeyFile> keyFiles() {
-        return List.of(new KeyFile(name, AuthorizedKeyResource.DEFAULT), new KeyFile(name, AuthorizedKeyResource.SECOND));
+        return List.of(
+                new KeyFile(name, AuthorizedKeyResource.DEFAULT), new KeyFile(name, AuthorizedKeyResource.SECOND));
     }
 
     private List<String> crontabs() {
@@ -122,15 +123,14 @@ public record UserRemoval(String name) implements Removable {
     /** Keys that others added become comments. They would work again if the account is opened. */
     private static KeysEdit disabled(List<String> lines) {
         return new KeysEdit(
-                lines,
-                lines.stream().map(line -> "# " + MARK + ": " + line).toList(),
-                false);
+                lines, lines.stream().map(line -> "# " + MARK + ": " + line).toList(), false);
     }
 
     private static Plan summarised(Plan plan) {
         List<Change> changes = plan.operations().isEmpty()
                 ? List.of()
-                : List.of(new Change.Attribute("other keys", Check.presence(true), Messages.text("UserRemoval.comments")));
+                : List.of(new Change.Attribute(
+                        "other keys", Check.presence(true), Messages.text("UserRemoval.comments")));
         return new Plan(changes, plan.operations(), plan.predicted());
     }
 
@@ -146,7 +146,8 @@ public record UserRemoval(String name) implements Removable {
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(UsersSource.known(
                 name,
                 facts,
-                user -> new UserAccount(true, user.uid(), user.group(), Set.of(), MARK, user.home(), null, NO_PASSWORD)));
+                user -> new UserAccount(
+                        true, user.uid(), user.group(), Set.of(), MARK, user.home(), null, NO_PASSWORD)));
         Map<Days, Long> days = new HashMap<>(shadow.days());
         days.put(Days.EXPIRES, 1L);
         predicted.put(ShadowSource.of(name), new ShadowSource.Entry(ShadowSource.Password.NONE, days));

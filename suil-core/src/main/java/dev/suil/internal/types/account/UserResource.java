@@ -241,8 +241,7 @@ public record UserResource(
         }
         boolean otherPassword = password != null && !password.sha256().equals(is.passwordDigest());
         if (otherPassword) {
-            changes.add(new Change.Attribute(
-                    "password", isNew ? null : "another", Messages.text("Change.asDeclared")));
+            changes.add(new Change.Attribute("password", isNew ? null : "another", Messages.text("Change.asDeclared")));
         }
         Bytes toSet = password != null && (otherPassword || force) ? password : isNew ? create.password() : null;
         if (toSet != null) {

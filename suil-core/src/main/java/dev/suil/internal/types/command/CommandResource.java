@@ -42,8 +42,7 @@ public record CommandResource(
         CommandRun run,
         When when,
         @Nullable Duration timeout,
-        @Nullable Irreversible irreversible)
-        implements BuiltInResource {
+        @Nullable Irreversible irreversible) implements BuiltInResource {
 
     private static final String QUIET = " </dev/null >/dev/null 2>&1";
 

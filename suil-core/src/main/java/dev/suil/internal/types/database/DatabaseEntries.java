@@ -100,7 +100,8 @@ public final class DatabaseEntries implements FactSource<DatabaseEntries.Questio
 
         /** Returns a copy without one of the values for {@code name}. */
         Entry without(String name, String value) {
-            return with(name, all(name).stream().filter(one -> !one.equals(value)).toList());
+            return with(
+                    name, all(name).stream().filter(one -> !one.equals(value)).toList());
         }
 
         /** Does not show the password digest. */

@@ -34,7 +34,8 @@ interface DatabaseThing extends Removable {
     default Entry entry(Facts facts) {
         Entry entry = facts.get(fact());
         if (entry.server() != Server.ANSWERS) {
-            throw new PlanException(Messages.text("DatabaseThing.noAnswer", fact().key().server()));
+            throw new PlanException(
+                    Messages.text("DatabaseThing.noAnswer", fact().key().server()));
         }
         return entry;
     }

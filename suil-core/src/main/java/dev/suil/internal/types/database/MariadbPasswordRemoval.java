@@ -31,11 +31,13 @@ public record MariadbPasswordRemoval(MariadbUserRemoval of) implements DatabaseT
     }
 
     private static boolean hasSocket(Entry user) {
-        return user.get("plugin").equals(MariadbUserType.SOCKET) || !user.all("also").isEmpty();
+        return user.get("plugin").equals(MariadbUserType.SOCKET)
+                || !user.all("also").isEmpty();
     }
 
     private static Optional<String> mark(Entry user) {
-        return MariadbUserRemoval.isClosed(user) || user.get("digest").equals(Bytes.of(INVALID).sha256())
+        return MariadbUserRemoval.isClosed(user)
+                        || user.get("digest").equals(Bytes.of(INVALID).sha256())
                 ? Optional.empty()
                 : DatabaseThing.passwordMark(user);
     }

@@ -37,8 +37,9 @@ public record MariadbUserType(
         Optional<Map<String, String>> privileges,
 
         @Description(
-                value = "Take back a password or right that suil gave as soon as the item no longer has it, also without"
-                        + " pruning. Default: no, so it is a leftover.",
+                value =
+                        "Take back a password or right that suil gave as soon as the item no longer has it, also without"
+                                + " pruning. Default: no, so it is a leftover.",
                 withAbsent = true)
         boolean revoke,
 

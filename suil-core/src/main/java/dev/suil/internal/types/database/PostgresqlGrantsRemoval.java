@@ -25,7 +25,8 @@ import java.util.TreeSet;
  * <p>A note is {@code all LEVEL} if the role has exactly that level, and otherwise the marks of the privileges that it
  * has: see {@code held-privileges.sql}.
  */
-public record PostgresqlGrantsRemoval(PostgresqlRoleRemoval of, String database, String level) implements DatabaseThing {
+public record PostgresqlGrantsRemoval(PostgresqlRoleRemoval of, String database, String level)
+        implements DatabaseThing {
 
     private static final String ALL = "all ";
 
@@ -88,12 +89,11 @@ public record PostgresqlGrantsRemoval(PostgresqlRoleRemoval of, String database,
             spared.retainAll(new HashSet<>(List.of(found.split(" "))));
             return spared;
         }
-        String words =
-                switch (found.substring(ALL.length())) {
-                    case "read" -> "CONNECT, USAGE, SELECT";
-                    case "write" -> "CONNECT, USAGE, SELECT, INSERT, UPDATE, DELETE";
-                    default -> found.substring(ALL.length());
-                };
+        String words = switch (found.substring(ALL.length())) {
+            case "read" -> "CONNECT, USAGE, SELECT";
+            case "write" -> "CONNECT, USAGE, SELECT, INSERT, UPDATE, DELETE";
+            default -> found.substring(ALL.length());
+        };
         spared.removeIf(mark -> !(" " + words).contains(" " + mark.substring(0, 2)));
         return spared;
     }

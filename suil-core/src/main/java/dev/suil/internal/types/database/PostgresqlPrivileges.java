@@ -75,7 +75,10 @@ record PostgresqlPrivileges(DatabaseServer server, String role, String database,
      */
     Fact<Question, Entry> fact() {
         return DatabaseEdit.fact(
-                Messages.text("PostgresqlPrivileges.fact", role, database, level), server, database, missing() + HELD + QUERY);
+                Messages.text("PostgresqlPrivileges.fact", role, database, level),
+                server,
+                database,
+                missing() + HELD + QUERY);
     }
 
     /** The marks of all privileges of the level that the role has. {@link #fact} has them only if one is wrong. */

@@ -99,15 +99,13 @@ public record PostgresqlRightRemoval(PostgresqlRoleRemoval of, String field, Str
             return Verdict.keep(Messages.text("FileRemoval.changed"));
         }
         String role = of.server().identifier(of.role());
-        String sql =
-                switch (field) {
-                    case ATTRIBUTES -> "ALTER ROLE " + role + " NO" + attribute();
-                    case MEMBER_OF -> "REVOKE " + of.server().identifier(value) + " FROM " + role;
-                    default -> "ALTER ROLE " + role + " PASSWORD NULL";
-                };
-        Entry then = field.equals(PASSWORD)
-                ? is.with("digest", Set.of()).with("salt", Set.of())
-                : is.without(field, value);
+        String sql = switch (field) {
+            case ATTRIBUTES -> "ALTER ROLE " + role + " NO" + attribute();
+            case MEMBER_OF -> "REVOKE " + of.server().identifier(value) + " FROM " + role;
+            default -> "ALTER ROLE " + role + " PASSWORD NULL";
+        };
+        Entry then =
+                field.equals(PASSWORD) ? is.with("digest", Set.of()).with("salt", Set.of()) : is.without(field, value);
         Plan plan = revoking(what(), of.role(), sql + ";\n", then);
         return Verdict.remove(isLogin() ? plan.withRisk(DatabaseEdit.accessEnds(what(), of.id())) : plan);
     }

@@ -96,7 +96,9 @@ public record PostgresqlRoleRemoval(DatabaseServer server, String role) implemen
         String stays = Messages.text("PostgresqlRoleRemoval.stays");
         if (!past.created() && !CLOSED.equals(past.found())) {
             return Verdict.keep(Messages.text("Leftovers.asFound"));
-        } else if (isClosed(is) && !is.all("attributes").contains("login") && is.all("digest").isEmpty()) {
+        } else if (isClosed(is)
+                && !is.all("attributes").contains("login")
+                && is.all("digest").isEmpty()) {
             return Verdict.keep(stays);
         }
         checkChangeable(past, facts);

@@ -47,8 +47,9 @@ public record PostgresqlUserType(
         Optional<Map<String, String>> privileges,
 
         @Description(
-                value = "Take back a password or right that suil gave as soon as the item no longer has it, also without"
-                        + " pruning. Default: no, so it is a leftover.",
+                value =
+                        "Take back a password or right that suil gave as soon as the item no longer has it, also without"
+                                + " pruning. Default: no, so it is a leftover.",
                 withAbsent = true)
         boolean revoke,
 
@@ -161,8 +162,19 @@ public record PostgresqlUserType(
             claims.add(new PostgresqlRightRemoval(role, PostgresqlRightRemoval.PASSWORD, "").claim(revoke));
         }
         inDatabases()
-                .forEach(one -> claims.add(new PostgresqlGrantsRemoval(role, one.database(), one.level()).claim(revoke)));
+                .forEach(one ->
+                        claims.add(new PostgresqlGrantsRemoval(role, one.database(), one.level()).claim(revoke)));
         return new Footprint(claims);
+    }
+
+    /** A restored dump, or an administrator, can bring back what the data does not give. */
+    @Override
+    public List<String> warnings(Facts facts) {
+        Fact<Question, Entry> fact = fact(server(), name);
+        boolean unstated = revoke && !absent && attributes.isEmpty() && !name.equals(ADMINISTRATOR);
+        return unstated && facts.has(fact) && facts.get(fact).all("attributes").contains("superuser")
+                ? List.of(Messages.text("PostgresqlUserType.superuser"))
+                : List.of();
     }
 
     /** The complete lists that the item has, by field. */
@@ -208,7 +220,8 @@ public record PostgresqlUserType(
                 + ") \\gexec");
         boolean closed = PostgresqlRoleRemoval.isClosed(is);
         if (closed) {
-            edit.reopen(PostgresqlRoleRemoval.unmark(server(), name), then -> then.with(DatabaseThing.CLOSED, Set.of()));
+            edit.reopen(
+                    PostgresqlRoleRemoval.unmark(server(), name), then -> then.with(DatabaseThing.CLOSED, Set.of()));
         }
         if (revoke) {
             lists().forEach((field, all) -> is.all(field).stream()

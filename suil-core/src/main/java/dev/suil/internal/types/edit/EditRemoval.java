@@ -36,15 +36,22 @@ public interface EditRemoval extends Removable {
                     Objects.requireNonNullElse(line.match(), ""),
                     line.search().first() ? "first" : "last");
         }
-        return edit instanceof BlockEdit block ? Removal.of("block", path, block.marker()) : Removal.of("replace", path);
+        return edit instanceof BlockEdit block
+                ? Removal.of("block", path, block.marker())
+                : Removal.of("replace", path);
     }
 
     /** Reads the kind and the arguments of {@link #stated}. */
     static Removable of(String kind, List<String> arguments) {
         String path = Check.pathBelowRoot(arguments.get(0));
         return switch (kind) {
-            case "line" -> new LineRemoval(
-                    path, arguments.get(1), arguments.get(2), arguments.get(3), arguments.get(4).equals("first"));
+            case "line" ->
+                new LineRemoval(
+                        path,
+                        arguments.get(1),
+                        arguments.get(2),
+                        arguments.get(3),
+                        arguments.get(4).equals("first"));
             case "block" -> new BlockRemoval(path, new BlockEdit(arguments.get(1), null, Anchor.END, false, false));
             default -> new ReplaceRemoval(path);
         };

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 /** Knows the files that decide who gets in. Pruning never makes them admit more. */
 public final class AccessFiles {
 
-    private static final Pattern GRANTING = Pattern.compile("/etc/sudoers|/etc/sudoers\\.d/.*|/etc/doas\\.conf"
-            + "|.*/authorized_(keys|principals)2?(\\.d)?(/[^/]+)?");
+    private static final Pattern GRANTING = Pattern.compile(
+            "/etc/sudoers|/etc/sudoers\\.d/.*|/etc/doas\\.conf" + "|.*/authorized_(keys|principals)2?(\\.d)?(/[^/]+)?");
 
     private static final Pattern LIMITING = Pattern.compile("/etc/ssh/sshd_config(\\.d(/.*)?)?|/etc/default/ssh"
             + "|/etc/systemd/system/sshd?\\.(service|socket)(\\.d/.*)?"
@@ -46,7 +46,8 @@ public final class AccessFiles {
     /** Whether taking a setting out of the file could let more users in. */
     public static boolean limits(String path, String content) {
         return LIMITING.matcher(path).matches()
-                || OF_DATABASE.matcher(path).matches() && DATABASE_ACCESS.matcher(content).find();
+                || OF_DATABASE.matcher(path).matches()
+                        && DATABASE_ACCESS.matcher(content).find();
     }
 
     /** Whether a line that suil added to the file gives access, so that its removal can only narrow it. */
@@ -57,7 +58,8 @@ public final class AccessFiles {
         } else if (path.endsWith("/pg_hba.conf")) {
             return !text.matches(".*\\sreject\\b.*");
         }
-        return grants(path) && !(path.startsWith("/etc/sudoers") && NO_GRANT.matcher(text).matches());
+        return grants(path)
+                && !(path.startsWith("/etc/sudoers") && NO_GRANT.matcher(text).matches());
     }
 
     /** Whether the line must stay although suil added it. */
@@ -77,8 +79,13 @@ public final class AccessFiles {
         if (ownLogin(path).isEmpty()) {
             return false;
         }
-        List<String> users = List.of(line.strip().replaceAll("\\s*,\\s*", ",").replaceFirst("(?s)\\s.*", "").split(","));
-        return Objects.requireNonNullElse(facts.get(OWN_LOGIN).text(), "").lines().anyMatch(users::contains);
+        List<String> users = List.of(line.strip()
+                .replaceAll("\\s*,\\s*", ",")
+                .replaceFirst("(?s)\\s.*", "")
+                .split(","));
+        return Objects.requireNonNullElse(facts.get(OWN_LOGIN).text(), "")
+                .lines()
+                .anyMatch(users::contains);
     }
 
     /** The lines of a file. A line that ends in a backslash includes the next. */

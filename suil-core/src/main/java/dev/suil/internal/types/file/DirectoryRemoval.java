@@ -59,7 +59,8 @@ public record DirectoryRemoval(String path) implements Removable {
         }
         PathNote found = PathNote.parse(past.found());
         FileState is = facts.get(FilesSource.attributes(path));
-        boolean otherOwner = found.attributes().changes(is).stream().anyMatch(change -> !change.what().equals("mode"));
+        boolean otherOwner = found.attributes().changes(is).stream()
+                .anyMatch(change -> !change.what().equals("mode"));
         if (!content.isEmpty() && (otherOwner || found.widens(is))) {
             return Verdict.keep(Messages.text("DirectoryRemoval.ownerStays"));
         }

@@ -70,7 +70,9 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         if (part != Part.ATTRIBUTES) {
             arguments.add(content == null ? "" : PathNote.digest(content.sha256()));
         }
-        if (content != null && (path.contains("sudoers") || path.contains("authorized_") || path.contains("doas")) && AccessFiles.grants(path)) {
+        if (content != null
+                && (path.contains("sudoers") || path.contains("authorized_") || path.contains("doas"))
+                && AccessFiles.grants(path)) {
             AccessFiles.rules(text(content)).stream()
                     .filter(line -> AccessFiles.isGrant(path, line))
                     .forEach(line -> arguments.add(AccessFiles.mark(line)));
@@ -95,7 +97,9 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     }
 
     private Fact<FileKey, FileState> whole() {
-        return part == Part.ATTRIBUTES || part == Part.PRECIOUS || part == Part.KEY ? state() : FilesSource.content(path, null);
+        return part == Part.ATTRIBUTES || part == Part.PRECIOUS || part == Part.KEY
+                ? state()
+                : FilesSource.content(path, null);
     }
 
     @Override
@@ -137,7 +141,8 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         String content = is.bytes().map(FileRemoval::text).orElse("");
         PathNote found = past.found() == null ? null : PathNote.parse(past.found());
         if (part == Part.PRECIOUS || is.type() != Type.FILE) {
-            return Verdict.keep(part == Part.PRECIOUS ? Messages.text("FileRemoval.precious") : Messages.text("FileRemoval.link"));
+            return Verdict.keep(
+                    part == Part.PRECIOUS ? Messages.text("FileRemoval.precious") : Messages.text("FileRemoval.link"));
         } else if (AccessFiles.limits(path, content)) {
             return Verdict.keep(Messages.text("FileRemoval.limits"));
         } else if (Precious.mounts(path, content)) {
@@ -156,7 +161,8 @@ public record FileRemoval(String path, Part part, String written, List<String> m
             return withoutGrants(is, found, own, facts);
         } else if (found == null) {
             return asWritten ? removed(past, facts) : Verdict.keep(Messages.text("FileRemoval.changed"));
-        } else if (found.type() == Type.FILE && (found.detail().equals(now) || part != Part.CONTENT && part != Part.TARGET)) {
+        } else if (found.type() == Type.FILE
+                && (found.detail().equals(now) || part != Part.CONTENT && part != Part.TARGET)) {
             return attributesRestored(found, is, facts);
         } else if (!asWritten) {
             return Verdict.keep(Messages.text("FileRemoval.changed"));
@@ -191,7 +197,8 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     }
 
     private Verdict attributesRestored(PathNote found, FileState is, Facts facts) {
-        if (found.widens(is) && (Integer.parseInt(String.valueOf(found.attributes().mode()), 8) & 06002) != 0) {
+        if (found.widens(is)
+                && (Integer.parseInt(String.valueOf(found.attributes().mode()), 8) & 06002) != 0) {
             return Verdict.keep(Messages.text("FileRemoval.widens"));
         }
         FileResource file = new FileResource(path, null, found.attributes(), false, null, false);
@@ -214,9 +221,11 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         Bytes content = facts.get(Originals.of(path)).content();
         FileState then = content == null
                 ? FileState.UNKNOWN
-                : found.attributes().predict(Type.FILE, FileState.ABSENT, "0600").withContent(content);
-        return Verdict.remove(
-                new Plan(changes, List.of(Originals.restore(path, found.attributes())), FilesSource.predict(path, then)));
+                : found.attributes()
+                        .predict(Type.FILE, FileState.ABSENT, "0600")
+                        .withContent(content);
+        return Verdict.remove(new Plan(
+                changes, List.of(Originals.restore(path, found.attributes())), FilesSource.predict(path, then)));
     }
 
     /** The keys and rules that suil added go. Those that it replaced do not come back. */
@@ -231,14 +240,18 @@ public record FileRemoval(String path, Part part, String written, List<String> m
             return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
         }
         String stays = own.isEmpty() ? Messages.text("FileRemoval.otherGrants") : Messages.text("FileRemoval.ownRule");
-        String content = is.bytes().map(bytes -> new String(bytes.toArray(), StandardCharsets.ISO_8859_1)).orElse("");
+        String content = is.bytes()
+                .map(bytes -> new String(bytes.toArray(), StandardCharsets.ISO_8859_1))
+                .orElse("");
         String rest = AccessFiles.rules(content).stream()
-                .filter(line -> !added.contains(AccessFiles.mark(text(Bytes.of(line.getBytes(StandardCharsets.ISO_8859_1))))))
+                .filter(line ->
+                        !added.contains(AccessFiles.mark(text(Bytes.of(line.getBytes(StandardCharsets.ISO_8859_1))))))
                 .collect(Collectors.joining());
         return rest.equals(content)
                 ? Verdict.keep(stays)
                 : new Verdict(
-                        FileResource.of(path, Bytes.of(rest.getBytes(StandardCharsets.ISO_8859_1)), Attributes.ANY).plan(facts, false),
+                        FileResource.of(path, Bytes.of(rest.getBytes(StandardCharsets.ISO_8859_1)), Attributes.ANY)
+                                .plan(facts, false),
                         stays);
     }
 
@@ -254,7 +267,9 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     @Override
     public Footprint footprint() {
         Footprint file = Footprint.of(Claim.path(path));
-        return unit().filter(unit -> !unit.contains("@.")).map(unit -> file.and(Claim.unit(unit))).orElse(file);
+        return unit().filter(unit -> !unit.contains("@."))
+                .map(unit -> file.and(Claim.unit(unit)))
+                .orElse(file);
     }
 
     @Override

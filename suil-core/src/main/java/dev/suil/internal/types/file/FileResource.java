@@ -159,7 +159,9 @@ public record FileResource(
 
     @Override
     public List<String> warnings(Facts facts) {
-        return wanted instanceof GivenContent given ? given.scriptWarning().stream().toList() : List.of();
+        return wanted instanceof GivenContent given
+                ? given.scriptWarning().stream().toList()
+                : List.of();
     }
 
     private Fact<FileKey, FileState> fact() {

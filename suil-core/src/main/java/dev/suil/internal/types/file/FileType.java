@@ -43,9 +43,9 @@ public record FileType(
 
         @Description(VALIDATE) Optional<Command> validate,
 
-
-        @Description("`no` keeps the file when it leaves the data, even with [pruning](pruning.md). Use it for a password"
-                + " that kept data needs. Default: yes.")
+        @Description(
+                "`no` keeps the file when it leaves the data, even with [pruning](pruning.md). Use it for a password"
+                        + " that kept data needs. Default: yes.")
         Optional<Boolean> prune,
 
         @Description("Remove the file. Default: no.") boolean absent)
@@ -88,6 +88,12 @@ public record FileType(
         }
         boolean keep = !force.orElse(true) || fetched != null && fetched.isFetchedOnce();
         return new FileResource(
-                path, wanted, owner.attributes(mode), false, validate.orElse(null), false, new Existing(keep, follow, !prune.orElse(true)));
+                path,
+                wanted,
+                owner.attributes(mode),
+                false,
+                validate.orElse(null),
+                false,
+                new Existing(keep, follow, !prune.orElse(true)));
     }
 }

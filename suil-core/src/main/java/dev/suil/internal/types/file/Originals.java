@@ -28,7 +28,8 @@ public final class Originals implements FactSource<String, Originals.Original> {
      * @param sha256 null if the host has no original
      * @param content null if there is none, or it is too large
      */
-    public record Original(@Nullable String sha256, @Nullable Bytes content) {}
+    public record Original(
+            @Nullable String sha256, @Nullable Bytes content) {}
 
     public static Fact<String, Original> of(String path) {
         return new Fact<>(INSTANCE, path);
@@ -75,7 +76,13 @@ public final class Originals implements FactSource<String, Originals.Original> {
                 throw answer.wrong();
             }
             try {
-                originals.put(key, new Original(sum, content.equals("-") ? null : Bytes.of(Base64.getDecoder().decode(content))));
+                originals.put(
+                        key,
+                        new Original(
+                                sum,
+                                content.equals("-")
+                                        ? null
+                                        : Bytes.of(Base64.getDecoder().decode(content))));
             } catch (IllegalArgumentException e) {
                 throw answer.wrong();
             }

@@ -23,7 +23,13 @@ public record PathNote(Type type, Attributes attributes, String detail) {
         }
         String detail = is.type() == Type.LINK ? String.valueOf(is.target()) : digest(is.sha256());
         return is.exists()
-                ? Optional.of(String.join(":", is.type().name(), is.modeText(), is.owner().shown(), is.group().shown(), detail))
+                ? Optional.of(String.join(
+                        ":",
+                        is.type().name(),
+                        is.modeText(),
+                        is.owner().shown(),
+                        is.group().shown(),
+                        detail))
                 : Optional.empty();
     }
 

@@ -144,7 +144,8 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
                         Claim.path(DROP_IN_FILE),
                         Claim.unit(UNIT))
                 .removed(Removal.NONE)
-                .and(Claim.thing("firewall", "default", policy == null ? Removal.CLEARED : Removal.of("firewall", "default")));
+                .and(Claim.thing(
+                        "firewall", "default", policy == null ? Removal.CLEARED : Removal.of("firewall", "default")));
     }
 
     /** What every firewall resource changes: the rules in the kernel, and the folder of their files. */

@@ -56,7 +56,8 @@ public record FirewallRemoval(String name) implements Removable {
 
     @Override
     public Verdict prune(Past past, Facts facts) {
-        boolean on = !isDefault() && facts.get(FilesSource.attributes(FirewallDefault.TABLE)).exists();
+        boolean on = !isDefault()
+                && facts.get(FilesSource.attributes(FirewallDefault.TABLE)).exists();
         return isDefault() || on && name.equals("ssh") && !past.declared().contains("firewall default")
                 ? Verdict.keep(Messages.text("FileRemoval.limits"))
                 : Verdict.remove(absent().plan(facts, false));

@@ -56,7 +56,9 @@ public record FirewallRules(String name, @Nullable Bytes rules, boolean limited,
 
     @Override
     public Footprint footprint() {
-        return FirewallDefault.rules().and(file().footprint()).and(Claim.uses(FirewallDefault.TABLE))
+        return FirewallDefault.rules()
+                .and(file().footprint())
+                .and(Claim.uses(FirewallDefault.TABLE))
                 .removed(Removal.NONE)
                 .and(Claim.thing("firewall", name, rules == null ? Removal.CLEARED : Removal.of("firewall", name)));
     }

@@ -106,8 +106,9 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(
-                Claim.of(id()).saved(Backup.script(Bundled.script(NixosResource.class, "nixos-backup.sh"))).removed(Removal.NONE));
+        return Footprint.of(Claim.of(id())
+                .saved(Backup.script(Bundled.script(NixosResource.class, "nixos-backup.sh")))
+                .removed(Removal.NONE));
     }
 
     @Override

@@ -108,11 +108,14 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         List<Change> changes = new ArrayList<>(List.of(new Change.Attribute(name, is.version(), "absent")));
         if (removed.size() > 1) {
             changes.add(new Change.Attribute(
-                    Messages.text("PackageRemoval.with"), String.join(", ", removed.subList(1, removed.size())), "absent"));
+                    Messages.text("PackageRemoval.with"),
+                    String.join(", ", removed.subList(1, removed.size())),
+                    "absent"));
         }
         Map<String, UnaryOperator<PackageStatus>> then = new HashMap<>();
         removed.forEach(other -> then.put(other, was -> new PackageStatus(false, null, null, was.candidate())));
-        String script = (is.held() ? manager.mark("unhold", List.of(name)) : "") + manager.remove(removed, PackageOptions.NONE);
+        String script =
+                (is.held() ? manager.mark("unhold", List.of(name)) : "") + manager.remove(removed, PackageOptions.NONE);
         return new Plan(
                 changes,
                 List.of(Operation.of(Messages.text("Operation.remove", name), script)),

@@ -16,7 +16,8 @@ public final class Precious {
 
     private static final Pattern KEY_STORE = Pattern.compile(".*\\.(p12|pfx|jks|keystore)");
 
-    private static final Pattern KEY = Pattern.compile("PRIVATE KEY( BLOCK)?-----|AGE-SECRET-KEY-|PuTTY-User-Key-File-");
+    private static final Pattern KEY =
+            Pattern.compile("PRIVATE KEY( BLOCK)?-----|AGE-SECRET-KEY-|PuTTY-User-Key-File-");
 
     private Precious() {}
 

@@ -78,7 +78,9 @@ public record ArchiveResource(
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.entriesOf(path).partly().removed(Removal.of("tree", path, STAMP)), Claim.uses(stampPath()))
+        return Footprint.of(
+                        Claim.entriesOf(path).partly().removed(Removal.of("tree", path, STAMP)),
+                        Claim.uses(stampPath()))
                 .and(Fetched.origin(url));
     }
 

@@ -92,7 +92,9 @@ public record GitResource(
 
     @Override
     public Footprint footprint() {
-        Footprint tree = Footprint.of(Claim.entriesOf(path).partly().removed(url.isEmpty() ? Removal.CLEARED : Removal.of("tree", path, ".git/HEAD")));
+        Footprint tree = Footprint.of(Claim.entriesOf(path)
+                .partly()
+                .removed(url.isEmpty() ? Removal.CLEARED : Removal.of("tree", path, ".git/HEAD")));
         return fetch.keyFile() == null ? tree : tree.and(Claim.uses(fetch.keyFile()));
     }
 

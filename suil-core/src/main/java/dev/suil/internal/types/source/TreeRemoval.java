@@ -70,7 +70,9 @@ public record TreeRemoval(String path, String last) implements Removable {
         String now = facts.get(print());
         if (past.created() && past.left().isEmpty()) {
             return Verdict.keep(Messages.text("TreeRemoval.unrecorded"));
-        } else if (!past.created() && !EMPTY.equals(past.found()) || !now.equals(past.left()) || now.endsWith("newer")) {
+        } else if (!past.created() && !EMPTY.equals(past.found())
+                || !now.equals(past.left())
+                || now.endsWith("newer")) {
             return Verdict.keep(Messages.text("TreeRemoval.otherFiles"));
         } else if (!MountedBelow.points(path, facts).isEmpty()) {
             return Verdict.keep(Messages.text("MountRemoval.data"));
@@ -78,13 +80,17 @@ public record TreeRemoval(String path, String last) implements Removable {
         Check.removable(path);
         boolean whole = past.created() && !past.declared().contains("directory " + path);
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(Map.of(
-                print(), whole ? "absent" : EMPTY,
-                new Fact<>(Trees.INSTANCE, Trees.Key.children(path)), Trees.Entries.NONE));
+                print(),
+                whole ? "absent" : EMPTY,
+                new Fact<>(Trees.INSTANCE, Trees.Key.children(path)),
+                Trees.Entries.NONE));
         FilesSource.below(path, facts).forEach(fact -> predicted.put(fact, FileState.ABSENT));
         if (whole) {
             predicted.putAll(FilesSource.predict(path, FileState.ABSENT));
         }
-        String script = FileScripts.enterToRemove(path) + FolderScripts.REMOVE + MountedBelow.guard(path)
+        String script = FileScripts.enterToRemove(path)
+                + FolderScripts.REMOVE
+                + MountedBelow.guard(path)
                 + (whole ? "suil_remove \"$name\"\n" : """
                 suil_enter "$path"
                 for entry in * .[!.]* ..?*; do suil_remove "$entry"; done

@@ -52,7 +52,8 @@ public record AlternativeType(
     @Override
     public Footprint footprint() {
         return Footprint.of(Claim.of(id())
-                        .saved(Backup.script(Bundled.script(AlternativeType.class, "alternative-backup.sh"), name)).removed(Removal.of("alternative", name, path.orElse(Alternatives.AUTO))))
+                        .saved(Backup.script(Bundled.script(AlternativeType.class, "alternative-backup.sh"), name))
+                        .removed(Removal.of("alternative", name, path.orElse(Alternatives.AUTO))))
                 .and(BuiltInResource.using("/etc/alternatives/" + name));
     }
 

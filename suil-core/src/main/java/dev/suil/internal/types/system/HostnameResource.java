@@ -51,7 +51,9 @@ public record HostnameResource(@Description(single = true) String hostname) impl
     public Footprint footprint() {
         return Footprint.of(
                 Claim.path(FILE).shared(),
-                Claim.of(id()).saved(Backup.script(Bundled.script(HostnameResource.class, "hostname-backup.sh"))).removed(Removal.of("hostname", hostname)));
+                Claim.of(id())
+                        .saved(Backup.script(Bundled.script(HostnameResource.class, "hostname-backup.sh")))
+                        .removed(Removal.of("hostname", hostname)));
     }
 
     @Override

@@ -99,7 +99,8 @@ public record LocaleResource(
     public Footprint footprint() {
         Footprint generated =
                 locale.equals(BUILT_IN) ? Footprint.NONE : Footprint.of(Claim.of(id()), Claim.partOf(LIST));
-        Removal removal = absent ? Removal.CLEARED : locale.equals(BUILT_IN) ? Removal.IMPOSSIBLE : Removal.of("locale", locale);
+        Removal removal =
+                absent ? Removal.CLEARED : locale.equals(BUILT_IN) ? Removal.IMPOSSIBLE : Removal.of("locale", locale);
         return (default_ ? generated.and(Claim.partOf(DEBIAN_DEFAULT), Claim.partOf(DEFAULT)) : generated)
                 .shared()
                 .removed(Removal.NONE)

@@ -45,8 +45,7 @@ public record MountRemoval(String path, String kind) implements Removable {
     }
 
     private boolean isMounted(Facts facts) {
-        Fact<Mounts.Key, Mounts.State> fact =
-                absent() instanceof SwapResource swap ? swap.fact() : Mounts.of(path, "");
+        Fact<Mounts.Key, Mounts.State> fact = absent() instanceof SwapResource swap ? swap.fact() : Mounts.of(path, "");
         return facts.get(fact) != Mounts.State.NOTHING;
     }
 
@@ -58,13 +57,15 @@ public record MountRemoval(String path, String kind) implements Removable {
     /** Says what there is to remove: {@code fstab}, {@code mounted} or both. */
     @Override
     public Optional<String> note(Facts facts) {
-        boolean listed = absent().plan(facts, false).changes().stream().anyMatch(change -> !change.what().equals("mounted"));
+        boolean listed = absent().plan(facts, false).changes().stream()
+                .anyMatch(change -> !change.what().equals("mounted"));
         String note = (listed ? "fstab " + entry(facts) : "") + (isMounted(facts) ? " mounted" : "");
         return note.isEmpty() ? Optional.empty() : Optional.of(note);
     }
 
     private String entry(Facts facts) {
-        return AccessFiles.mark(String.join("\n", MountResource.lines(new MountResource(path, "", null).match(), facts)));
+        return AccessFiles.mark(
+                String.join("\n", MountResource.lines(new MountResource(path, "", null).match(), facts)));
     }
 
     @Override
@@ -82,7 +83,9 @@ public record MountRemoval(String path, String kind) implements Removable {
                 || !readsToPrune().isEmpty()
                         && (!isMounted(facts)
                                 || facts.get(content()).paths().stream().anyMatch(entry -> !isOfNoUse(entry, facts)));
-        return holdsData ? Verdict.keep(Messages.text("MountRemoval.data")) : Verdict.remove(absent().plan(facts, false));
+        return holdsData
+                ? Verdict.keep(Messages.text("MountRemoval.data"))
+                : Verdict.remove(absent().plan(facts, false));
     }
 
     private boolean isOfNoUse(String entry, Facts facts) {

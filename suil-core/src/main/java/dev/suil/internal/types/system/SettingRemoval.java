@@ -24,12 +24,13 @@ public record SettingRemoval(Resource declared) implements Removable {
 
     public static SettingRemoval of(String kind, List<String> arguments) {
         String name = arguments.get(0);
-        return new SettingRemoval(switch (kind) {
-            case "hostname" -> new HostnameResource(name);
-            case "timezone" -> new TimezoneResource(name);
-            case "alternative" -> new AlternativeType(name, Optional.of(arguments.get(1)));
-            default -> new LocaleResource(name, false, false);
-        });
+        return new SettingRemoval(
+                switch (kind) {
+                    case "hostname" -> new HostnameResource(name);
+                    case "timezone" -> new TimezoneResource(name);
+                    case "alternative" -> new AlternativeType(name, Optional.of(arguments.get(1)));
+                    default -> new LocaleResource(name, false, false);
+                });
     }
 
     @Override

@@ -28,7 +28,8 @@ public record SysctlRemoval(SysctlResource declared) implements Removable {
     private static final Pattern FORWARDING = Pattern.compile(".*/(ip_forward|forwarding|bridge-nf-call-.*)");
 
     public static SysctlRemoval of(List<String> arguments) {
-        return new SysctlRemoval(new SysctlResource(arguments.get(0), arguments.get(1), Check.pathBelowRoot(arguments.get(2))));
+        return new SysctlRemoval(
+                new SysctlResource(arguments.get(0), arguments.get(1), Check.pathBelowRoot(arguments.get(2))));
     }
 
     @Override
@@ -38,7 +39,8 @@ public record SysctlRemoval(SysctlResource declared) implements Removable {
 
     @Override
     public Optional<String> note(Facts facts) {
-        return Optional.of(declared.written(facts) + "\n" + facts.get(Sysctls.of(declared.path())).value());
+        return Optional.of(declared.written(facts) + "\n"
+                + facts.get(Sysctls.of(declared.path())).value());
     }
 
     @Override
@@ -67,7 +69,8 @@ public record SysctlRemoval(SysctlResource declared) implements Removable {
                     new Change.Attribute("value", is.value(), before),
                     Operation.of(
                             Messages.text("SysctlResource.set", declared.id().name(), before),
-                            "printf '%s\\n' " + Sh.quote(before) + " >" + Sh.quote("/proc/sys/" + declared.path()) + "\n"),
+                            "printf '%s\\n' " + Sh.quote(before) + " >" + Sh.quote("/proc/sys/" + declared.path())
+                                    + "\n"),
                     Map.of(Sysctls.of(declared.path()), new Sysctls.Setting(true, true, before)));
         }
         SysctlResource then = new SysctlResource(declared.path(), line.isEmpty() ? null : line, declared.file());

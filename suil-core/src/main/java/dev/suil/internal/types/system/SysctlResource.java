@@ -101,8 +101,10 @@ public record SysctlResource(String path, @Nullable String value, String file) i
     @Override
     public Footprint footprint() {
         Removal ofFile = value == null ? Removal.NONE : FileRemoval.stated(file, FileRemoval.Part.ATTRIBUTES, null);
-        Footprint line = Footprint.of(Claim.partOf(file).removed(ofFile), Claim.path(oldFile()).shared());
-        Footprint files = module().map(load -> line.and(load.footprint().shared())).orElse(line);
+        Footprint line = Footprint.of(
+                Claim.partOf(file).removed(ofFile), Claim.path(oldFile()).shared());
+        Footprint files =
+                module().map(load -> line.and(load.footprint().shared())).orElse(line);
         Backup backup = Backup.script(Bundled.script(SysctlResource.class, "sysctl-backup.sh"), path);
         return files.and(
                 value == null

@@ -70,7 +70,8 @@ final class AccountRemovalsTest {
 
     @Test
     void accountWithADeclaredKeyIsNotClosed() {
-        Past past = new Past(null, "", Set.of(), Set.of(UserRemoval.loginOf("ann").toString()));
+        Past past =
+                new Past(null, "", Set.of(), Set.of(UserRemoval.loginOf("ann").toString()));
 
         assertThat(new UserRemoval("ann").prune(past, host(OTHER, "/bin/sh")).stays())
                 .contains("still needs it");
@@ -91,9 +92,10 @@ final class AccountRemovalsTest {
     }
 
     private static Facts host(OwnLogin.Session login, String shell) {
-        UserAccount ann = new UserAccount(
-                true, 1001L, new Ident("ann", 1001L), Set.of("sudo"), "", "/home/ann", shell, "abcdef");
-        return Facts.of(Map.of(OwnLogin.FACT, login, UsersSource.of("ann", false), ann, UsersSource.of("ann", true), ann));
+        UserAccount ann =
+                new UserAccount(true, 1001L, new Ident("ann", 1001L), Set.of("sudo"), "", "/home/ann", shell, "abcdef");
+        return Facts.of(
+                Map.of(OwnLogin.FACT, login, UsersSource.of("ann", false), ann, UsersSource.of("ann", true), ann));
     }
 
     private static Facts with(Facts host, String lines) {

@@ -138,7 +138,14 @@ final class DatabaseCases implements TypeCases {
         Optional<String> none = Optional.empty();
         return List.of(
                 new PostgresqlUserType(
-                        "x", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false, port, false),
+                        "x",
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        false,
+                        port,
+                        false),
                 new PostgresqlUserType(
                         "x",
                         password,

@@ -23,9 +23,11 @@ final class SudoRulesPrunedTest {
 
     @Test
     void ruleWithAnExceptionStillGivesARight() {
-        assertThat(AccessFiles.isGrant(PATH, "bob ALL=(ALL) NOPASSWD: ALL, !/usr/bin/su")).isTrue();
+        assertThat(AccessFiles.isGrant(PATH, "bob ALL=(ALL) NOPASSWD: ALL, !/usr/bin/su"))
+                .isTrue();
         assertThat(AccessFiles.isGrant(PATH, "bob ALL=(ALL, !root) /bin/id")).isTrue();
-        assertThat(AccessFiles.isGrant(PATH, "bob ALL=(ALL:ALL) NOPASSWD: !/bin/su, \\\n !/bin/sh")).isFalse();
+        assertThat(AccessFiles.isGrant(PATH, "bob ALL=(ALL:ALL) NOPASSWD: !/bin/su, \\\n !/bin/sh"))
+                .isFalse();
         assertThat(AccessFiles.isGrant(PATH, "Defaults:bob requiretty")).isFalse();
     }
 
@@ -39,8 +41,11 @@ final class SudoRulesPrunedTest {
 
     private static Verdict pruned(String text) {
         Bytes content = Bytes.of(text);
-        FileState is = Attributes.ANY.predict(FileState.Type.FILE, FileState.ABSENT, "0440").withContent(content);
-        FileRemoval file = FileRemoval.of(FileRemoval.stated(PATH, FileRemoval.Part.CONTENT, content).arguments());
+        FileState is = Attributes.ANY
+                .predict(FileState.Type.FILE, FileState.ABSENT, "0440")
+                .withContent(content);
+        FileRemoval file = FileRemoval.of(
+                FileRemoval.stated(PATH, FileRemoval.Part.CONTENT, content).arguments());
         Map<Fact<?, ?>, Object> facts = new HashMap<>(FilesSource.predict(PATH, is));
         AccessFiles.ownLogin(PATH).forEach(fact -> facts.put(fact, CommandOutput.Output.NONE));
         facts.put(Originals.of(PATH), new Originals.Original(null, null));

@@ -32,7 +32,15 @@ final class PackageCases implements TypeCases {
                 new Good(
                         "package",
                         List.of("nginx"),
-                        Map.of("default_release", "sid", "cache_valid_time", "60", "hold", "true", "install_recommends", "no"),
+                        Map.of(
+                                "default_release",
+                                "sid",
+                                "cache_valid_time",
+                                "60",
+                                "hold",
+                                "true",
+                                "install_recommends",
+                                "no"),
                         List.of(new PackageResource(
                                 Apt.INSTANCE,
                                 List.of("nginx"),

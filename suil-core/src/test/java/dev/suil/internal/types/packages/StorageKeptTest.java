@@ -28,7 +28,8 @@ final class StorageKeptTest {
         assertThat(packagePruned("nfs-common", "keyutils").stays()).contains("data");
         assertThat(packagePruned("libvirt-daemon", "lvm2").plan().operations())
                 .singleElement()
-                .satisfies(removal -> assertThat(removal.script()).contains("libvirt-daemon").doesNotContain("lvm2"));
+                .satisfies(removal ->
+                        assertThat(removal.script()).contains("libvirt-daemon").doesNotContain("lvm2"));
     }
 
     private static Verdict packagePruned(String name, String brought) {

@@ -10,7 +10,6 @@ import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent;
@@ -315,9 +314,8 @@ final class Applier implements AutoCloseable {
                     log.started(first);
                 });
                 sent.remove();
-                boolean again = first.retries().times() > 0
-                        && outcome.status() != 0
-                        && outcome.status() != Outcome.SKIPPED;
+                boolean again =
+                        first.retries().times() > 0 && outcome.status() != 0 && outcome.status() != Outcome.SKIPPED;
                 if (again && log.awaitRetry(first, outcome, channel)) {
                     waiting.addFirst(first.again());
                 } else if (!ended(first, outcome)) {

@@ -109,9 +109,10 @@ final class GoingBack {
         }
         // It is pending from an earlier apply, whose changes are not known.
         return state.desired.stream()
-                .flatMap(module -> module.resources().stream().map(item -> item.declared().notifies().stream()
-                        .map(name -> new HandlerRef(module.module(), name))
-                        .toList()))
+                .flatMap(module -> module.resources().stream()
+                        .map(item -> item.declared().notifies().stream()
+                                .map(name -> new HandlerRef(module.module(), name))
+                                .toList()))
                 .anyMatch(both -> both.contains(handler.handler()) && !Collections.disjoint(both, rejectedBy));
     }
 

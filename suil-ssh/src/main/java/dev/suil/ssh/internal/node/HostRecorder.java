@@ -49,7 +49,13 @@ final class HostRecorder {
      * @param started when the apply on this host started
      * @param memory the state currently stored on the host
      */
-    HostRecorder(RunContext context, NodeState state, SafeText safe, Instant started, HostMemory memory, NodeLeftovers leftovers) {
+    HostRecorder(
+            RunContext context,
+            NodeState state,
+            SafeText safe,
+            Instant started,
+            HostMemory memory,
+            NodeLeftovers leftovers) {
         this.leftovers = leftovers;
         this.safe = safe;
         this.started = started;
@@ -67,8 +73,7 @@ final class HostRecorder {
         Map<String, Set<String>> lookups = new HashMap<>(memory.lookups());
         lookups().forEach((path, nodes) -> lookups.merge(path, nodes, HostRecorder::union));
         write(
-                new HostMemory(
-                        memory.digests(), resources, union(memory.secrets(), secrets()), lookups, memory.after())
+                new HostMemory(memory.digests(), resources, union(memory.secrets(), secrets()), lookups, memory.after())
                         .withLedger(leftovers.started(plan, channel)),
                 channel);
     }
@@ -83,7 +88,7 @@ final class HostRecorder {
         if (result == NodeResult.CHANGED || result == NodeResult.UNCHANGED) {
             write(declared().withLedger(leftovers.succeeded(channel)), channel);
         } else {
-            write(memory.withLedger(leftovers.failed()), channel);
+            write(memory.withLedger(leftovers.failed(channel)), channel);
         }
         LogEntry entry = entry(result.name().toLowerCase(Locale.ROOT), state.changedResources, state.handlers);
         channel.log(entry.json(), entry.journal());
@@ -111,8 +116,9 @@ final class HostRecorder {
     boolean isOutdated() {
         HostMemory now = declared();
         return !new HostMemory(now.digests(), now.resources(), now.secrets(), memory.lookups(), state.afterPending)
-                .withAsserts(state.asserts)
-                .equals(memory.withoutLedger()) || leftovers.isOutdated();
+                        .withAsserts(state.asserts)
+                        .equals(memory.withoutLedger())
+                || leftovers.isOutdated();
     }
 
     private void write(HostMemory changed, ApplyChannel channel) throws TransportException, ApplyRefusedException {
@@ -148,7 +154,9 @@ final class HostRecorder {
     }
 
     private List<Desired> touched() {
-        return state.desired.stream().filter(module -> module.touched() && !module.module().equals(RemovalOrder.MODULE)).toList();
+        return state.desired.stream()
+                .filter(module -> module.touched() && !module.module().equals(RemovalOrder.MODULE))
+                .toList();
     }
 
     private Set<String> secrets() {
@@ -176,7 +184,8 @@ final class HostRecorder {
 
     private static Set<String> resources(Desired module) {
         return module.resources().stream()
-                .filter(item -> !(item.applied() instanceof RunHandlers) && !Remarks.isRemark(item) && !Removing.is(item))
+                .filter(item ->
+                        !(item.applied() instanceof RunHandlers) && !Remarks.isRemark(item) && !Removing.is(item))
                 .map(item -> item.id().toString())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }

@@ -5,7 +5,6 @@ import dev.suil.internal.lookup.Lookups.NodeLookup;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.prune.Circumstances;
 import dev.suil.internal.resolve.ResolvedNode;
-import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.internal.git.CommitHistory;
@@ -117,6 +116,7 @@ final class NodeCircumstances implements Circumstances {
 
     @Override
     public boolean contains(String commit) {
-        return commits.computeIfAbsent(commit, id -> CommitHistory.contains(context.source().workspace(), id));
+        return commits.computeIfAbsent(
+                commit, id -> CommitHistory.contains(context.source().workspace(), id));
     }
 }

@@ -9,7 +9,6 @@ import dev.suil.internal.prune.Leftover;
 import dev.suil.internal.prune.Leftovers;
 import dev.suil.internal.prune.Removables;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.base.RealPaths;
 import dev.suil.internal.types.file.Originals;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
@@ -52,7 +51,9 @@ final class NodeLeftovers {
         this.state = state;
         this.factReader = factReader;
         this.run = new NodeCircumstances(context, state, probe, anyFailed);
-        this.stored = probe.memory().ledger().orElseGet(() -> Ledger.ofIds(probe.memory().resources()));
+        this.stored = probe.memory()
+                .ledger()
+                .orElseGet(() -> Ledger.ofIds(probe.memory().resources()));
         this.bookkeeper = new Bookkeeper(stored, run);
         this.leftovers = new Leftovers(stored, state.desired, run);
         this.listed = leftovers.judge(read(leftovers.reads(), factReader));
@@ -62,7 +63,8 @@ final class NodeLeftovers {
     /** The facts about the leftovers of the last run. */
     static Set<Fact<?, ?>> expected(RunContext context, NodeContext host) {
         Set<Fact<?, ?>> facts = new LinkedHashSet<>();
-        new LeftoverCache(context.source().workspace(), host.name()).read()
+        new LeftoverCache(context.source().workspace(), host.name())
+                .read()
                 .forEach(inquiry -> facts.addAll(inquiry.reads(Removables.of(inquiry.removal(), host))));
         return facts;
     }
@@ -89,8 +91,9 @@ final class NodeLeftovers {
 
     void report(RunListener listener) {
         report(listed.stream().map(NodeLeftovers::planned).toList(), listener);
-        leftovers.foreign().forEach((workspace, count) -> listener
-                .on(new RunEvent.Notice(
+        leftovers
+                .foreign()
+                .forEach((workspace, count) -> listener.on(new RunEvent.Notice(
                         state.node.name(), Messages.text("NodeLeftovers.otherWorkspace", workspace, count))));
     }
 
@@ -122,14 +125,15 @@ final class NodeLeftovers {
         List<Leftover> named = listed.stream()
                 .filter(leftover -> names.stream().anyMatch(planned(leftover)::matches))
                 .toList();
-        report(named.stream()
-                .map(leftover -> planned(leftover, PlannedLeftover.FORGOTTEN, null))
-                .toList(), context.listener());
+        report(
+                named.stream()
+                        .map(leftover -> planned(leftover, PlannedLeftover.FORGOTTEN, null))
+                        .toList(),
+                context.listener());
         return named.isEmpty()
                 ? Optional.empty()
-                : Optional.of(bookkeeper.without(named.stream()
-                        .map(leftover -> leftover.holding().key())
-                        .collect(Collectors.toSet())));
+                : Optional.of(bookkeeper.without(
+                        named.stream().map(leftover -> leftover.holding().key()).collect(Collectors.toSet())));
     }
 
     /** The ledger to store before the first change. */
@@ -146,8 +150,8 @@ final class NodeLeftovers {
         bookkeeper.changing(resources, factReader.known());
     }
 
-    Ledger failed() {
-        return bookkeeper.failed(state.desired);
+    Ledger failed(ApplyChannel channel) throws TransportException {
+        return bookkeeper.failed(state.desired, readMore(channel));
     }
 
     /** The ledger to store once the host matches its data. */
@@ -159,7 +163,9 @@ final class NodeLeftovers {
 
     /** Whether a host that needs no changes must store a new ledger. */
     boolean isOutdated() {
-        return !bookkeeper.succeeded(state.desired, factReader.known(), leftovers, "").isSame(stored);
+        return !bookkeeper
+                .succeeded(state.desired, factReader.known(), leftovers, "")
+                .isSame(stored);
     }
 
     /** Tells the host which paths are no longer suil's, so that it keeps the original of a later file there. */

@@ -62,8 +62,9 @@ final class OncePeers {
         List<Node> members = role.nodes().stream()
                 .filter(node -> node.provisional() || has(node, item))
                 .toList();
-        List<Node> others =
-                members.stream().filter(node -> !node.name().equals(item.node())).toList();
+        List<Node> others = members.stream()
+                .filter(node -> !node.name().equals(item.node()))
+                .toList();
         hosts.each(others, node -> !peer(context, role, node).isDone(item));
         if (others.stream().map(node -> peers.get(node.name())).anyMatch(peer -> peer != null && peer.isDone(item))) {
             return Optional.empty();

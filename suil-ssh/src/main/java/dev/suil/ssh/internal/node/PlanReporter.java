@@ -20,7 +20,6 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.internal.remote.HostMemory;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,13 +45,14 @@ final class PlanReporter {
         Map<String, List<ModulePlan>> plans =
                 plan.modules().stream().collect(Collectors.groupingBy(ModulePlan::module));
         List<String> risks = new ArrayList<>();
-        plan.modules().forEach(module -> module.resources().stream()
-                .flatMap(resource -> resource.risks().stream())
-                .distinct()
-                .forEach(risk -> {
-                    risks.add(module.module() + ": " + risk);
-                    context.listener().on(new RunEvent.RiskPlanned(node.name(), module.module(), risk));
-                }));
+        plan.modules()
+                .forEach(module -> module.resources().stream()
+                        .flatMap(resource -> resource.risks().stream())
+                        .distinct()
+                        .forEach(risk -> {
+                            risks.add(module.module() + ": " + risk);
+                            context.listener().on(new RunEvent.RiskPlanned(node.name(), module.module(), risk));
+                        }));
         state.risks = risks;
         if (state.pruning != null) {
             state.pruning.report(context.listener());

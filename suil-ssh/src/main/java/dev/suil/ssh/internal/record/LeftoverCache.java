@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,14 +31,18 @@ public final class LeftoverCache {
         List<Inquiry> leftovers = new ArrayList<>();
         try {
             if (Files.exists(file)
-                    && YamlReader.readPlain(Files.readAllBytes(file), file.toString()).root() instanceof Mapping root
+                    && YamlReader.readPlain(Files.readAllBytes(file), file.toString())
+                                    .root()
+                            instanceof Mapping root
                     && root.entries().get("leftovers") instanceof Sequence items) {
                 for (Value item : items.items()) {
                     List<String> words = texts(item, "removal");
                     if (!words.isEmpty()) {
                         leftovers.add(new Inquiry(
                                 new Removal(words.get(0), words.subList(1, words.size()), false, false),
-                                item instanceof Mapping mapping && mapping.entries().get("deep") instanceof Scalar deep && deep.text().equals("true"),
+                                item instanceof Mapping mapping
+                                        && mapping.entries().get("deep") instanceof Scalar deep
+                                        && deep.text().equals("true"),
                                 texts(item, "folders")));
                     }
                 }
@@ -61,8 +64,13 @@ public final class LeftoverCache {
     /** Errors are ignored: without the cache, a run only takes one more exec. */
     public void write(List<Inquiry> leftovers) {
         List<Object> items = new ArrayList<>();
-        leftovers.forEach(inquiry ->
-                items.add(new TreeMap<>(Map.of("removal", LedgerJson.words(inquiry.removal()), "deep", inquiry.deep(), "folders", inquiry.folders()))));
+        leftovers.forEach(inquiry -> items.add(new TreeMap<>(Map.of(
+                "removal",
+                LedgerJson.words(inquiry.removal()),
+                "deep",
+                inquiry.deep(),
+                "folders",
+                inquiry.folders()))));
         try {
             if (items.isEmpty()) {
                 Files.deleteIfExists(file);

@@ -48,7 +48,8 @@ public record StepItem(
         Resource resource = declared.resource() instanceof RunElsewhere other ? other.resource() : declared.resource();
         boolean alone = declared.place() != null
                 && module.resources().stream()
-                                .filter(item -> declared.place().equals(item.declared().place()))
+                                .filter(item ->
+                                        declared.place().equals(item.declared().place()))
                                 .count()
                         == 1;
         // The conditions of a command say if it is done. Its variables, such as a new password, do not.
@@ -96,8 +97,7 @@ public record StepItem(
      * other triggers make it another job, such as the migration of another version.
      */
     public boolean isSame(StepItem other) {
-        boolean samePlace =
-                alone && other.alone && Objects.equals(declared.place(), other.declared.place());
+        boolean samePlace = alone && other.alone && Objects.equals(declared.place(), other.declared.place());
         return once()
                 && other.once()
                 && role.equals(other.role)

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.resource.Command;
-import dev.suil.resource.Resource;
 import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
@@ -13,8 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
 /** Tests the state that hosts store so that a run behaves the same from any machine. */
@@ -63,7 +60,9 @@ final class RunEngineMemoryTest extends RunEngineFixture {
     }
 
     private List<String> leftovers() {
-        return of(RunEvent.LeftoverFound.class).stream().map(event -> event.leftover().name()).toList();
+        return of(RunEvent.LeftoverFound.class).stream()
+                .map(event -> event.leftover().name())
+                .toList();
     }
 
     @Test

@@ -10,7 +10,6 @@ import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -57,7 +56,8 @@ class RunEngineOnceTest extends RunEngineFixture {
     }
 
     private Map<String, NodeResult> apply(Run run, RunListener listener) {
-        return new RunEngine(workspace, RunInputs.of(Suil.open(workspace)), run, settings, listener, interruption, false)
+        return new RunEngine(
+                        workspace, RunInputs.of(Suil.open(workspace)), run, settings, listener, interruption, false)
                 .run()
                 .nodes();
     }
