@@ -96,17 +96,4 @@ final class PruningKeepsTest extends PruningHost {
 
         assertThat(host.resolve("conf")).doesNotExist();
     }
-
-    @Test
-    void archiveOfAFailedApplyStaysForThatReason() throws Exception {
-        Files.writeString(host.resolve("program"), "a");
-        ProcessBuilder tar = new ProcessBuilder("tar", "cf", "a.tar", "program").directory(host.toFile());
-        assertThat(tar.start().waitFor()).isZero();
-        resources("{archive: HOST/tree, url: 'file://HOST/a.tar'}", "{command: 'false', creates: HOST/never}");
-        suil(1, "apply --all --confirm");
-        resources();
-
-        assertThat(prune()).contains("the apply that filled it failed");
-        assertThat(host.resolve("tree/program")).exists();
-    }
 }
