@@ -238,7 +238,8 @@ final class IgnoredModules {
                 String meantRelease = values.meant("release", release);
                 if (!values.mayHave("release", meantRelease)) {
                     continue;
-                } else if (!meant.equals(family)) {
+                }
+                if (!meant.equals(family)) {
                     warnings.add(IgnoredFiles.wrongValue(files.shown(path), "family", family, meant));
                 } else if (!meantRelease.equals(release)) {
                     warnings.add(IgnoredFiles.wrongValue(files.shown(path), "release", release, meantRelease));

@@ -91,7 +91,7 @@ final class HostValues {
     private final Map<String, Value> variables;
     private final Predicate<Origin> unsafe;
     private final Function<String, @Nullable HostValues> hosts;
-    private final Map<Value, Converted> known = new IdentityHashMap<>();
+    private final IdentityHashMap<Value, Converted> known = new IdentityHashMap<>();
     private final Set<Value> open = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /**

@@ -3,7 +3,6 @@ package dev.suil.internal.types.file;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.MountPoints;
 import dev.suil.internal.types.base.Trees;
@@ -42,7 +41,7 @@ public record DirectoryRemoval(String path) implements Removable {
 
     @Override
     public boolean exists(Facts facts) {
-        return facts.get(FilesSource.attributes(path)).type() == Type.DIRECTORY;
+        return facts.get(FilesSource.attributes(path)).type() == FileState.Type.DIRECTORY;
     }
 
     @Override

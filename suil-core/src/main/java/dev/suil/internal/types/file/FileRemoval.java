@@ -7,7 +7,6 @@ import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
@@ -121,8 +120,8 @@ public record FileRemoval(String path, Part part, String written, List<String> m
 
     @Override
     public boolean exists(Facts facts) {
-        Type type = facts.get(state()).type();
-        return type == Type.FILE || type == Type.LINK && part == Part.TARGET;
+        FileState.Type type = facts.get(state()).type();
+        return type == FileState.Type.FILE || type == FileState.Type.LINK && part == Part.TARGET;
     }
 
     @Override
@@ -140,7 +139,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         FileState is = facts.get(whole());
         String content = is.bytes().map(FileRemoval::text).orElse("");
         PathNote found = past.found() == null ? null : PathNote.parse(past.found());
-        if (part == Part.PRECIOUS || is.type() != Type.FILE) {
+        if (part == Part.PRECIOUS || is.type() != FileState.Type.FILE) {
             return Verdict.keep(
                     part == Part.PRECIOUS ? Messages.text("FileRemoval.precious") : Messages.text("FileRemoval.link"));
         } else if (AccessFiles.limits(path, content)) {
@@ -160,8 +159,8 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         if (AccessFiles.grants(path) && (found != null || !asWritten || !own.isEmpty() || forbids)) {
             return withoutGrants(is, found, own, facts);
         } else if (found == null) {
-            return asWritten ? removed(past, facts) : Verdict.keep(Messages.text("FileRemoval.changed"));
-        } else if (found.type() == Type.FILE
+            return asWritten ? removed(past) : Verdict.keep(Messages.text("FileRemoval.changed"));
+        } else if (found.type() == FileState.Type.FILE
                 && (found.detail().equals(now) || part != Part.CONTENT && part != Part.TARGET)) {
             return attributesRestored(found, is, facts);
         } else if (!asWritten) {
@@ -171,14 +170,14 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         return restored.changes() ? Verdict.remove(reloading(restored.plan(), List.of())) : restored;
     }
 
-    private Verdict removed(Past past, Facts facts) {
+    private Verdict removed(Past past) {
         List<Operation> before = new ArrayList<>();
         unit().filter(unit -> !past.declared().contains("unit " + unit))
                 .ifPresent(unit -> before.add(Operation.of(
                         Messages.text("Operation.stop", unit),
                         "unit=" + Sh.quote(unit) + "\n" + Bundled.script(FileRemoval.class, "unit-file-stop.sh"))));
         Plan plan = new Plan(
-                List.of(new Change.Attribute("type", Type.FILE.toString(), Type.ABSENT.toString())),
+                List.of(new Change.Attribute("type", FileState.Type.FILE.toString(), FileState.Type.ABSENT.toString())),
                 List.of(Operation.of(Messages.text("Operation.remove", path), FileScripts.remove(path))),
                 FilesSource.predict(path, FileState.ABSENT));
         return Verdict.remove(reloading(plan, before));
@@ -209,20 +208,20 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     public static Verdict restored(String path, PathNote found, Facts facts) {
         List<Change> changes = List.of(new Change.Attribute(
                 "content", Messages.text("FileRemoval.ofSuil"), Messages.text("FileRemoval.original")));
-        if (found.type() == Type.LINK) {
+        if (found.type() == FileState.Type.LINK) {
             Plan link = new LinkResource(path, found.detail(), true)
                     .plan(facts.with(Map.of(FilesSource.attributes(path), FileState.ABSENT)), false);
             return Verdict.remove(new Plan(changes, link.operations(), link.predicted()));
         }
         String sum = facts.get(Originals.of(path)).sha256();
-        if (found.type() != Type.FILE || sum == null || !sum.startsWith(found.detail())) {
+        if (found.type() != FileState.Type.FILE || sum == null || !sum.startsWith(found.detail())) {
             return Verdict.keep(Messages.text("FileRemoval.noOriginal"));
         }
         Bytes content = facts.get(Originals.of(path)).content();
         FileState then = content == null
                 ? FileState.UNKNOWN
                 : found.attributes()
-                        .predict(Type.FILE, FileState.ABSENT, "0600")
+                        .predict(FileState.Type.FILE, FileState.ABSENT, "0600")
                         .withContent(content);
         return Verdict.remove(new Plan(
                 changes, List.of(Originals.restore(path, found.attributes())), FilesSource.predict(path, then)));

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.file;
 
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
@@ -33,7 +33,7 @@ public record LinkRemoval(String path) implements Removable {
 
     @Override
     public boolean exists(Facts facts) {
-        return facts.get(FilesSource.attributes(path)).type() == Type.LINK;
+        return facts.get(FilesSource.attributes(path)).type() == FileState.Type.LINK;
     }
 
     @Override
@@ -45,7 +45,9 @@ public record LinkRemoval(String path) implements Removable {
     public Verdict prune(Past past, Facts facts) {
         String target = left("", facts);
         PathNote found = past.found() == null ? null : PathNote.parse(past.found());
-        if (found != null && found.type() == Type.LINK && found.detail().equals(target)) {
+        if (found != null
+                && found.type() == FileState.Type.LINK
+                && found.detail().equals(target)) {
             return Verdict.DONE;
         } else if (!target.equals(past.left())) {
             return Verdict.keep(Messages.text("FileRemoval.changed"));

@@ -3,7 +3,6 @@ package dev.suil.internal.types.file;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.resource.PlanException;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param detail the start of a file's digest, or the target of a link; empty if it is not known
  */
-public record PathNote(Type type, Attributes attributes, String detail) {
+public record PathNote(FileState.Type type, Attributes attributes, String detail) {
 
     /** Empty if nothing is there. */
     public static Optional<String> of(FileState is) {
-        if (is.type() == Type.UNKNOWN) {
+        if (is.type() == FileState.Type.UNKNOWN) {
             throw new PlanException(Objects.requireNonNullElse(is.refusal(), Messages.text("Leftovers.unreadable")));
         }
-        String detail = is.type() == Type.LINK ? String.valueOf(is.target()) : digest(is.sha256());
+        String detail = is.type() == FileState.Type.LINK ? String.valueOf(is.target()) : digest(is.sha256());
         return is.exists()
                 ? Optional.of(String.join(
                         ":",
@@ -39,7 +38,7 @@ public record PathNote(Type type, Attributes attributes, String detail) {
         if (parts.length != 5 || !parts[0].matches("FILE|DIRECTORY|LINK") || !parts[1].matches("[0-7]{4}")) {
             throw new PlanException(Messages.text("Leftovers.unknown"));
         }
-        return new PathNote(Type.valueOf(parts[0]), new Attributes(parts[2], parts[3], parts[1]), parts[4]);
+        return new PathNote(FileState.Type.valueOf(parts[0]), new Attributes(parts[2], parts[3], parts[1]), parts[4]);
     }
 
     /** Shortens a SHA-256 in hex; empty for none. */

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
@@ -13,6 +14,7 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
+import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -114,8 +116,9 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         }
         Map<String, UnaryOperator<PackageStatus>> then = new HashMap<>();
         removed.forEach(other -> then.put(other, was -> new PackageStatus(false, null, null, was.candidate())));
-        String script =
-                (is.held() ? manager.mark("unhold", List.of(name)) : "") + manager.remove(removed, PackageOptions.NONE);
+        String script = (is.held() ? manager.mark("unhold", List.of(name)) : "")
+                + Bundled.script(PackageRemoval.class, "apt-stop-units.sh") + "units=$(suil_units " + Sh.words(removed)
+                + ")\n" + manager.remove(removed, PackageOptions.NONE) + "suil_stop $units\n";
         return new Plan(
                 changes,
                 List.of(Operation.of(Messages.text("Operation.remove", name), script)),
