@@ -5,6 +5,8 @@ steps:
   - resources:
       - command: [touch, "/srv/types/command/a file"]
         creates: /srv/types/command/a file
+        irreversible: yes
+        affects: cron
       - command: cat >>output && echo "$COLOUR" >>output
         name: write the output
         chdir: /srv/types/command

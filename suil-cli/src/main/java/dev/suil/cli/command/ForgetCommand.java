@@ -26,13 +26,14 @@ final class ForgetCommand implements Subcommand {
                 .with(RunOptions.ALL)
                 .with(Option.flag(DRY_RUN, Messages.text("ForgetCommand.dryRunOption")))
                 .with(HostCommands.OPTIONS)
-                .example("suil forget --role web 'file /etc/motd'", Messages.text("ForgetCommand.example"));
+                .example("suil forget --role web 'file /srv/old/*'", Messages.text("ForgetCommand.example"));
     }
 
     @Override
     public int run(Invocation invocation) {
         List<String> names = invocation.arguments().positionals();
         Set<String> unmatched = new LinkedHashSet<>(names);
+        unmatched.removeIf(name -> name.contains("*")); // a pattern may match nothing
         RunListener shown =
                 HostCommands.listener(invocation, HostCommands.text(invocation, invocation.out(), false, Diffs.NONE));
         RunResult result = HostCommands.runWithListener(

@@ -92,7 +92,7 @@ final class ReleasedFilesTest {
 
             assertThat(site.apply("--confirm"))
                     .doesNotContain("old-Secret-123")
-                    .contains("/greeting is no longer declared");
+                    .contains("/greeting (stays: the state on the host does not say who created it)");
             assertThat(lastRun(site.workspace).resolve("web/record.json"))
                     .content()
                     .doesNotContain("old-Secret-123");

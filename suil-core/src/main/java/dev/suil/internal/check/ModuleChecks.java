@@ -160,8 +160,9 @@ public final class ModuleChecks {
         Problems found = new Problems();
         List<Desired> desired = new ArrayList<>();
         for (NodeModule named : node.modules()) {
-            @Nullable LoadedModule module = modules.get(named.code());
-            if (module != null) {
+            @Nullable LoadedModule loaded = modules.get(named.code());
+            if (loaded != null) {
+                LoadedModule module = loaded.withoutHost();
                 Mapping configuration = node.config(named.name()).orElse(NOTHING);
                 @Nullable OsFacts os = node.os();
                 found.addAll(
@@ -223,7 +224,8 @@ public final class ModuleChecks {
             @Nullable LoadedModule module = modules.get(named.code());
             if (module != null && os != null && !broken.contains(named.code())) {
                 try {
-                    if (!module.probes(node.config(named.name()).orElse(NOTHING), context(node, os))
+                    if (!module.withoutHost()
+                            .probes(node.config(named.name()).orElse(NOTHING), context(node, os))
                             .isEmpty()) {
                         probing.add(named.name());
                     }

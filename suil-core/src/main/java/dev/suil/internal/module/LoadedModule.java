@@ -86,6 +86,11 @@ public interface LoadedModule {
         return this;
     }
 
+    /** Returns this module, or a copy that needs no host if its facts only list what it must remove again. */
+    default LoadedModule withoutHost() {
+        return this;
+    }
+
     /**
      * The resources that the module declares for a node. Called once with secrets replaced by digests. An apply calls
      * it again with the decrypted secrets.

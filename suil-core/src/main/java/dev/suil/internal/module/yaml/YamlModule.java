@@ -135,6 +135,15 @@ record YamlModule(
         return definitions.values(configuration, node, new Problems());
     }
 
+    /** The ready modules have this name for such a fact. */
+    @Override
+    public LoadedModule withoutHost() {
+        boolean onlyDropped = folder.ready()
+                && definitions.facts().size() == 1
+                && definitions.facts().get(0).name().equals("dropped");
+        return onlyDropped ? assuming(Map.of("dropped", List.of())) : this;
+    }
+
     @Override
     public LoadedModule assuming(Map<String, @Nullable Object> facts) {
         return new YamlModule(
