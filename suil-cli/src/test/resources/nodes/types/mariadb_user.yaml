@@ -5,6 +5,7 @@ steps:
       - package: mariadb-server
       - mariadb_database: my_types
       - mariadb_user: types_shop
+        revoke: no
         password: it's "secret" \n
         privileges:
           my_types.*: ALL

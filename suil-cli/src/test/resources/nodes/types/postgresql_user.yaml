@@ -5,6 +5,7 @@ steps:
   - resources:
       - package: postgresql
       - postgresql_user: types readers
+        revoke: no
         attributes: []
       - postgresql_user: types_shop
         password: it's "secret" \n
