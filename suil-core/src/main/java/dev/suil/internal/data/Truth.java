@@ -67,7 +67,7 @@ public final class Truth {
 
     /** Parses a boolean word, for options that accept only booleans. Returns null for any other word. */
     public static @Nullable Boolean ofWord(String text) {
-        return switch (text.toLowerCase(Locale.ROOT)) {
+        return switch (text.length() > 5 ? "" : text.toLowerCase(Locale.ROOT)) {
             case "yes", "on", "true" -> true;
             case "no", "off", "false" -> false;
             default -> null;

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,9 +60,10 @@ public final class ModuleSchemas {
     public static Directory typed(LayeredWorkspace workspace, Directory directory) {
         Map<String, Optional<ConfigSchema>> schemas = new HashMap<>();
         List<Node> nodes = new ArrayList<>();
+        IdentityHashMap<Value, Boolean> known = new IdentityHashMap<>();
         for (Node node : directory.nodes()) {
             nodes.add(ResolvedNode.of(node)
-                    .with((module, configuration) -> hasWord(configuration)
+                    .with((module, configuration) -> hasWord(configuration, known)
                             ? schemas.computeIfAbsent(
                                             module,
                                             name -> workspace
@@ -75,20 +77,27 @@ public final class ModuleSchemas {
         return ResolvedRun.of(directory).with(nodes, directory.problems());
     }
 
-    private static boolean hasWord(Value value) {
-        if (value instanceof Mapping mapping) {
-            for (int i = 0; i < mapping.entries().size(); i++) {
-                if (hasWord(mapping.entries().value(i))) {
-                    return true;
-                }
-            }
-            return false;
-        } else if (value instanceof Sequence sequence) {
-            return sequence.items().stream().anyMatch(ModuleSchemas::hasWord);
+    /** @param known the answers for lists and mappings, most of which many nodes share */
+    private static boolean hasWord(Value value, IdentityHashMap<Value, Boolean> known) {
+        if (value instanceof Scalar scalar) {
+            return scalar.type() == Scalar.Type.TEXT && Truth.ofWord(scalar.text()) != null;
         }
-        return value instanceof Scalar scalar
-                && scalar.type() == Scalar.Type.TEXT
-                && Truth.ofWord(scalar.text()) != null;
+        Boolean earlier = known.get(value);
+        if (earlier != null) {
+            return earlier;
+        }
+        boolean has = false;
+        if (value instanceof Mapping mapping) {
+            for (int i = 0; i < mapping.entries().size() && !has; i++) {
+                has = hasWord(mapping.entries().value(i), known);
+            }
+        } else if (value instanceof Sequence sequence) {
+            for (int i = 0; i < sequence.items().size() && !has; i++) {
+                has = hasWord(sequence.items().get(i), known);
+            }
+        }
+        known.put(value, has);
+        return has;
     }
 
     private static Optional<ConfigSchema> read(ModuleFolder folder, Problems problems) {

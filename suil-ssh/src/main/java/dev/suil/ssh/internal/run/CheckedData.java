@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -77,10 +78,11 @@ final class CheckedData {
     /**
      * Resolves and checks the run's nodes.
      *
+     * @param resolved gets the nodes of an apply before their modules are loaded
      * @throws SuilException if the data is invalid; it lists all errors
      */
-    Directory beforeConnecting() {
-        return factsOnly ? forFacts() : forApply();
+    Directory beforeConnecting(Consumer<Directory> resolved) {
+        return factsOnly ? forFacts() : forApply(resolved);
     }
 
     /**
@@ -109,10 +111,11 @@ final class CheckedData {
                         .only(first.nodes().stream().map(Node::name).toList());
     }
 
-    private Directory forApply() {
+    private Directory forApply(Consumer<Directory> resolved) {
         Directory directory;
         try {
             directory = resolve(run, Map.of());
+            resolved.accept(directory);
             SuilException.throwIfAny(inputs.check(directory));
             modules.putAll(inputs.load(modules(directory)));
             check(directory, Map.of());

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connects to a run's hosts. Uses the caller's connector if there is one, and otherwise SSH or a local shell, depending
- * on the deployment settings. Nothing starts until the first connection. Close it at the end of the run.
+ * on the deployment settings. Nothing starts until it is prepared or connects. Close it at the end of the run.
  *
  * @param own the caller's connector; null for none
  */
@@ -53,6 +53,13 @@ record Connectors(@Nullable Connector own, Transport ssh, Transport local) imple
     @Override
     public Optional<SshLogin> login(Deployment deployment) throws TransportException {
         return usesSsh(deployment) ? ssh.login(deployment) : Optional.empty();
+    }
+
+    @Override
+    public void prepare(Deployment deployment) {
+        if (usesSsh(deployment)) {
+            ssh.prepare(deployment);
+        }
     }
 
     private boolean usesSsh(Deployment deployment) {

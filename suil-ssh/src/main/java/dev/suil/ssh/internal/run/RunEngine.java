@@ -92,10 +92,18 @@ public final class RunEngine {
     private RunResult checkedAndRun(List<Preparer> preparers) {
         Identities identities = Identities.of(settings.ageKeys());
         CheckedData data = new CheckedData(workspace, inputs, run, settings, identities, factsOnly);
-        Directory directory = interruption.compute(data::beforeConnecting);
+        Transport transport = Connectors.of(settings);
+        Directory directory;
+        try {
+            directory = interruption.compute(() -> data.beforeConnecting(resolved ->
+                    resolved.nodes().stream().limit(1).forEach(node -> transport.prepare(inputs.deployment(node)))));
+        } catch (RuntimeException | Error e) {
+            transport.close();
+            throw e;
+        }
         RunLog log = new RunLog(run, operator.holder(), started, directory);
         listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
-        try (Transport transport = Connectors.of(settings)) {
+        try (transport) {
             RunContext context = new RunContext(
                     new RunSource(workspace, data.touching(directory), operator, this::commit),
                     settings,

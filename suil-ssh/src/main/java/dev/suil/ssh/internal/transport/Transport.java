@@ -17,6 +17,9 @@ public interface Transport extends AutoCloseable {
      */
     Connection connect(Deployment deployment, Function<Deployment.Credential, String> reveal) throws TransportException;
 
+    /** Starts in the background what a connection to this node will need. Calling it is optional. */
+    default void prepare(Deployment deployment) {}
+
     /** Like {@link #connect(Deployment, Function)}, for a host that suil also knows by another login. */
     default Connection connect(Deployment deployment, SameHost same, Function<Deployment.Credential, String> reveal)
             throws TransportException {

@@ -41,11 +41,9 @@ public final class MinaConnector implements Transport {
     private final Dialer dialer = new Dialer(this::client);
     private @Nullable CompletableFuture<SshClient> client;
 
-    /**
-     * Starts MINA in the background, so that the first connection need not wait for it. Calling it is optional, and
-     * useful if a connection is likely.
-     */
-    public void prepare() {
+    /** Starts MINA in the background, so that the first connection need not wait for it. */
+    @Override
+    public void prepare(Deployment deployment) {
         CompletableFuture<SshClient> unused = starting();
     }
 
@@ -70,7 +68,7 @@ public final class MinaConnector implements Transport {
     private Connection open(
             Deployment deployment, @Nullable SameHost same, Function<Deployment.Credential, String> reveal)
             throws TransportException {
-        prepare();
+        prepare(deployment);
         LazyPassword password = new LazyPassword(deployment.password(), reveal);
         LazyPassword passphrase = new LazyPassword(deployment.keyPassword(), reveal);
         for (int failed = 0; ; failed++) {
@@ -129,7 +127,9 @@ public final class MinaConnector implements Transport {
             into.complete(Clients.start());
         } catch (RuntimeException | Error e) {
             into.completeExceptionally(e);
+            return;
         }
+        Clients.loadCiphers();
     }
 
     /**
