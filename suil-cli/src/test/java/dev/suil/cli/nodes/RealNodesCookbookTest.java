@@ -107,8 +107,8 @@ final class RealNodesCookbookTest {
     @Test
     void badChangeStopsAtTheFirstHostAndGoodChangeDrainsEachHost() throws IOException {
         fleet.follow("Roll out with a health check");
-        fleet.awaitServers(ONE + " DOWN", TWO + " UP");
-        assertThat(greeting(LB)).isEqualTo("Hello");
+        fleet.awaitServers(ONE + " UP", TWO + " UP");
+        assertThat(List.of(greeting(ONE), greeting(LB))).containsOnly("Hello");
 
         fleet.follow("Finish a failed rollout");
         fleet.awaitServers(ONE + " UP", TWO + " UP");
