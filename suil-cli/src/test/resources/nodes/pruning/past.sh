@@ -7,4 +7,4 @@ echo 'colour = none' >/etc/replaced.conf
 useradd -m -s /bin/sh found
 update-alternatives --quiet --install /usr/bin/pager pager /bin/true 1
 echo program >/root/program
-tar -C /root -cf /root/program.tar program
+tar -C /root --mtime=@0 -cf /root/program.tar program

@@ -150,13 +150,14 @@ class RunEngineOnceTest extends RunEngineFixture {
     @Test
     void shardWaitsForTheShardOfTheFirstNode() throws Exception {
         CompletableFuture<Boolean> waiting = new CompletableFuture<>();
-        CompletableFuture<Map<String, NodeResult>> second =
-                CompletableFuture.supplyAsync(() -> apply(WEB.shard(new Shard(2, 2)), event -> {
+        CompletableFuture<Map<String, NodeResult>> second = CompletableFuture.supplyAsync(
+                () -> apply(WEB.shard(new Shard(2, 2)), event -> {
                     if (event instanceof RunEvent.Notice notice
                             && notice.message().startsWith("waiting until web-2")) {
                         waiting.complete(true);
                     }
-                }));
+                }),
+                work -> new Thread(work).start()); // not in the common pool, which the other run needs
         waiting.get(1, TimeUnit.MINUTES);
 
         apply(WEB.shard(new Shard(1, 2)));
