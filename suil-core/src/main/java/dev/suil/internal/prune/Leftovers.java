@@ -5,6 +5,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Untouchable;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -75,6 +76,11 @@ public final class Leftovers {
         boolean onlyAnId = holding.applied().node().isEmpty();
         if (cover == Claims.Cover.CLEARED || onlyAnId && claims.declares(holding.resource())) {
             cleared.add(holding.key());
+        } else if (!onlyAnId && !holding.applied().node().equals(run.host().name())) {
+            // It is not even read, because it may hold a secret of that node.
+            String why = Messages.text("Leftovers.otherNode", holding.applied().node());
+            Inquiry nothing = new Inquiry(Removal.kept(why), false, List.of());
+            candidates.add(new Unclaimed(holding, new Untouchable(why, thing.givesAccess()), cover, nothing, false));
         } else {
             boolean touched = holding.beginning() == Holding.Beginning.CREATED
                     || holding.beginning() == Holding.Beginning.CHANGED;

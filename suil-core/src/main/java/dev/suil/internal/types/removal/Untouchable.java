@@ -8,7 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A thing that suil can neither see nor remove. */
-public record Untouchable(String why) implements Removable {
+public record Untouchable(String why, boolean givesAccess) implements Removable {
+
+    public Untouchable(String why) {
+        this(why, false);
+    }
 
     @Override
     public Set<Fact<?, ?>> reads() {
