@@ -8,6 +8,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.plan.DeclarationChecks;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.plan.Desired;
@@ -83,7 +84,7 @@ public final class Declarer {
     /** The facts that the modules of {@code node} use by name, for each module. */
     public Map<String, Map<String, @Nullable Object>> facts(Node node, NodeContext context) {
         Map<String, Map<String, @Nullable Object>> facts = new LinkedHashMap<>();
-        each(node, module -> {
+        each(node, context, module -> {
             Map<String, @Nullable Object> named = module.facts(config(node, module.name()), context);
             if (!named.isEmpty()) {
                 facts.put(module.name(), named);
@@ -122,7 +123,7 @@ public final class Declarer {
      */
     public Set<Fact<?, ?>> probes(Node node, NodeContext context) {
         Set<Fact<?, ?>> probes = new LinkedHashSet<>();
-        each(node, module -> probes.addAll(probes(module, node, context)));
+        each(node, context, module -> probes.addAll(probes(module, node, context)));
         return probes;
     }
 
@@ -138,7 +139,7 @@ public final class Declarer {
     public List<Desired> declare(
             Node node, NodeContext context, @Nullable Function<Secret, String> reveal, boolean force) {
         List<Desired> desired = new ArrayList<>();
-        each(node, module -> {
+        each(node, context, module -> {
             if (context.facts().all().containsAll(probes(module, node, context))) {
                 desired.add(declare(module, node, context, reveal, force));
             }
@@ -150,11 +151,15 @@ public final class Declarer {
         return checked.modules();
     }
 
-    private void each(Node node, Consumer<LoadedModule> action) {
-        List<Problem> problems = new ArrayList<>();
-        for (Node.NodeModule name : node.modules()) {
-            @Nullable LoadedModule module = modules.get(name.code());
-            if (module == null) {
+    /** Calls {@code action} for each module that has code and can run on the node's OS. */
+    private void each(Node node, NodeContext context, Consumer<LoadedModule> action) {
+        List<LoadedModule> all = node.modules().stream()
+                .flatMap(module -> Stream.ofNullable(modules.get(module.code())))
+                .toList();
+        ModuleSupport support = ModuleSupport.of(node, context.os(), all);
+        List<Problem> problems = new ArrayList<>(support.errors(this::isTouched));
+        for (LoadedModule module : all) {
+            if (support.isLeftOut(module.name()) || (support.isRefused(module.name()) && isTouched(module.name()))) {
                 continue;
             }
             try {

@@ -4,6 +4,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.prepared.PreparedType;
+import dev.suil.module.Supports;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
@@ -21,6 +22,15 @@ public interface LoadedModule {
 
     /** {@code sha256:...} of the module's code: everything in its folder except data, tests, Markdown and VCS files. */
     String digest();
+
+    /**
+     * The systems that the module is made for.
+     *
+     * @throws dev.suil.SuilException if the code of a Java module fails
+     */
+    default Supports supports() {
+        return Supports.ALL;
+    }
 
     /** The resource types that the module uses; empty if they are unknown, as for a Java module. */
     default Set<Class<?>> usedTypes() {

@@ -32,6 +32,7 @@ final class ModuleYamlSchema {
                     key,
                     switch (key) {
                         case "description" -> Json.object("description", Messages.text("ModuleYamlSchema.description"));
+                        case "supports" -> supports();
                         case "templates" ->
                             Json.object(
                                     "description",
@@ -60,6 +61,20 @@ final class ModuleYamlSchema {
         definitions.set("item", item(types));
         schema.set("$defs", definitions);
         return schema;
+    }
+
+    private static ObjectNode supports() {
+        ObjectNode keys = Json.object();
+        for (String key : ModuleKeys.SUPPORTS) {
+            keys.set(key, key.equals("others") ? Json.object("enum", ModuleKeys.OTHERS) : SchemaParts.scalars());
+        }
+        ObjectNode mapping = SchemaParts.closed(keys);
+        mapping.set("required", Json.array("systems"));
+        return Json.of(
+                "{'description': '?', 'anyOf': ['?', '?']}",
+                Messages.text("ModuleYamlSchema.supports"),
+                SchemaParts.scalars(),
+                mapping);
     }
 
     /** The schema of an item. An item with the key of a type has the fields of that type and no others. */

@@ -15,7 +15,13 @@ public final class ModuleKeys {
 
     /** The keys at the top level of the file. */
     public static final List<String> FILE =
-            List.of("description", "templates", "facts", "vars", "resources", "handlers");
+            List.of("description", "supports", "templates", "facts", "vars", "resources", "handlers");
+
+    /** The keys of {@code supports}, if it is a mapping. */
+    public static final List<String> SUPPORTS = List.of("systems", "others", "needs", "optional");
+
+    /** What a system of another family can get. */
+    public static final List<String> OTHERS = List.of("error", "warning");
 
     /** The kinds of fact, each with a description of its value. */
     public static final Map<String, String> FACTS = facts();

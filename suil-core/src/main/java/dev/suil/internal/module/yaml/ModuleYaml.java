@@ -20,6 +20,7 @@ import dev.suil.internal.template.Templates;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
+import dev.suil.module.Supports;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -39,9 +40,14 @@ import org.jspecify.annotations.Nullable;
  * @param vars its variables; each can use those before it
  * @param items the resources, in order
  * @param handlers the module's own handlers, by name
+ * @param supports the systems that it is made for
  */
 record ModuleYaml(
-        List<NamedFact> facts, List<ModuleVariable> vars, List<YamlItem> items, Map<String, Handler> handlers) {
+        List<NamedFact> facts,
+        List<ModuleVariable> vars,
+        List<YamlItem> items,
+        Map<String, Handler> handlers,
+        Supports supports) {
 
     static final String FILE = ModuleFolder.YAML;
 
@@ -91,7 +97,7 @@ record ModuleYaml(
                                 Messages.text("ModuleYaml.expectedMapping", Kinds.one(value)))
                         .withHint(Messages.text("ModuleYaml.startWithResources")));
             }
-            return new ModuleYaml(List.of(), List.of(), List.of(), Map.of());
+            return new ModuleYaml(List.of(), List.of(), List.of(), Map.of(), Supports.ALL);
         }
         unknownKeys(mapping.entries(), problems);
         Value dialect = mapping.entries().get("templates");
@@ -110,7 +116,8 @@ record ModuleYaml(
                 definitions.facts(mapping.entries().get("facts")),
                 definitions.vars(mapping.entries().get("vars")),
                 items.read(mapping.entries().get(ModuleKeys.ITEMS)),
-                handlers);
+                handlers,
+                new SupportsReader(problems).read(mapping.entries().get("supports")));
     }
 
     private static void unknownKeys(Entries<Value> entries, Problems problems) {
