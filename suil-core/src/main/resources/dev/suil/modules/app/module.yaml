@@ -1,4 +1,5 @@
 description: Applications as services, with migrations, workers, timers, a health check and the last three releases
+supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 vars:
   names: "{% for app in apps %}{% if not app.value.absent %}{{ app.key }} {% endif %}{% endfor %}"
   ports: '{% include "health-ports" %}'

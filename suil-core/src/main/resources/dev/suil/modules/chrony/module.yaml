@@ -1,4 +1,5 @@
 description: Time synchronization with network time servers
+supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 facts:
   container: {command: systemd-detect-virt --container}
 resources:

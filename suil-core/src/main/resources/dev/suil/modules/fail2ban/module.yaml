@@ -1,4 +1,5 @@
 description: Blocks addresses after several failed logins
+supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 resources:
   - package: [fail2ban, python3-systemd, nftables]
   - risk: the settings of these jails in /etc/fail2ban/jail.local are removed

@@ -1,4 +1,5 @@
 description: A firewall that drops everything except the ports in the data
+supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 facts:
   ssh: {command: '{% include "ssh-ports.sh" %}', output: lines}
 resources:

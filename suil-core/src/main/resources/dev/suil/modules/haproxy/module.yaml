@@ -1,4 +1,5 @@
 description: A load balancer for web sites and other services, with health checks of its servers
+supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 vars:
   ports: >-
     8404{% for frontend in frontends %}{% if not frontend.value.absent %}

@@ -1,4 +1,5 @@
 description: Kernel settings, logins and files that make a host harder to attack, as the dev-sec baseline requires
+supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 facts:
   container: {command: systemd-detect-virt --container}
   # A host that gets its IPv6 address from a router must keep listening to it. The list then has the word `router`.

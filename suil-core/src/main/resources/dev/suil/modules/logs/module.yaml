@@ -1,4 +1,5 @@
 description: A journal that survives a restart and does not fill the disk, and log files that are rotated
+supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 resources:
   - directory: /etc/systemd/journald.conf.d
   - file: /etc/systemd/journald.conf.d/logs.conf

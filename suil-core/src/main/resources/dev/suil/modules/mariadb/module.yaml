@@ -1,4 +1,5 @@
 description: A MariaDB server with its databases and users
+supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 facts:
   accounts:
     command: |

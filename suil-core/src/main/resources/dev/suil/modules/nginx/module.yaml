@@ -1,4 +1,5 @@
 description: A web server for files, applications and redirects, with TLS
+supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 vars:
   encrypted: >-
     {% for site in sites %}{% if site.value.tls and not site.value.absent %}

@@ -1,4 +1,5 @@
 description: Host metrics, such as load, memory and disks, for prometheus to collect
+supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 resources:
   # Debian recommends 50 more packages, with Python and a service that fails on hosts without such hardware.
   - file: /etc/apt/preferences.d/prometheus-node-exporter

@@ -1,4 +1,5 @@
 description: A PostgreSQL server with its databases and users
+supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], needs: [version]}
 vars:
   cluster: "/etc/postgresql/{{ version }}/main"
   server: "postgresql@{{ version }}-main"

@@ -1,4 +1,5 @@
 description: Metrics from all hosts with node-exporter, kept for a month, and alerts for what goes wrong
+supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 resources:
   - package: prometheus
   - owner: root

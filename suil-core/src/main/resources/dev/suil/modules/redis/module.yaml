@@ -1,4 +1,5 @@
 description: A Redis server for data or as a cache
+supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 vars:
   others: "{{ clients | without(['127.0.0.1', '::1']) }}"
 resources:

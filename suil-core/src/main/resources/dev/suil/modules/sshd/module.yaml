@@ -1,4 +1,5 @@
 description: An SSH server that accepts only keys, and strong algorithms for server and client
+supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 facts:
   # The user that suil's next run logs in with; nothing if it runs on this host itself
   login: {command: 'echo "${SUIL_LOGIN:-${SUDO_USER:-${SSH_CONNECTION:+$(id -un)}}}"'}

@@ -1,4 +1,5 @@
 description: A validating DNS resolver for this host, or for a network
+supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 facts:
   resolved: {service: systemd-resolved}
   dhclient: {path: /etc/dhcp/dhclient-enter-hooks.d}

@@ -1,4 +1,5 @@
 description: Debian's security and stable updates, installed automatically every day
+supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 resources:
   - package: unattended-upgrades
   # Read after the files of the package, so these values win.
