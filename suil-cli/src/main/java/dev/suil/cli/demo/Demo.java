@@ -1,6 +1,7 @@
 package dev.suil.cli.demo;
 
 import dev.suil.cli.process.ExitCode;
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.text.Messages;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -42,7 +43,8 @@ public final class Demo {
     }
 
     /**
-     * Runs all steps in order. Stops at the first step that fails, and returns its exit code.
+     * Runs all steps in order. Stops at the first step that fails, and returns its exit code. Leaves out the
+     * steps that this machine lacks the tools for.
      *
      * @param root a new folder for all files that the demo applies
      */
@@ -70,8 +72,21 @@ public final class Demo {
                         "--node",
                         "lb-01.example.com"),
                 new Step(Messages.text("Demo.configStep"), "config", "--node", NODE),
-                new Step(Messages.text("Demo.explainStep"), "explain", "--node", NODE, "site.upload_limit"),
-                new Step(Messages.text("Demo.dryRunStep"), "apply", "--node", NODE, "--dry-run"),
+                new Step(Messages.text("Demo.explainStep"), "explain", "--node", NODE, "site.upload_limit"));
+        if (exitCode == ExitCode.OK && LinuxTools.canRead()) {
+            exitCode = steps(new Step(Messages.text("Demo.dryRunStep"), "apply", "--node", NODE, "--dry-run"));
+        }
+        if (exitCode != ExitCode.OK) {
+            return exitCode;
+        } else if (LinuxTools.canApply()) {
+            return applySteps();
+        }
+        out.print("\n" + Messages.text("Demo.needsLinux") + "\n");
+        return ExitCode.OK;
+    }
+
+    private int applySteps() throws IOException {
+        int exitCode = steps(
                 new Step(Messages.text("Demo.applyStep"), "apply", "--node", NODE, "--confirm", "--diff", "none"),
                 new Step(Messages.text("Demo.repeatStep"), "apply", "--node", NODE, "--confirm"));
         if (exitCode != ExitCode.OK) {
