@@ -14,6 +14,7 @@ case $undo in
 esac
 has() { command -v "$1" >/dev/null 2>&1; }
 has_systemd() { [ -d /run/systemd/system ] && has systemctl; }
+has_selinux() { [ -e /sys/fs/selinux/enforce ] && has restorecon; }
 
 # ---- Saving. The apply calls these functions before an operation. A copy has at most 64 MiB.
 
@@ -521,6 +522,7 @@ ExecStart=/bin/sh $undo/undo.sh start
 TimeoutStartSec=300
 EOF
   ln -sf "../${boot_unit##*/}" "$boot_link"
+  ! has_selinux || restorecon "$boot_unit" "${boot_link%/*}" "$boot_link"
 }
 
 # Removes everything that this script has created, and ends the process that waits.
@@ -532,7 +534,18 @@ forget() {
   rm -f "$undo/undo.sh" "$boot_unit" "$boot_link"
   rmdir "${boot_link%/*}"
   rm -rf "$undo"
+  ! has_selinux || label_state
 } 2>/dev/null
+
+# Copies have the labels of their files, which only the undo needs. Those that it could not restore keep them.
+label_state() {
+  restorecon "$state"
+  set --
+  for entry in "$state"/*; do
+    case $entry in "$state"/kept.* | "$state"/undo.*) ;; *) set -- "$@" "$entry" ;; esac
+  done
+  restorecon -R -i "$@" || :
+}
 
 forget_scripted() {
   set -- "$undo"/*.script

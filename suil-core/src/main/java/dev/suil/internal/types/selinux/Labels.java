@@ -1,0 +1,52 @@
+package dev.suil.internal.types.selinux;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Sh;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * Labels what operations create on a host with SELinux. The host looks at the paths of the footprint before and after
+ * each operation. A new path gets the label of the policy, and a replaced path keeps its label. So no type sets labels
+ * itself. Without SELinux, the host starts no process for this.
+ */
+public final class Labels {
+
+    private Labels() {}
+
+    /**
+     * Defines {@code suil_labelled COMMAND}, which runs the operation {@code $s} with the {@link #watching} calls in
+     * {@code $l}. An operation that sets labels itself is left alone.
+     */
+    public static String functions() {
+        return OtherUsers.ENTER + OtherUsers.FOLLOW + Bundled.script(Labels.class, "labels.sh");
+    }
+
+    /** The shell calls that name the paths of {@code footprint}. */
+    public static Set<String> watching(Footprint footprint) {
+        Set<String> calls = new LinkedHashSet<>();
+        for (Claim claim : footprint.claims()) {
+            if (claim.backup() instanceof Backup.NewUser user && user.home().startsWith("/")) {
+                calls.add("suil_watch used " + Sh.quote(user.home()));
+            } else if ((claim.kind().equals(Claim.PATH) || claim.kind().equals(Claim.ENTRIES))
+                    && (claim.name().startsWith("/") || claim.name().startsWith("~"))) {
+                calls.add("suil_watch " + how(claim) + " " + Sh.quote(claim.name()));
+            }
+        }
+        return calls;
+    }
+
+    private static String how(Claim claim) {
+        Backup backup = claim.backup();
+        if (claim.kind().equals(Claim.ENTRIES) || backup == Backup.Copy.TREE) {
+            return "tree";
+        } else if (backup == Backup.Copy.TARGET) {
+            return "target";
+        }
+        return backup instanceof Backup.Copy && backup != Backup.Copy.NOTHING ? "path" : "used";
+    }
+}
