@@ -10,6 +10,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.plan.DeclarationChecks;
 import dev.suil.internal.plan.Declarations;
@@ -159,9 +160,16 @@ public final class ModuleChecks {
     private List<Problem> problems(Node node) {
         Problems found = new Problems();
         List<Desired> desired = new ArrayList<>();
+        ModuleSupport support = ModuleSupport.of(
+                node,
+                node.os(),
+                code(node).stream()
+                        .flatMap(code -> Stream.ofNullable(modules.get(code)))
+                        .toList());
+        found.addAll(support.errors(name -> true));
         for (NodeModule named : node.modules()) {
             @Nullable LoadedModule loaded = modules.get(named.code());
-            if (loaded != null) {
+            if (loaded != null && !support.isLeftOut(named.name()) && !support.isRefused(named.name())) {
                 LoadedModule module = loaded.withoutHost();
                 Mapping configuration = node.config(named.name()).orElse(NOTHING);
                 @Nullable OsFacts os = node.os();

@@ -6,6 +6,7 @@ import dev.suil.Node.NodeModule;
 import dev.suil.SuilException;
 import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.problem.ProblemCollector;
 import dev.suil.internal.resolve.IgnoredInput;
 import dev.suil.internal.resolve.ResolvedRun;
@@ -53,7 +54,9 @@ public final class RunChecks {
         ProblemCollector warnings = new ProblemCollector();
         Set<String> seen = new HashSet<>();
         for (Node node : directory.nodes()) {
-            for (LoadedModule module : modules.apply(node)) {
+            List<LoadedModule> ofNode = modules.apply(node);
+            warnings.addAll(ModuleSupport.of(node, node.os(), ofNode).warnings());
+            for (LoadedModule module : ofNode) {
                 if (seen.add(module.name() + module.digest())) {
                     warnings.addAll(module.warnings().stream()
                             .filter(warning -> warning.code() != ProblemCode.MODULE_UPGRADE)

@@ -20,6 +20,7 @@ import dev.suil.internal.template.Variables;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.command.CommandRun;
+import dev.suil.module.Supports;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
@@ -56,6 +57,11 @@ record YamlModule(
     @Override
     public String name() {
         return folder.name();
+    }
+
+    @Override
+    public Supports supports() {
+        return yaml.supports();
     }
 
     @Override
