@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the real package managers of other OS families on a Debian host that reports another family. They do not
@@ -22,6 +24,7 @@ final class RealNodesFamiliesTest {
 
     private static final String HOST = "web-02.example.com";
     private static final String[] TOOLS = {"dnf", "rpm", "createrepo-c", "zypper", "pacman-package-manager"};
+    private static final String CONF = "/etc/dnf/dnf.conf";
     private static final Path SCRIPTS = Path.of("src/test/resources/nodes/families");
 
     private final RealNodes nodes = RealNodes.orSkip(HOST);
@@ -65,6 +68,51 @@ final class RealNodesFamiliesTest {
         refused("no-such-thing", "no-such-thing");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"dnf", "dnf5", "yum"})
+    void dnfAndItsStandInsNeverMissAnUpdate(String program) {
+        become("ID=rocky\nVERSION_ID=9\n");
+        try {
+            standIn(program);
+            applied("{package: suil-tool}", "suil-tool-1.1-1.noarch");
+            applied("{package: suil-tool, version: '0:1.0-1'}", "suil-tool-1.0-1.noarch");
+            refused("[suil-other, no-such-thing]", "no-such-thing");
+
+            // The host's default lets dnf skip the repository.
+            nodes.shell(HOST, "rm -rf /var/cache/dnf/*; mv /srv/repo /srv/away; echo skip_if_unavailable=1 >>" + CONF);
+            failed("{upgrade: all}", "cannot list its upgrades");
+            failed("{package: suil-tool, latest: yes}", "own");
+            nodes.shell(HOST, "mv /srv/away /srv/repo");
+            applied("{package: suil-tool.noarch, latest: yes}", "suil-tool-1.1-1.noarch", false);
+
+            nodes.shell(HOST, "rpm -U --oldpackage /srv/repo/suil-tool-1.0-1.noarch.rpm; rm -rf /var/cache/dnf/*");
+            assertThat(site("{upgrade: all, update_cache: yes}")
+                            .suil()
+                            .run(ExampleSite.applyArguments("--node", HOST))
+                            .all())
+                    .contains("suil-tool: 1.0-1 -> 1.1-1")
+                    .doesNotContain("absent");
+            applied("{package: suil-tool, absent: yes}", "", false);
+        } finally {
+            nodes.shell(
+                    HOST,
+                    "rm -f /usr/local/bin/dnf /usr/local/bin/yum; [ ! -e /srv/away ] || mv /srv/away /srv/repo;"
+                            + " [ -e /usr/bin/dnf ] || mv /usr/lib/dnf.real /usr/bin/dnf;"
+                            + " sed -i /^skip_if/d " + CONF + "; rpm -e suil-tool || :");
+        }
+    }
+
+    private void standIn(String program) {
+        if (!program.equals("dnf")) {
+            String path = program.equals("yum") ? "/usr/local/bin/yum" : "/usr/local/bin/dnf";
+            nodes.copy(HOST, SCRIPTS.resolve(program + ".sh"), path);
+            nodes.shell(HOST, "chmod 755 " + path);
+        }
+        if (program.equals("yum")) {
+            nodes.shell(HOST, "cp /usr/bin/dnf /usr/lib/dnf.real && rm /usr/bin/dnf");
+        }
+    }
+
     @Test
     void zypperInstallsUpgradesDowngradesAndRemoves() {
         become("ID=sles\nVERSION_ID=15.5\n");
@@ -99,9 +147,17 @@ final class RealNodesFamiliesTest {
 
     /** Applies one item twice. The second apply must have nothing to do. */
     private void applied(String item, String installed) {
-        ExampleSite site = site(item);
         // With --force, suil repeats operations that are already done. That must not fail.
-        SuilCommand.Result first = site.suil().run(ExampleSite.applyArguments("--node", HOST, "--force"));
+        applied(item, installed, true);
+    }
+
+    private void applied(String item, String installed, boolean force) {
+        ExampleSite site = site(item);
+        SuilCommand.Result first = site.suil()
+                .run(
+                        force
+                                ? ExampleSite.applyArguments("--node", HOST, "--force")
+                                : ExampleSite.applyArguments("--node", HOST));
         assertThat(first.exit()).as(first.all()).isZero();
         String list = "if grep -q arch /etc/os-release; then pacman -Q; else rpm -qa | grep -v suil-base; fi | sort";
         assertThat(nodes.shell(HOST, list)).as(item).isEqualTo(installed);
@@ -110,8 +166,11 @@ final class RealNodesFamiliesTest {
     }
 
     private void refused(String name, String output) {
-        SuilCommand.Result result =
-                site("{package: " + name + "}").suil().run(ExampleSite.applyArguments("--node", HOST));
+        failed("{package: " + name + "}", output);
+    }
+
+    private void failed(String item, String output) {
+        SuilCommand.Result result = site(item).suil().run(ExampleSite.applyArguments("--node", HOST));
         assertThat(result.exit()).as(result.all()).isEqualTo(1);
         assertThat(result.all()).contains(output).doesNotContain("\tat ");
     }

@@ -3,8 +3,8 @@ additionalProperties: false
 properties:
   servers:
     description: >-
-      The time servers, each with its options if it needs any, such as `time.example.com nts`. Default: Debian's
-      servers.
+      The time servers, each with its options if it needs any, such as `time.example.com nts`. Default: the
+      distribution's servers.
     type: array
     items: {type: string}
   settings:

@@ -2,6 +2,8 @@ description: A Redis server for data or as a cache
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 vars:
   others: "{{ clients | without(['127.0.0.1', '::1']) }}"
+  # Redis 6.0 cannot change bind while it runs, and has another syntax for bind and save.
+  old: '{{ os.release == "22.04" }}'
 resources:
   - risk: redis.conf is replaced, and the server will lose these settings
     command: |

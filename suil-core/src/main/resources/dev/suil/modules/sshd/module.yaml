@@ -1,10 +1,12 @@
 description: An SSH server that accepts only keys, and strong algorithms for server and client
-supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
+supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora]
 facts:
   # The user that suil's next run logs in with; nothing if it runs on this host itself
   login: {command: 'echo "${SUIL_LOGIN:-${SUDO_USER:-${SSH_CONNECTION:+$(id -un)}}}"'}
+vars:
+  unit: '{{ os.family == "redhat" ? "sshd" : "ssh" }}'
 resources:
-  - package: [openssh-server, openssh-client]
+  - package: [openssh-server, '{{ os.family == "redhat" ? "openssh-clients" : "openssh-client" }}']
   - risk: these logins over SSH end
     command: |
       users={{ users | join(" ") | sh }} groups={{ groups | join(" ") | sh }}
@@ -33,22 +35,33 @@ resources:
       echo {{ facts.login | sh }}, the user of suil, could not log in any more: add it to sshd.users >&2
       exit 1
       {% endif %}
-    notify: reload ssh
+    notify: "reload {{ unit }}"
   - file: /etc/ssh/ssh_config.d/00-client.conf
     content: |
+      {% import "macros" %}
       Host *
-          {{ client | lines("{key} {value}") | indent }}
+          {{ client | without(unused(client) | split) | lines("{key} {value}") | indent }}
 
+  # An upgrade of Ubuntu leaves this file, with which the service starts the socket again.
+  - file: /etc/systemd/system/ssh.service.d/00-socket.conf
+    when: os.distribution == "ubuntu"
+    absent: yes
   # The socket would listen on a different port from the server. A server that it started keeps that port.
-  - service: ssh.socket
+  - service: "{{ unit }}.socket"
     running: no
     enabled: no
-    notify: restart ssh
-  - service: ssh
+    notify: "restart {{ unit }}"
+  - service: "{{ unit }}"
     running: yes
     enabled: yes
   - assert: sshd listens on its ports, and admits only the users in the data
-    command: '{% include "in-force.sh" %}'
+    command: |
+      {% if os.family == "redhat" %}
+      unit=sshd.service defaults=/etc/sysconfig/sshd variable=OPTIONS
+      {% else %}
+      unit=ssh.service defaults=/etc/default/ssh variable=SSHD_OPTS
+      {% endif %}
+      {% include "in-force.sh" %}
   - assert: no drop-in overrides the settings of sshd
     command: '{% include "drop-ins.sh" %}'
     message: remove the line, or move it to sshd.settings or sshd.match

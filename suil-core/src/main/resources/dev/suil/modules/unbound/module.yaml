@@ -2,6 +2,7 @@ description: A validating DNS resolver for this host, or for a network
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 facts:
   resolved: {service: systemd-resolved}
+  resolved_socket: {service: systemd-resolved-varlink.socket}
   dhclient: {path: /etc/dhcp/dhclient-enter-hooks.d}
   dhcpcd: {path: /etc/dhcpcd.conf}
   search: {command: [sed, -n, "s/^search //p", /etc/resolv.conf]}
@@ -54,6 +55,11 @@ resources:
         when: facts.dhcpcd
         text: skip_hooks="$skip_hooks resolv.conf"
         create: yes
+      # Since systemd 258, these would start systemd-resolved again.
+      - service: [systemd-resolved-varlink.socket, systemd-resolved-monitor.socket]
+        when: facts.resolved_socket
+        running: no
+        enabled: no
       # Its port would be in the way of a resolver for others.
       - service: systemd-resolved
         when: facts.resolved

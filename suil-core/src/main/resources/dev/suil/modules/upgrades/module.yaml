@@ -1,4 +1,4 @@
-description: Debian's security and stable updates, installed automatically every day
+description: The distribution's security updates, and Debian's stable updates, installed automatically every day
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 resources:
   - package: unattended-upgrades

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** The fields of types that use the package index. */
 record IndexFields(
-        @Description("For apt: update the package index before it is used. Default: no.")
+        @Description("For apt, dnf and yum: update the package index before it is used. Default: no.")
         boolean updateCache,
 
         @Description("The same, but only if the last update is older than this number of seconds.")

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 enum ListedPackages implements PackageManager {
     /** dnf, or yum on older systems. yum needs a separate step to install an older version. */
     DNF(PackageList.DNF, """
-            suil_dnf install -- "$@"
-            case $dnf in *yum) suil_dnf downgrade -- "$@" 2>/dev/null || :;; esac
+            suil_dnf install "$@"
+            suil_downgrade "$@"
             """, """
-            suil_dnf install -- "$@"
-            suil_dnf upgrade -- "$@"
+            suil_newest install "$@"
+            suil_newest upgrade "$@"
             """, """
-            suil_dnf remove -- "$@"
-            """, "suil_dnf upgrade\n"),
+            suil_dnf remove "$@"
+            """, "suil_newest upgrade\n"),
 
     ZYPPER(PackageList.ZYPPER, """
             suil_zypper install --auto-agree-with-licenses --oldpackage -- "$@"
@@ -72,7 +72,7 @@ enum ListedPackages implements PackageManager {
 
     @Override
     public Fact<?, PackageStatus> fact(String name, @Nullable PackageIndex newest) {
-        return list.of(name, newest != null);
+        return new Fact<>(list, new PackageKey(name, newest != null, newest == null ? null : newest.age()));
     }
 
     @Override
@@ -93,22 +93,25 @@ enum ListedPackages implements PackageManager {
         return version;
     }
 
-    /** For rpm, the desired version may omit the release, as rpm's tools allow. */
+    /** For rpm, the desired version may omit the release, as rpm's tools allow. Its epoch is not compared. */
     @Override
     public boolean is(PackageState.Version wanted, String installed) {
+        if (wanted.matches(installed) || (this != DNF && this != ZYPPER)) {
+            return wanted.matches(installed);
+        }
+        PackageState.Version plain = new PackageState.Version(wanted.version().replaceFirst("^[0-9]+:", ""));
         int dash = installed.lastIndexOf('-');
-        boolean rpm = this == DNF || this == ZYPPER;
-        return wanted.matches(installed) || rpm && dash > 0 && wanted.matches(installed.substring(0, dash));
+        return plain.matches(installed) || (dash > 0 && plain.matches(installed.substring(0, dash)));
     }
 
     @Override
     public String install(List<String> words, PackageOptions options) {
-        return script(words, PackageTransaction.missing() + install);
+        return script(words, PackageTransaction.missing() + refresh(options.index()) + install);
     }
 
     @Override
     public String latest(List<String> names, PackageOptions options) {
-        return script(names, latest);
+        return script(names, refresh(options.index()) + latest);
     }
 
     @Override
@@ -118,12 +121,31 @@ enum ListedPackages implements PackageManager {
 
     @Override
     public Fact<?, PackageUpgrades> upgrades(UpgradeResource wanted) {
-        return new Fact<>(new PackageList.Upgrades(list), "all");
+        return new Fact<>(
+                new PackageList.Upgrades(list),
+                wanted.index().age().map(String::valueOf).orElse(PackageList.Upgrades.ALL));
     }
 
     @Override
     public String upgrade(UpgradeResource wanted) {
-        return functions() + upgrade;
+        return functions() + refresh(wanted.index()) + upgrade;
+    }
+
+    /** A command that shows why the newer versions cannot be listed. */
+    String query() {
+        return switch (this) {
+            case DNF -> "dnf check-update";
+            case ZYPPER -> "zypper list-updates";
+            case APK -> "apk update";
+            case PACMAN -> "pacman -Sy";
+        };
+    }
+
+    /** Updates an index that is too old. Only dnf accepts these fields. */
+    private static String refresh(IndexFields index) {
+        return index.age()
+                .map(age -> "suil_newest '--setopt=*.metadata_expire=" + age + "' makecache\n")
+                .orElse("");
     }
 
     private String script(List<String> words, String does) {

@@ -1,12 +1,20 @@
 package dev.suil.internal.types.packages;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Identifies a package for a package manager other than apt.
  *
  * @param name as the manager accepts it
  * @param candidate true to read the version that would be installed too, which costs one more process
+ * @param age the maximum age of the index in seconds; null for the manager's own limit
  */
-public record PackageKey(String name, boolean candidate) {
+public record PackageKey(
+        String name, boolean candidate, @Nullable Long age) {
+
+    public PackageKey(String name, boolean candidate) {
+        this(name, candidate, null);
+    }
 
     public PackageKey {
         if (!isName(name)) {

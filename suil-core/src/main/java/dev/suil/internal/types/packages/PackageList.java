@@ -2,7 +2,6 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
-import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -11,23 +10,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Packages from a package manager other than apt. One listing covers all packages. The version that would be installed
- * comes from the manager's index on the node, which is not updated first.
+ * comes from the manager's index on the node. Only dnf and yum update it first.
  *
  * @param name the name of this source, such as {@code package.dnf}
  * @param installed a script that prints {@code is NAME VERSION} and {@code provides NAME PROVIDER}, separated by tabs,
  *     for each installed package, or at least for those in {@code $names}
  * @param candidates a script that prints {@code candidate NAME VERSION} for each installed package in {@code $names}
- *     that has a newer version, or for all of them if {@code $names} is empty; it prints nothing if there is no index
+ *     that has a newer version, or for all of them if {@code $names} is empty; it prints {@code unknown} if it cannot tell.
+ *     {@code $age} is the maximum age of the index in seconds, or empty
  */
 public record PackageList(String name, Supplier<String> installed, Supplier<String> candidates)
         implements FactSource<PackageKey, PackageStatus> {
 
     private static final Supplier<String> RPM = () -> Bundled.script(PackageList.class, "rpm-installed.sh");
 
-    /** Installed packages come from rpm, and newer versions from the dnf cache, or the yum cache on older systems. */
+    /** Installed packages come from rpm, and newer versions from dnf, or from yum on older systems. */
     public static final PackageList DNF =
             new PackageList("package.dnf", RPM, () -> Bundled.script(PackageList.class, "dnf-candidates.sh"));
 
@@ -44,22 +45,23 @@ public record PackageList(String name, Supplier<String> installed, Supplier<Stri
             () -> Bundled.script(PackageList.class, "pacman-installed.sh"),
             () -> Bundled.script(PackageList.class, "pacman-candidates.sh"));
 
-    /** The fact for a package. {@code candidate} adds the version that would be installed. */
-    public Fact<PackageKey, PackageStatus> of(String name, boolean candidate) {
-        return new Fact<>(this, new PackageKey(name, candidate));
-    }
-
     @Override
     public String script(List<PackageKey> keys) {
         String newer = keys.stream()
                 .filter(PackageKey::candidate)
                 .map(PackageKey::name)
                 .collect(Collectors.joining(" "));
+        String age = maximumAge(keys.stream().flatMap(key -> Stream.ofNullable(key.age())));
         return "LC_ALL=C; export LC_ALL\nnames='"
                 + keys.stream().map(PackageKey::name).distinct().collect(Collectors.joining(" "))
                 + "'\n" + installed.get()
-                + (newer.isEmpty() ? "" : "names='" + newer + "'\n" + candidates.get())
+                + (newer.isEmpty() ? "" : "names='" + newer + "'\n" + age + candidates.get())
                 + "echo end\n";
+    }
+
+    /** Sets {@code $age} to the strictest limit. */
+    private static String maximumAge(Stream<Long> ages) {
+        return "age=" + ages.min(Long::compare).map(String::valueOf).orElse("") + "\n";
     }
 
     @Override
@@ -69,7 +71,7 @@ public record PackageList(String name, Supplier<String> installed, Supplier<Stri
         for (PackageKey key : keys) {
             String version = lines.versions().get(key.name());
             String provider = version == null ? lines.providers().get(key.name()) : null;
-            String newer = lines.candidates().getOrDefault(key.name(), version);
+            String newer = lines.known() ? lines.candidates().getOrDefault(key.name(), version) : PackageStatus.NEWEST;
             packages.put(key, new PackageStatus(version != null, version, provider, key.candidate() ? newer : null));
         }
         return packages;
@@ -80,15 +82,22 @@ public record PackageList(String name, Supplier<String> installed, Supplier<Stri
         return value.shown();
     }
 
-    /** The output of the scripts, by package name. */
-    private record Lines(Map<String, String> versions, Map<String, String> providers, Map<String, String> candidates) {
+    /** The output of the scripts, by package name. {@code known} is false if the newer versions could not be read. */
+    private record Lines(
+            Map<String, String> versions,
+            Map<String, String> providers,
+            Map<String, String> candidates,
+            boolean known) {
 
         static Lines read(String source, byte[] output) {
             AnswerReader answer = new AnswerReader(source, output, StandardCharsets.UTF_8);
-            Lines lines = new Lines(new HashMap<>(), new HashMap<>(), new HashMap<>());
+            Lines lines = new Lines(new HashMap<>(), new HashMap<>(), new HashMap<>(), true);
             for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
                 String[] part = line.split("\t", -1);
-                if (part.length != 3) {
+                if (line.equals("unknown")) {
+                    lines = new Lines(lines.versions, lines.providers, lines.candidates, false);
+                    continue;
+                } else if (part.length != 3) {
                     throw answer.wrong();
                 }
                 // A package can have several installed versions, as kernels do. The last one in the list is the newest.
@@ -107,6 +116,9 @@ public record PackageList(String name, Supplier<String> installed, Supplier<Stri
     /** The upgrade of all packages, which installs every version that is newer in the node's index. */
     public record Upgrades(PackageList list) implements FactSource<String, PackageUpgrades> {
 
+        /** The key for an index of any age. Every other key is a maximum age in seconds. */
+        static final String ALL = "all";
+
         @Override
         public String name() {
             return list.name + "-upgrades";
@@ -114,7 +126,9 @@ public record PackageList(String name, Supplier<String> installed, Supplier<Stri
 
         @Override
         public String script(List<String> keys) {
-            return "LC_ALL=C; export LC_ALL\nnames=\nnewer=$(\n" + list.candidates.get() + """
+            String age =
+                    maximumAge(keys.stream().filter(key -> !key.equals(ALL)).map(Long::valueOf));
+            return "LC_ALL=C; export LC_ALL\nnames=\n" + age + "newer=$(\n" + list.candidates.get() + """
                     )
                     if [ -n "$newer" ]; then
                     printf '%s\\n' "$newer"
@@ -130,7 +144,7 @@ public record PackageList(String name, Supplier<String> installed, Supplier<Stri
             lines.candidates()
                     .forEach((name, newest) -> steps.put(
                             name, new PackageUpgrades.Step(lines.versions().get(name), newest)));
-            PackageUpgrades upgrades = new PackageUpgrades(steps, true);
+            PackageUpgrades upgrades = lines.known() ? new PackageUpgrades(steps, true) : PackageUpgrades.UNKNOWN;
             return keys.stream().collect(Collectors.toMap(key -> key, key -> upgrades));
         }
 

@@ -7,7 +7,7 @@ import dev.suil.resource.ResourceType.BadResource;
 import java.util.Map;
 import java.util.Optional;
 
-/** The fields that control how packages are installed and removed. They require apt. */
+/** The fields that control how packages are installed and removed. All but {@code index} require apt. */
 record PackageOptions(
         IndexFields index,
 
@@ -50,16 +50,7 @@ record PackageOptions(
                 withAbsent = true)
         boolean autoremove) {
 
-    static final PackageOptions NONE = new PackageOptions(
-            IndexFields.ANY,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            false);
+    static final PackageOptions NONE = only(IndexFields.ANY);
 
     PackageOptions {
         if (!defaultRelease.orElse("x").matches("[A-Za-z0-9][A-Za-z0-9./_-]*")) {
@@ -73,6 +64,20 @@ record PackageOptions(
             }
         });
         Fetched.of(url, checksum);
+    }
+
+    /** No other options than {@code index}. */
+    static PackageOptions only(IndexFields index) {
+        return new PackageOptions(
+                index,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false);
     }
 
     /** The file to install; empty to install from the repositories. */

@@ -96,7 +96,8 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         if (wanted instanceof PackageState.Version exact) {
             manager.word(resource.names.get(0), exact.version());
         }
-        if (manager != Apt.INSTANCE && !options.equals(PackageOptions.NONE)) {
+        IndexFields index = manager == ListedPackages.DNF ? options.index() : IndexFields.ANY;
+        if (manager != Apt.INSTANCE && !options.equals(PackageOptions.only(index))) {
             throw new BadResource(Messages.text("PackageResource.unsupportedFields", family));
         }
         return resource;

@@ -55,7 +55,9 @@ record UpgradeResource(PackageManager manager, IndexFields index, boolean autore
         return List.of(new Need(
                 Set.of(fact()),
                 facts -> facts.get(fact()).known(),
-                Messages.text("UpgradeResource.cannotList"),
+                manager instanceof ListedPackages listed
+                        ? Messages.text("UpgradeResource.cannotAsk", listed.query())
+                        : Messages.text("UpgradeResource.cannotList"),
                 Needs.filesBelow("/etc/")));
     }
 

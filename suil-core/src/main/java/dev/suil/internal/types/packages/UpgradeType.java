@@ -32,7 +32,8 @@ record UpgradeType(
     @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
         String family = node.os().family();
-        if (!family.equals("debian") && (index.age().isPresent() || autoremove || reboot)) {
+        boolean refreshes = index.age().isPresent() && !family.equals("redhat");
+        if (!family.equals("debian") && (refreshes || autoremove || reboot)) {
             throw new BadResource(Messages.text("UpgradeType.unsupportedFields", family));
         }
         List<Resource> resources = new ArrayList<>();

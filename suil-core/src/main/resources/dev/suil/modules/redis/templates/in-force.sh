@@ -5,7 +5,7 @@ socket=$(setting unixsocket)
 password=$(setting requirepass)
 unset REDISCLI_AUTH
 [ -z "$password" ] || export REDISCLI_AUTH="$password"
-# RESET logs out, so only a server that lets everybody in answers the last command.
+# RESET logs out, so only a server that lets everybody in answers the last command. Redis 6.0 has no RESET.
 printf '%s\n' 'CONFIG GET *' RESET 'ECHO open' | redis-cli --no-raw -s "$socket" 2>/dev/null |
   LC_ALL=C awk -v file=/etc/redis/redis.conf "$config_awk"'
   function plain(value,   count, part, i, unit, all) {
@@ -22,7 +22,8 @@ printf '%s\n' 'CONFIG GET *' RESET 'ECHO open' | redis-cli --no-raw -s "$socket"
   }
   function report(text) { print text; wrong = 1 }
   NR == 1 && /NOAUTH|NOPERM/ { refused = 1 }
-  $0 == "\"open\"" { open = 1 }
+  $0 == "RESET" { reset = 1 }
+  $0 == "\"open\"" { open = reset }
   sub(/^ *[0-9]+[)] /, "") { words($0); if (key == "") key = word[1]; else { running[key] = word[1]; key = "" } }
   END {
     if (!NR) report("the server does not answer on its socket")

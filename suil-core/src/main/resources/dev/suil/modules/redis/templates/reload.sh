@@ -3,6 +3,13 @@
 cd / || exit
 data=$(setting dir) dump=$(setting dbfilename) log=$(setting appenddirname) appendonly=$(setting appendonly)
 dump=${data:?}/${dump:-dump.rdb} log=$data/${log:-appendonlydir}
+name=$(setting appendfilename)
+name=${name:-appendonly.aof}
+# Before Redis 7, the log is one file, and a server with snapshots always saves at its end.
+case $(redis-server --version) in
+  *' v='[56].*) single=yes log=$data/$name; set -- ;;
+  *) single=''; set -- --shutdown-on-sigterm save force ;;
+esac
 
 change_running() {
   is_managed && [ -e /run/redis/redis-server.pid ] || return 1
@@ -15,8 +22,7 @@ change_running() {
 
 # A server with a log reads only this at its start, so the first log must be the last snapshot.
 log_from_snapshot() {
-  name=$(setting appendfilename)
-  name=${name:-appendonly.aof}
+  [ ! "$single" ] || { runuser -u redis -- cp "$dump" "$log"; return; }
   # shellcheck disable=SC2016 # for the inner shell
   runuser -u redis -- sh -ec 'rm -rf "$1"; mkdir "$1"; cp "$2" "$1/$3.1.base.rdb"
     echo "file $3.1.base.rdb seq 1 type b" >"$1/$3.manifest"' sh "$log" "$dump" "$name"
@@ -25,7 +31,7 @@ log_from_snapshot() {
 # A server without a log reads only the snapshot, which is old or missing if the last server made none.
 snapshot_from_log() {
   runuser -u redis -- redis-server /etc/redis/redis.conf --appendonly yes --port 0 --pidfile '' --logfile '' \
-    --loglevel notice --daemonize no --unixsocket "$data/convert.sock" --shutdown-on-sigterm save force | {
+    --loglevel notice --daemonize no --unixsocket "$data/convert.sock" "$@" | {
     saved='' last=''
     while read -r line; do
       last=$line
@@ -40,14 +46,14 @@ snapshot_from_log() {
 
 restart() {
   pid=$(systemctl show -P MainPID redis-server)
-  logged=$(find "/proc/$pid/fd" -lname "$(realpath "$log")/*" 2>/dev/null)
+  logged=$(find "/proc/$pid/fd" -lname "$(realpath "$log")/*" -o -lname "$(realpath "$log")" 2>/dev/null)
   # A server that has just failed leaves the files as they are.
   systemctl -q is-active redis-server && active=yes || active=
   systemctl stop redis-server
   if [ "$appendonly" = yes ]; then
     if [ -e "$dump" ] && [ ! "$logged" ] && { [ "$active" ] || [ ! -e "$log" ]; }; then log_from_snapshot || exit 1; fi
   elif [ "$logged" ] && [ "$(setting save)" ] && { [ ! -e "$dump" ] || [ "$(find "$log" -type f -newer "$dump")" ]; }; then
-    snapshot_from_log || exit 1
+    snapshot_from_log "$@" || exit 1
   fi
   file=$(setting logfile)
   size=$(stat -Lc %s "$file" 2>/dev/null) || size=0
@@ -64,7 +70,7 @@ restart() {
 if ! is_managed && [ -e /etc/redis/limits.conf ] && [ ! -e /run/redis/redis-server.sock ]; then
   ! systemctl -q is-active redis-server || exit 0
 fi
-change_running || restart
+change_running || restart "$@"
 # A later start must not find old data.
 if is_managed && [ "$appendonly" = no ]; then
   runuser -u redis -- rm -rf "$log"

@@ -1,16 +1,18 @@
 # Prints where the running server differs from sshd_config: in who can log in, and in its ports.
 # shellcheck shell=sh
+# shellcheck disable=SC2154 # set earlier: $unit, and the $variable with its options in the file $defaults
 command -v sshd >/dev/null || { echo 'sshd is not installed'; exit 1; }
-pid=$(systemctl show -p MainPID --value ssh.service)
-[ "${pid:-0}" != 0 ] || { echo 'ssh.service does not run'; exit 1; }
-# shellcheck disable=SC1091 # a file of the host
-[ ! -e /etc/default/ssh ] || . /etc/default/ssh
+pid=$(systemctl show -p MainPID --value "$unit")
+[ "${pid:-0}" != 0 ] || { echo "$unit does not run"; exit 1; }
+# shellcheck disable=SC1090 # a file of the host
+[ ! -e "$defaults" ] || . "$defaults"
+eval "options=\${$variable:-}"
 # shellcheck disable=SC2086 # a list of options
 {
   ls -l "/proc/$pid/fd"
   ss -Hltne 2>/dev/null
-  sshd -T -dd ${SSHD_OPTS:-} 2>&1 || echo 'rejected'
-} | awk '
+  sshd -T -dd $options 2>&1 || echo 'rejected'
+} | awk -v defaults="$defaults" -v variable="$variable" '
   function wrong(text) { if (!said[text]++) print text; failed = 1 }
   function words(line, word,   n) {
     sub(/^[ \t]+/, "", line); sub(/[ \t]+#.*/, "", line); sub(/[ \t]*=[ \t]*|[ \t]+/, " ", line); gsub(/["\r]/, "", line)
@@ -61,10 +63,10 @@ pid=$(systemctl show -p MainPID --value ssh.service)
   }
   admits($1, $2) && !($2 in named) || $1 in declared && $2 != declared[$1] &&
       (($2 declared[$1]) ~ /^(yesno|noyes)$/ || $1 == "authenticationmethods") {
-    wrong("sshd runs with " $0 ": see SSHD_OPTS in /etc/default/ssh")
+    wrong("sshd runs with " $0 ": see " variable " in " defaults)
   }
   END {
     if (sockets && !("listenaddress" in declared)) for (port in ports) if (!(port in wanted))
-      wrong("sshd does not use port " port ": see ListenAddress in /etc/ssh/sshd_config.d, and /etc/default/ssh")
+      wrong("sshd does not use port " port ": see ListenAddress in /etc/ssh/sshd_config.d, and " defaults)
     exit failed
   }'

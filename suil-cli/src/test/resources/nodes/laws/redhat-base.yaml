@@ -1,0 +1,23 @@
+releases: [bookworm]
+pasts: [redhat]
+works:
+  outside: ssh -F "$SSH_CONFIG" "$NODE" sudo true
+steps:
+  - role:
+      modules: [base]
+      users: {accounts: {ann: {sudo: yes, keys: [ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMXrQTb4zjlL4NnbE3hLaXwq1mOvBkDq8Yy8mN6nWQ0B ann@laptop]}}}
+    says: [base leaves out, "upgrades on rocky/9.4"]
+    holds:
+      inside: |
+        runuser -u ann -- sudo -n true
+        sshd -T | grep -x 'macs hmac-sha2-512-etm@openssh.com,hmac-sha2-256'
+        sshd -T | grep -x 'x11forwarding no'
+        ! grep DebianBanner /etc/ssh/sshd_config || exit 1
+        grep -x 'pool 2.rocky.pool.ntp.org iburst' /etc/chrony.conf
+        grep -x 'driftfile /var/lib/chrony/drift' /etc/chrony.conf
+        test ! -e /etc/apt/apt.conf.d/52upgrades
+      outside: '! ssh -F "$SSH_CONFIG" -l root "$NODE" true'
+  # sshd -t accepts an address that the host does not have.
+  - role: {modules: [sshd], sshd: {settings: {ListenAddress: 192.0.2.99}}}
+    exit: 1
+    says: [Cannot bind any address]

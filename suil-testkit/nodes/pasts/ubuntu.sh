@@ -1,0 +1,36 @@
+# A stand-in for an Ubuntu server: Debian 12 becomes 22.04, and Debian 13 becomes 26.04. The packages stay Debian's.
+# Both have systemd-resolved and ufw, which is switched off. 26.04 has ssh.socket as since 24.04, sudo-rs and uutils.
+# shellcheck shell=sh
+release=22.04 codename=jammy more=
+! grep -q trixie /etc/os-release || release=26.04 codename=resolute more='sudo-rs rust-coreutils'
+# shellcheck disable=SC2086 # a list of packages
+apt-get -q -y --no-install-recommends install systemd-resolved ufw $more
+rm /etc/os-release
+printf 'NAME=Ubuntu\nID=ubuntu\nID_LIKE=debian\nVERSION_ID="%s"\nVERSION_CODENAME=%s\n' $release $codename >/etc/os-release
+ln -sf ../run/systemd/resolve/stub-resolv.conf /etc/resolv.conf
+systemctl enable --now systemd-resolved
+[ -n "$more" ] || exit 0
+
+ln -s /usr/lib/cargo/bin/sudo /usr/lib/cargo/bin/visudo /usr/lib/cargo/bin/coreutils/* /usr/local/bin
+
+# The service requires the socket, and a generator gives the socket the ports of sshd_config.
+units=/etc/systemd/system generator=/usr/lib/systemd/system-generators/sshd-socket-generator
+mkdir -p $units/ssh.socket.d $units/ssh.service.d
+printf '[Socket]\nFreeBind=yes\n[Install]\nRequiredBy=ssh.service\n' >$units/ssh.socket.d/ubuntu.conf
+printf '[Unit]\nAfter=ssh.socket\nRequires=ssh.socket\n' >$units/ssh.service.d/00-socket.conf
+cat >$generator <<'END'
+#!/bin/sh
+mkdir -p "$1/ssh.socket.d"
+cat /etc/ssh/sshd_config /etc/ssh/sshd_config.d/*.conf 2>/dev/null |
+  awk '$1 == "Port" { print (n++ ? "" : "[Socket]\nListenStream=\n") "ListenStream=" $2 }' >"$1/ssh.socket.d/addresses.conf"
+END
+chmod 755 $generator
+systemctl disable --now ssh
+systemctl enable --now ssh.socket
+
+# systemd 258 starts systemd-resolved through two sockets.
+for name in varlink monitor; do
+  printf '[Socket]\nListenStream=/run/resolved-%s\nService=systemd-resolved.service\n[Install]\nWantedBy=sockets.target\n' \
+    $name >/usr/lib/systemd/system/systemd-resolved-$name.socket
+  systemctl enable systemd-resolved-$name.socket
+done
