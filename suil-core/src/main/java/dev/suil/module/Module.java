@@ -16,6 +16,11 @@ public interface Module<C> {
     /** The type of the configuration. */
     Class<C> configuration();
 
+    /** The systems that the module is made for. By default, it runs on all without a message. */
+    default Supports supports() {
+        return Supports.ALL;
+    }
+
     /**
      * The facts that must be read from the node before {@link #declare}, which gets them from
      * {@code resources.node().facts()}. Called with digests instead of secrets. None by default, because each resource

@@ -85,7 +85,9 @@ public enum ProblemCode {
 
     REF_MISSING,
     REF_CYCLE,
-    REF_BAD_VALUE;
+    REF_BAD_VALUE,
+    /** A module is not made for the OS of a node. */
+    MODULE_UNSUPPORTED;
 
     /** The code as it appears in messages and JSON, such as {@code merge.type-mismatch}. */
     public String id() {

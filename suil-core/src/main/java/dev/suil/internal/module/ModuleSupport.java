@@ -181,6 +181,6 @@ public final class ModuleSupport {
     }
 
     private static Problem problem(String message, String hint) {
-        return Problem.of(ProblemCode.MODULE_RESOURCE, null, message).withHint(hint);
+        return Problem.of(ProblemCode.MODULE_UNSUPPORTED, null, message).withHint(hint);
     }
 }

@@ -21,6 +21,7 @@ import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Variables;
 import dev.suil.internal.text.Messages;
 import dev.suil.module.Module;
+import dev.suil.module.Supports;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Fact;
@@ -28,6 +29,7 @@ import dev.suil.resource.NodeContext;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -55,6 +57,21 @@ record JavaModule(
     @Override
     public String name() {
         return folder.name();
+    }
+
+    @Override
+    public Supports supports() {
+        Module<?> code;
+        try {
+            code = module.get();
+        } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
+            return Supports.ALL; // declare() reports it
+        }
+        try {
+            return Objects.requireNonNull(code.supports(), "supports()");
+        } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
+            throw new SuilException(List.of(failed(e, false)));
+        }
     }
 
     @Override
@@ -134,7 +151,7 @@ record JavaModule(
         } catch (BadResource e) {
             refused(e, variables, problems);
         } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
-            problems.add(failed(e, variables));
+            problems.add(failed(e, variables.confidential()));
         }
         return Optional.empty();
     }
@@ -165,18 +182,18 @@ record JavaModule(
      * Converts an exception from module code to a problem. The exception's message may contain any value, even a
      * secret.
      */
-    private Problem failed(Throwable thrown, Variables variables) {
+    private Problem failed(Throwable thrown, boolean confidential) {
         boolean wraps = thrown instanceof IllegalStateException || thrown instanceof ExceptionInInitializerError;
         Throwable cause = wraps && thrown.getCause() != null ? thrown.getCause() : thrown;
         Origin place = places.of(cause).or(() -> places.of(thrown)).orElse(Origin.file(folder.shown()));
         String kind = cause.getClass().getSimpleName();
-        boolean shown = !variables.confidential() && cause.getMessage() != null;
+        boolean shown = !confidential && cause.getMessage() != null;
         Problem problem = Problem.of(
                         ProblemCode.MODULE_CODE,
                         place,
                         Messages.text("JavaModule.moduleCodeFailed", kind, shown ? ": " + cause.getMessage() : ""))
                 .withPath(KeyPath.of(name()));
-        return variables.confidential() ? problem.withHint(Messages.text("JavaModule.hiddenMessage")) : problem;
+        return confidential ? problem.withHint(Messages.text("JavaModule.hiddenMessage")) : problem;
     }
 
     /** Omits code and templates, because they can be confidential. */

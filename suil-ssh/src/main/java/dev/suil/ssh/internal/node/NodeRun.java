@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node;
 import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.internal.check.UpgradeWarnings;
+import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.plan.PlanDigests;
 import dev.suil.internal.prune.Ledger;
 import dev.suil.internal.secret.Revealer;
@@ -166,7 +167,14 @@ public final class NodeRun {
             context.listener().on(new RunEvent.Notice(name, Messages.text("NodeRun.lastApplyUndone", undone)));
         }
         context.cache(name, probe);
+        boolean newOs = !probe.os().equals(state.node.os());
         state.desired = timeline.step(Step.CONFIGS, () -> modules.configs(probe, factReader));
+        if (newOs) { // the run began with the warnings for the stored OS
+            ModuleSupport.of(state.node, probe.os(), context.declarer().touched(state.node))
+                    .warnings()
+                    .forEach(warning -> context.listener()
+                            .on(new RunEvent.Notice(name, Messages.text("RunEngine.warning", warning))));
+        }
         Facts facts = timeline.step(Step.FACTS, () -> facts(probe, factReader));
         state.facts = facts;
         NodeLeftovers leftovers = state.pruning;
