@@ -1,22 +1,42 @@
 package dev.suil.resource;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Immutable bytes that are compared by value. {@code toString} does not show them, because they may be a secret. */
+/**
+ * Immutable bytes that are compared by value. They are in memory, or stay in a local file of any size. {@code toString}
+ * does not show them, because they may be a secret.
+ */
 public final class Bytes {
 
+    private static final int HEAD = 256;
+
+    /** All bytes, or only the first ones of {@link #file}. */
     private final byte[] bytes;
+
+    private final @Nullable DigestedFile file;
 
     /** Computed lazily and cached, because a resource is planned several times, and its content may be large. */
     private @Nullable String sha256;
 
     private Bytes(byte[] bytes) {
         this.bytes = bytes;
+        this.file = null;
+    }
+
+    private Bytes(DigestedFile file) {
+        this.bytes = file.head;
+        this.file = file;
+        this.sha256 = file.sha256;
     }
 
     public static Bytes of(byte[] bytes) {
@@ -28,28 +48,62 @@ public final class Bytes {
         return new Bytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns a copy of the bytes. */
-    public byte[] toArray() {
-        return bytes.clone();
+    /** The current content of {@code file}. It is digested now, and read again at each use. */
+    public static Bytes ofFile(Path file) throws IOException {
+        return new Bytes(new DigestedFile(file, newDigest(), HEAD));
     }
 
+    /** False if the bytes stay in a file. */
+    public boolean isInMemory() {
+        return file == null;
+    }
+
+    /**
+     * Returns a copy of the bytes.
+     *
+     * @throws UncheckedIOException if they are in a file that has changed, or that is larger than a tenth of the heap
+     */
+    public byte[] toArray() {
+        try {
+            return file == null ? bytes.clone() : file.whole();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+
+    /** Reads the bytes. If they are in a file that has changed, the stream throws before it returns the last byte. */
+    public InputStream open() throws IOException {
+        return file == null ? new ByteArrayInputStream(bytes) : file.open();
+    }
+
+    /** Returns a copy of the first 256 bytes, or of all if there are fewer. */
+    public byte[] head() {
+        return Arrays.copyOf(bytes, Math.min(HEAD, bytes.length));
+    }
+
+    /** The {@link #length}, but at most {@link Integer#MAX_VALUE}. */
     public int size() {
-        return bytes.length;
+        return (int) Math.min(Integer.MAX_VALUE, length());
+    }
+
+    /** The number of bytes. */
+    public long length() {
+        return file == null ? bytes.length : file.length;
     }
 
     /** The SHA-256 as 64 hex digits. */
     public String sha256() {
         String known = sha256;
         if (known == null) {
-            known = digest();
+            known = HexFormat.of().formatHex(newDigest().digest(bytes));
             sha256 = known;
         }
         return known;
     }
 
-    private String digest() {
+    private static MessageDigest newDigest() {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError("every Java platform has SHA-256", e);
         }
@@ -57,16 +111,19 @@ public final class Bytes {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Bytes that && Arrays.equals(bytes, that.bytes);
+        return other instanceof Bytes that
+                && (file == null && that.file == null
+                        ? Arrays.equals(bytes, that.bytes)
+                        : length() == that.length() && sha256().equals(that.sha256()));
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(bytes);
+        return Arrays.hashCode(head());
     }
 
     @Override
     public String toString() {
-        return bytes.length + " bytes";
+        return length() + " bytes";
     }
 }

@@ -10,8 +10,13 @@ import java.util.Optional;
  */
 public interface ModuleFiles {
 
-    /** The content of {@code files/<name>}. */
+    /** The content of {@code files/<name>}, which may fill at most a tenth of the heap. */
     byte[] moduleFile(String name);
+
+    /** The content of {@code files/<name>}, of any size: a large file stays on the disk. */
+    default Bytes moduleBytes(String name) {
+        return Bytes.of(moduleFile(name));
+    }
 
     /** Whether {@code files/<name>} is executable. */
     boolean isExecutable(String name);

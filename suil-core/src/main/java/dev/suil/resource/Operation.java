@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param user the user that runs it; null for root
  * @param batch allows it to be combined with the next resource's operation; null if it must run alone
  * @param trigger the value that the host records after the operation succeeds; null for none
+ * @param inputBytes the standard input if it is given as {@link Bytes}; null otherwise. A large file is sent as a
+ *     stream, and the timeout counts from its last progress. If it cannot be sent completely, the script is terminated
  */
 public record Operation(
         String summary,
@@ -24,30 +26,54 @@ public record Operation(
         @Nullable Duration timeout,
         @Nullable String user,
         @Nullable Batch batch,
-        @Nullable Trigger trigger) {
+        @Nullable Trigger trigger,
+        @Nullable Bytes inputBytes) {
+
+    /** An operation whose input is an array. */
+    public Operation(
+            String summary,
+            String script,
+            byte @Nullable [] input,
+            @Nullable Duration timeout,
+            @Nullable String user,
+            @Nullable Batch batch,
+            @Nullable Trigger trigger) {
+        this(summary, script, input, timeout, user, batch, trigger, null);
+    }
 
     public static Operation of(String summary, String script) {
         return new Operation(summary, script, null, null, null, null, null);
+    }
+
+    /** The whole standard input; null for none. This reads {@link #inputBytes} as {@link Bytes#toArray} does. */
+    @Override
+    public byte @Nullable [] input() {
+        return inputBytes == null ? input : inputBytes.toArray();
     }
 
     public Operation withInput(byte[] input) {
         return new Operation(summary, script, input, timeout, user, batch, trigger);
     }
 
+    /** Sets an input of any size. */
+    public Operation withInput(Bytes input) {
+        return new Operation(summary, script, null, timeout, user, batch, trigger, input);
+    }
+
     public Operation withTimeout(Duration timeout) {
-        return new Operation(summary, script, input, timeout, user, batch, trigger);
+        return new Operation(summary, script, input, timeout, user, batch, trigger, inputBytes);
     }
 
     public Operation as(String user) {
-        return new Operation(summary, script, input, timeout, user, batch, trigger);
+        return new Operation(summary, script, input, timeout, user, batch, trigger, inputBytes);
     }
 
     public Operation withBatch(Batch batch) {
-        return new Operation(summary, script, input, timeout, user, batch, trigger);
+        return new Operation(summary, script, input, timeout, user, batch, trigger, inputBytes);
     }
 
     public Operation withTrigger(Trigger trigger) {
-        return new Operation(summary, script, input, timeout, user, batch, trigger);
+        return new Operation(summary, script, input, timeout, user, batch, trigger, inputBytes);
     }
 
     /** Combines this operation with {@code next}; empty if they must run separately, for example as different users. */
@@ -63,7 +89,7 @@ public record Operation(
     /** Returns the operation for {@code batch}, with this operation's user, timeout and trigger. */
     public Operation of(Batch batch) {
         Operation whole = batch.operation();
-        return new Operation(whole.summary, whole.script, whole.input, timeout, user, batch, trigger);
+        return new Operation(whole.summary, whole.script, whole.input, timeout, user, batch, trigger, whole.inputBytes);
     }
 
     /** Omits the script, which is long. */

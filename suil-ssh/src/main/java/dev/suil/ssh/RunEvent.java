@@ -100,6 +100,15 @@ public sealed interface RunEvent {
     record OperationStarted(String node, String module, String resource, String summary) implements RunEvent {}
 
     /**
+     * The host has received a part of a file above 1 MiB. Sent at most once a second, and when the file is complete.
+     *
+     * @param sent the bytes that have arrived
+     * @param total the size of the file in bytes
+     */
+    record TransferProgressed(String node, String module, String resource, String summary, long sent, long total)
+            implements RunEvent {}
+
+    /**
      * An operation ended.
      *
      * @param status the exit status; -1 if the connection was lost and the outcome is unknown; -2 if it timed out

@@ -1,5 +1,6 @@
 package dev.suil.internal.module;
 
+import dev.suil.resource.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -33,11 +34,13 @@ public final class CodeDigest {
         for (String path : paths) {
             text(path);
             Path file = module.root().resolve(path);
-            Optional<byte[]> content = module.files().read(file);
+            Optional<Bytes> content = module.content(file);
             if (content.isPresent()) {
-                digest.update(content.get());
+                Bytes bytes = content.get();
+                // a file that stays on the disk is digested only once
+                digest.update(bytes.isInMemory() ? bytes.toArray() : HexFormat.of().parseHex(bytes.sha256()));
                 // add the length after the content: otherwise the end of one file could look like the start of the next
-                digest.update(ByteBuffer.allocate(Long.BYTES).putLong(0, content.get().length));
+                digest.update(ByteBuffer.allocate(Long.BYTES).putLong(0, bytes.length()));
             } else {
                 text(Files.isSymbolicLink(file) ? Files.readSymbolicLink(file).toString() : "");
             }

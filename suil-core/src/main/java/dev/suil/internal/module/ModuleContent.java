@@ -14,12 +14,15 @@ import dev.suil.internal.workspace.Names;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.ResourceType.BadResource;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,6 +100,11 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
     }
 
     @Override
+    public Bytes moduleBytes(String name) {
+        return content("files", name);
+    }
+
+    @Override
     public boolean isExecutable(String name) {
         return folder.isExecutable("files", name);
     }
@@ -148,7 +156,7 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
     @Override
     public Path location(String name) {
         try {
-            if (!name.isEmpty() && folder.read(".", name).isEmpty()) {
+            if (!name.isEmpty() && folder.content(".", name).isEmpty()) {
                 Problem missing = Problem.of(
                                 ProblemCode.MODULE_RESOURCE,
                                 null,
@@ -163,18 +171,33 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
     }
 
     private byte[] read(String kind, String name) {
+        try {
+            return content(kind, name).toArray();
+        } catch (UncheckedIOException e) {
+            throw unreadable(kind, name, e.getCause());
+        }
+    }
+
+    private static BadResource unreadable(String kind, String name, @Nullable IOException cause) {
+        return new BadResource(
+                cause instanceof FileSystemException file && file.getReason() != null
+                        ? kind + "/" + name + ": " + file.getReason()
+                        : Messages.text("ModuleContent.cannotRead", kind, name));
+    }
+
+    private Bytes content(String kind, String name) {
         if (!Names.isFilePath(name)) {
             throw new BadResource(Messages.text("ModuleContent.invalidFileName", shown(name), kind));
         }
         try {
-            Optional<byte[]> bytes = folder.read(kind, name);
+            Optional<Bytes> bytes = folder.content(kind, name);
             if (bytes.isPresent()) {
                 return bytes.get();
             }
             Problem missing = missing(folder, kind, name, shown(name));
             throw new BadResource(missing.message(), List.of(missing));
         } catch (IOException e) {
-            throw new BadResource(Messages.text("ModuleContent.cannotRead", kind, name));
+            throw unreadable(kind, name, e);
         }
     }
 
@@ -183,7 +206,7 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
      * read.
      */
     public static Optional<Problem> missing(ModuleFolder folder, String kind, String name) throws IOException {
-        return !Names.isFilePath(name) || folder.read(kind, name).isPresent()
+        return !Names.isFilePath(name) || folder.content(kind, name).isPresent()
                 ? Optional.empty()
                 : Optional.of(missing(folder, kind, name, "'" + name + "'"));
     }

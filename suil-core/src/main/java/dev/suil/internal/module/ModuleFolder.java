@@ -7,6 +7,7 @@ import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.ReadOnce;
+import dev.suil.resource.Bytes;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -65,11 +66,21 @@ public record ModuleFolder(String name, Path root, String shown, ReadOnce files,
 
     /** The bytes of {@code folder/name}; empty if there is no such file inside the module. */
     public Optional<byte[]> read(String folder, String name) throws IOException {
+        return ReadOnce.whole(content(folder, name));
+    }
+
+    /** Like {@link #read}, but a large file stays on the disk. */
+    public Optional<Bytes> content(String folder, String name) throws IOException {
         if (!Names.isFilePath(name)) {
             return Optional.empty();
         }
         Path file = root.resolve(folder).resolve(folder.isEmpty() || folder.equals(".") ? stored(name) : name);
-        return isInside(file) ? files.read(file) : Optional.empty();
+        return isInside(file) ? content(file) : Optional.empty();
+    }
+
+    Optional<Bytes> content(Path file) throws IOException {
+        Path payload = root.resolve("files");
+        return files.content(file, file.startsWith(payload) ? files.limit(payload, names("files")) : ReadOnce.LARGE);
     }
 
     private boolean isInside(Path file) throws IOException {

@@ -4,6 +4,7 @@ import dev.suil.SuilException;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import java.nio.ByteBuffer;
@@ -65,7 +66,11 @@ public final class PlanDigests {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             for (Operation operation : operations) {
-                byte[] input = operation.input();
+                Bytes file = operation.inputBytes();
+                // A file that stays on the disk is digested only once.
+                byte[] input = file == null || file.isInMemory()
+                        ? operation.input()
+                        : file.sha256().getBytes(StandardCharsets.UTF_8);
                 add(digest, operation.script().getBytes(StandardCharsets.UTF_8));
                 add(digest, input == null ? new byte[0] : input);
                 add(digest, Objects.toString(operation.user(), "").getBytes(StandardCharsets.UTF_8));

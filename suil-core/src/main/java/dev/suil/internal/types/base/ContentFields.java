@@ -24,6 +24,11 @@ public record ContentFields(
         }
     }
 
+    /** Like {@link #bytes}, but a large {@code source} stays on the disk. */
+    public Optional<Bytes> ofAnySize(ModuleFiles files) {
+        return source.map(files::moduleBytes).or(() -> bytes(files));
+    }
+
     /** The content; empty if none is set. */
     public Optional<Bytes> bytes(ModuleFiles files) {
         return content.or(() -> template.map(files::template).map(Bytes::of))

@@ -6,7 +6,6 @@ import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.OwnerFields;
-import dev.suil.resource.Bytes;
 import dev.suil.resource.Description;
 import dev.suil.resource.Mode;
 import dev.suil.resource.ModuleFiles;
@@ -121,7 +120,7 @@ record DirectoryType(
         int executable = fileMode.map(mode -> mode.of(0755, false)).orElse(0755);
         Optional<Mode> mode =
                 files.isExecutable(from) ? Optional.of(new Mode(FileState.modeText(executable))) : fileMode;
-        return FileResource.of(to, Bytes.of(files.moduleFile(from)), owner.attributes(mode));
+        return FileResource.of(to, files.moduleBytes(from), owner.attributes(mode));
     }
 
     /** Whether a link to {@code target} at {@code name} points inside the folder being copied. */

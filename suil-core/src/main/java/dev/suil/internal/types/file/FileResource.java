@@ -267,7 +267,7 @@ public record FileResource(
     /** The kernel ignores the capabilities of a script. */
     private boolean isScript() {
         Bytes content = existing.keep() ? null : content();
-        byte[] bytes = content == null ? new byte[0] : content.toArray();
+        byte[] bytes = content == null ? new byte[0] : content.head();
         return bytes.length > 1 && bytes[0] == '#' && bytes[1] == '!';
     }
 

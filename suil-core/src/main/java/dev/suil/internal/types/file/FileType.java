@@ -72,7 +72,7 @@ public record FileType(
     }
 
     private Resource present(ModuleFiles files) {
-        FileContent given = content.bytes(files).map(GivenContent::new).orElse(null);
+        FileContent given = content.ofAnySize(files).map(GivenContent::new).orElse(null);
         Fetched fetched = url.map(
                         from -> new Fetched(from, Fetched.checksum(checksum).orElse("")))
                 .orElse(null);

@@ -13,6 +13,7 @@ import dev.suil.resource.Change;
 import dev.suil.resource.Command;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
+import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,18 +21,12 @@ import org.jspecify.annotations.Nullable;
 /** Content from the workspace. */
 public record GivenContent(Bytes bytes) implements FileContent {
 
-    /** Larger content is not copied just to look at its first line. */
-    private static final int LARGEST_SCRIPT = 4 << 20;
-
-    /** The number of bytes in which Linux looks for the interpreter. */
-    private static final int FIRST_LINE = 256;
+    /** Larger content may arrive as a stream, which can break off. */
+    public static final int LARGE = 1 << 20;
 
     /** Why the content cannot be started although it has a {@code #!} line; empty if it can, or is no script. */
     public Optional<String> scriptWarning() {
-        if (bytes.size() > LARGEST_SCRIPT) {
-            return Optional.empty();
-        }
-        String start = new String(bytes.toArray(), 0, Math.min(bytes.size(), FIRST_LINE), StandardCharsets.UTF_8);
+        String start = new String(bytes.head(), StandardCharsets.UTF_8);
         if (start.startsWith(TextFiles.BYTE_ORDER_MARK + "#!")) {
             return Optional.of(Messages.text("GivenContent.markBeforeScript"));
         }
@@ -55,21 +50,28 @@ public record GivenContent(Bytes bytes) implements FileContent {
             return Optional.of(new Change.Attribute(
                     "content",
                     Messages.text("GivenContent.notRead", is.size()),
-                    Messages.text("GivenContent.size", bytes.size(), bytes.sha256())));
+                    Messages.text("GivenContent.size", bytes.length(), bytes.sha256())));
         }
         return Optional.of(new Change.Content("content", old == null ? null : old.toArray(), bytes.toArray()));
     }
 
     @Override
     public Operation write(String path, Attributes attributes, Attributes fresh, @Nullable Command validate) {
-        Operation alone = Operation.of(
-                        Messages.text("Operation.write", path), FileScripts.write(path, attributes, fresh, validate))
-                .withInput(bytes.toArray());
-        return validate != null
+        String script = bytes.isInMemory() || bytes.length() <= LARGE
+                ? FileScripts.write(path, attributes, fresh, validate)
+                : FileScripts.replace(path, attributes, fresh, validate, counted());
+        Operation alone =
+                Operation.of(Messages.text("Operation.write", path), script).withInput(bytes);
+        return validate != null || !bytes.isInMemory()
                 ? alone
                 : JoinedFiles.of(path, bytes, attributes, fresh)
                         .map(alone::withBatch)
                         .orElse(alone);
+    }
+
+    private String counted() {
+        return "cat > \"$tmp\"\n[ \"$(stat -c %s \"$tmp\")\" = " + bytes.length() + " ] || suil_fail "
+                + Sh.quote(Messages.text("GivenContent.incomplete")) + "\n";
     }
 
     @Override

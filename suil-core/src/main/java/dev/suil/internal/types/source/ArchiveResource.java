@@ -13,6 +13,7 @@ import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.file.GivenContent;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
@@ -135,7 +136,7 @@ public record ArchiveResource(
                 script());
         return new Plan(
                 changes,
-                List.of(source == null ? operation : operation.withInput(source.toArray())),
+                List.of(source == null ? operation : operation.withInput(source)),
                 predict(folder, text, facts));
     }
 
@@ -220,7 +221,7 @@ public record ArchiveResource(
                 mkdir old fresh
                 """
                 + fetch()
-                + unpacking.script()
+                + unpacking.script(source != null && source.length() > GivenContent.LARGE)
                 + "{ printf '%s\\n' \"$version\"; printf %s " + Sh.quote(unpacking.choices())
                 + "; } > stamp\nchmod 644 stamp\nmv -f stamp new/" + STAMP + "\n"
                 + attributesScript()

@@ -75,7 +75,7 @@ record ArchiveType(
                 strip.orElse(0L),
                 names("include", include),
                 names("exclude", exclude));
-        Bytes bytes = source.map(files::moduleFile).map(Bytes::of).orElse(null);
+        Bytes bytes = source.map(files::moduleBytes).orElse(null);
         String digest = fetched.map(Fetched::checksum).orElseGet(() -> checksum(bytes));
         Attributes attributes = new OwnerFields(owner, group).attributes(mode);
         return List.of(new ArchiveResource(path, url.orElse(null), bytes, digest, attributes, unpacking));

@@ -40,14 +40,20 @@ public record Unpacking(String format, long strip, List<String> include, List<St
         return lines.toString();
     }
 
-    /** Script lines that unpack the file {@code archive} into the folder {@code new}, and remove it. */
-    String script() {
-        return "strip=" + strip + "\n" + (format.equals("zip") ? Bundled.script(Unpacking.class, "unzip.sh") : tar())
-                + included() + excluded();
+    /**
+     * Script lines that unpack the file {@code archive} into the folder {@code new}, and remove it.
+     *
+     * @param large whether a copy of the archive is worth avoiding
+     */
+    String script(boolean large) {
+        String unpack = format.equals("zip") ? Bundled.script(Unpacking.class, "unzip.sh") : tar(large);
+        return "strip=" + strip + "\n" + unpack + included() + excluded();
     }
 
-    private String tar() {
-        return program() + (program().equals("cat") ? "" : " -dc") + " < archive > tar\nrm -f archive\n"
+    private String tar(boolean large) {
+        boolean plain = program().equals("cat");
+        return (plain && large ? "mv archive tar" : program() + (plain ? "" : " -dc") + " < archive > tar")
+                + "\nrm -f archive\n"
                 + "tar -x -o --no-same-permissions" + (strip == 0 ? "" : " --strip-components=" + strip)
                 + " -f tar -C new\nrm -f tar\n";
     }

@@ -29,10 +29,6 @@ import org.jspecify.annotations.Nullable;
 public final class ApplyChannel implements AutoCloseable {
 
     private static final Duration LOCK = Duration.ofSeconds(30);
-    /** The grace period added to an operation's timeout, for nodes that cannot enforce the timeout themselves. */
-    private static final Duration GRACE = Duration.ofSeconds(30);
-
-    private static final Duration DELAY = Duration.ofSeconds(2);
 
     private static final int OUTPUT = 16 * 1024;
 
@@ -58,8 +54,13 @@ public final class ApplyChannel implements AutoCloseable {
     private final Mark mark;
     private final int kept;
     private final Queue<Request> sent = new ArrayDeque<>();
+    /** The requests that wait here until the transfer before them has ended. */
+    private final Queue<Request> held = new ArrayDeque<>();
     /** Sends heartbeats to the host; null if the apply needs no confirmation. */
     private @Nullable Thread signs;
+
+    /** Whether the host may be reading the input of an operation, so that nothing else can be sent. */
+    private boolean feeding;
 
     private boolean saving;
     private boolean unconfirmed;
@@ -155,7 +156,11 @@ public final class ApplyChannel implements AutoCloseable {
         try {
             while (true) {
                 Thread.sleep(pause.toMillis());
-                shell.send("alive\n");
+                synchronized (shell) {
+                    if (!feeding) {
+                        shell.send("alive\n");
+                    }
+                }
             }
         } catch (InterruptedException | TransportException e) {
             // The channel was closed or the connection is lost. The thread that waits for an answer reports it.
@@ -205,7 +210,18 @@ public final class ApplyChannel implements AutoCloseable {
     public void send(Request request) throws TransportException {
         sent.add(request);
         unconfirmed |= saving && !request.saves().isEmpty();
-        send(request.script());
+        held.add(request);
+        sendHeld();
+    }
+
+    private void sendHeld() throws TransportException {
+        while (!feeding && !held.isEmpty()) {
+            Request request = held.remove();
+            synchronized (shell) {
+                feeding = request.streamed() != null;
+                send(request.script());
+            }
+        }
     }
 
     private void send(String script) throws TransportException {
@@ -294,73 +310,26 @@ public final class ApplyChannel implements AutoCloseable {
         return sent.size();
     }
 
+    /** Waits for the outcome of {@link #inFlight}, without reports of progress. */
+    public Outcome await(IntConsumer started) throws TransportException {
+        return await(started, (bytes, total) -> {});
+    }
+
     /**
-     * Waits for the outcome of {@link #inFlight}.
+     * Waits for the outcome of {@link #inFlight}, and sends its input if that is large.
      *
      * @param started called with the operation's number when it starts
      * @throws TransportException if the connection is lost; the outcome is then unknown
      */
-    public Outcome await(IntConsumer started) throws TransportException {
+    public Outcome await(IntConsumer started, Transfer.Progress progress) throws TransportException {
         Request request = sent.element();
-        String number = Integer.toString(request.number());
-        Tail output = new Tail(kept);
-        Duration limit = request.timeout();
-        long start = System.nanoTime();
-        try (Deadline deadline = new Deadline(limit.plus(GRACE), shell::close)) {
-            while (true) {
-                String[] words;
-                try {
-                    words = frame(output).split(" ");
-                } catch (TransportException e) {
-                    if (deadline.passed()) {
-                        sent.remove();
-                        return new Outcome(request.number(), Outcome.TIMED_OUT, output.text(), since(start));
-                    }
-                    throw e;
-                }
-                switch (words.length < 2 || !words[1].equals(number) ? "" : words[0]) {
-                    case "started" -> {
-                        start = System.nanoTime();
-                        output = new Tail(kept);
-                        started.accept(request.number());
-                    }
-                    case "skipped" -> {
-                        sent.remove();
-                        return new Outcome(request.number(), Outcome.SKIPPED, "", Duration.ZERO);
-                    }
-                    case "ended" -> {
-                        sent.remove();
-                        int status = status(words);
-                        Duration took = since(start);
-                        boolean late = status >= 124 && took.plus(delay(limit)).compareTo(limit) >= 0;
-                        return new Outcome(request.number(), late ? Outcome.TIMED_OUT : status, output.text(), took);
-                    }
-                    default -> throw invalid(words);
-                }
-            }
+        sendHeld();
+        Outcome outcome = new RunningOperation(shell, mark, request, kept, () -> lost = true).await(started, progress);
+        sent.remove();
+        synchronized (shell) {
+            feeding &= request.streamed() == null;
         }
-    }
-
-    private static int status(String[] words) throws TransportException {
-        if (words.length != 3 || !words[2].matches("[0-9]{1,3}")) {
-            throw invalid(words);
-        }
-        return Integer.parseInt(words[2]);
-    }
-
-    private static TransportException invalid(String[] words) {
-        return RootShell.lost(
-                new BadAnswerException(Messages.text("ApplyChannel.invalidStatus", String.join(" ", words))));
-    }
-
-    /** The tolerance for time limits: the node starts its clock before suil reads that the operation has started. */
-    private static Duration delay(Duration limit) {
-        Duration half = limit.dividedBy(2);
-        return half.compareTo(DELAY) < 0 ? half : DELAY;
-    }
-
-    private static Duration since(long start) {
-        return Duration.ofNanos(System.nanoTime() - start);
+        return outcome;
     }
 
     private String frame(Tail between) throws TransportException {

@@ -1,15 +1,19 @@
 package dev.suil.ssh.internal.remote;
 
+import dev.suil.internal.text.Bundled;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import dev.suil.resource.Trigger;
 import java.io.ByteArrayOutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +37,12 @@ public record Request(
 
     /** Longer scripts are sent on standard input, because a process argument is limited to 128 KiB. */
     private static final int LONG_SCRIPT = 96 * 1024;
+
+    /** A larger file is sent as a stream. For a smaller one, the round trips would cost more than the bytes. */
+    private static final int LONG_INPUT = 1 << 20;
+
+    /** A network can become slow in the middle of a piece, so a transfer gets at least this time for each. */
+    private static final Duration LEAST_FOR_PIECE = Duration.ofSeconds(20);
 
     private static final String READ_SCRIPT =
             "IFS= read -r suil_script; suil_script=$(printf '%s' \"$suil_script\" | base64 -d); eval \"$suil_script\"";
@@ -65,18 +75,41 @@ public record Request(
         return own == null ? limit : own;
     }
 
+    /** The input that a {@link Transfer} sends; null if it is part of {@link #script}, as the undo needs for handlers. */
+    @Nullable
+    Bytes streamed() {
+        Bytes input = operation.inputBytes();
+        boolean large = input != null && !input.isInMemory() && input.length() > LONG_INPUT;
+        return large && kind != Kind.HANDLER && !isLong(operation.script()) ? input : null;
+    }
+
+    private static boolean isLong(String script) {
+        return script.getBytes(StandardCharsets.UTF_8).length > LONG_SCRIPT;
+    }
+
     /** The commands that run the operation in the {@code apply.sh} shell. */
     String script() {
-        String script = operation.script();
-        byte @Nullable [] input = operation.input();
-        if (script.getBytes(StandardCharsets.UTF_8).length > LONG_SCRIPT) {
+        if (streamed() != null) {
+            Duration time = timeout().compareTo(LEAST_FOR_PIECE) < 0 ? LEAST_FOR_PIECE : timeout();
+            return Bundled.text(Request.class, "feed.sh") + variables(operation.script(), null, time) + "run_fed\n";
+        }
+        try {
+            return variables(operation.script(), operation.input(), timeout()) + "run\n";
+        } catch (UncheckedIOException e) {
+            String reason = Transfer.reason(Objects.requireNonNull(e.getCause()));
+            return variables("printf '%s\\n' " + Sh.quote(reason) + "; exit 1", null, timeout()) + "run\n";
+        }
+    }
+
+    private String variables(String script, byte @Nullable [] input, Duration time) {
+        if (isLong(script)) {
             input = withScript(script, input == null ? new byte[0] : input);
             script = READ_SCRIPT;
         }
         String user = operation.user();
         return "i=" + number
                 + " k=" + kind.name().toLowerCase(Locale.ROOT)
-                + " t=" + Math.max(1, timeout().toSeconds())
+                + " t=" + Math.max(1, time.toSeconds())
                 + " u=" + Sh.quote(user == null ? "" : user)
                 + " o=" + Sh.quote(String.join("\n", notified))
                 + " p=" + Sh.quote(String.join("\n", completed))
@@ -85,7 +118,7 @@ public record Request(
                 + "\ns=" + Sh.quote(script)
                 // Empty input encodes to an empty string. The added newline distinguishes it from no input.
                 + "\nd='" + (input == null ? "" : inPieces(Base64.getEncoder().encodeToString(input)) + "\n")
-                + "'\nrun\n";
+                + "'\n";
     }
 
     /** Splits long input into chunks with heartbeats between them, so that a slow network does not trigger an undo. */

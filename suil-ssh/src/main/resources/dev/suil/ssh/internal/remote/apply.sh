@@ -10,6 +10,7 @@ cd /
 state=${SUIL_NODE_STATE:-/var/lib/suil}
 locks=${SUIL_NODE_STATE:-/run/suil}
 failed=
+fed=
 c=
 undo=
 saves=0
@@ -204,6 +205,9 @@ become() {
   exec "$@"
 }
 
+until_late='sleep "$1"'
+patience=$until_late
+
 # Runs a command as $u, for at most $t seconds. It has its own session, so that all its processes can be ended.
 bounded() {
   if [ -z "$u" ]; then
@@ -217,8 +221,8 @@ bounded() {
     # Some shells connect a background command to /dev/null after <&0. So the input uses descriptor 8.
     { become setsid "$@" <&8 8<&- 2>&3 3>&- &
       main=$!
-      setsid /bin/sh -c 'eval "$3"; sleep "$1"; end_session TERM "$2"; sleep 10; end_session KILL "$2"' \
-        watch "$t" "$main" "$end_session" </dev/null >/dev/null 2>&1 8<&- 3>&- &
+      setsid /bin/sh -c 'eval "$3"; end_session TERM "$2"; sleep 10; end_session KILL "$2"' \
+        watch "$t" "$main" "$end_session$nl$patience" "$locks/input" </dev/null >/dev/null 2>&1 8<&- 3>&- &
       watch=$!
       wait "$main"
       status=$?
@@ -229,7 +233,7 @@ bounded() {
     } 8<&0 3>&2 2>/dev/null
     return "$status"
   fi
-  if has timeout; then set -- timeout "$t" "$@"; fi
+  if [ -z "$fed" ] && has timeout; then set -- timeout "$t" "$@"; fi
   ( become "$@" )
 }
 
@@ -247,7 +251,9 @@ perform() {
   whole="set -e
 umask 022
 $s"
-  if [ -n "$d" ]; then
+  if [ -n "$fed" ]; then
+    perform_fed
+  elif [ -n "$d" ]; then
     printf '%s' "$d" 2>/dev/null | base64 -d | bounded "$whole"
   else
     bounded "$whole" </dev/null
@@ -268,14 +274,21 @@ run() {
   busy
   alive
   [ -z "$c" ] || [ -z "$b" ] || save
+  [ -z "$fed" ] || exec 5<&0 6>&1
   { r=$(
-      { { { owe && perform && record_trigger; } 2>&1 </dev/null 3>&- 4>&-
+      { { [ -z "$fed" ] || exec 7>&3
+          { owe && perform && record_trigger; } 2>&1 </dev/null 3>&- 4>&-
           printf '%s' "$?" >&3
           printf '\n%s\n\n' "$end"
-        } | relay 3>&-
+        } | relay 3>&- 5<&- 6>&-
       } 3>&1 9>&-
     )
   } 4>&1
+  if [ -n "$fed" ]; then
+    exec 5<&- 6>&-
+    # Input that is left unread must never be taken for commands.
+    case $r in '<>'*) r=${r#??} ;; '<'*) exit 1 ;; esac
+  fi
   [ -n "$r" ] || exit 1
   if [ "$r" -ne 0 ]; then
     [ "$k" = optional ] || failed=1
