@@ -22,6 +22,27 @@ public sealed interface Change permits Change.Attribute, Change.Content {
      *
      * @param from the current bytes; null if there is no file or its content was not read
      * @param to the desired bytes
+     * @param toBytes the desired bytes if they are given as {@link Bytes}; null otherwise
      */
-    record Content(String what, byte @Nullable [] from, byte[] to) implements Change {}
+    record Content(
+            String what,
+            byte @Nullable [] from,
+            byte[] to,
+            @Nullable Bytes toBytes) implements Change {
+
+        public Content(String what, byte @Nullable [] from, byte[] to) {
+            this(what, from, to, null);
+        }
+
+        /** A change to content of any size. */
+        public static Content of(String what, byte @Nullable [] from, Bytes to) {
+            return new Content(what, from, new byte[0], to);
+        }
+
+        /** The desired bytes. This reads {@link #toBytes} as {@link Bytes#toArray} does. */
+        @Override
+        public byte[] to() {
+            return toBytes == null ? to : toBytes.toArray();
+        }
+    }
 }

@@ -49,6 +49,12 @@ final class ModuleEventJson {
             module(e.node(), e.module(), json);
             json.writeStringField("resource", e.resource());
             json.writeStringField("operation", e.summary());
+        } else if (event instanceof RunEvent.TransferProgressed e) {
+            module(e.node(), e.module(), json);
+            json.writeStringField("resource", e.resource());
+            json.writeStringField("operation", e.summary());
+            json.writeNumberField("sent", e.sent());
+            json.writeNumberField("total", e.total());
         } else if (event instanceof RunEvent.OperationEnded e) {
             module(e.node(), e.module(), json);
             json.writeStringField("resource", e.resource());

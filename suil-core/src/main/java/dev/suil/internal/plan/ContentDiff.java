@@ -8,6 +8,7 @@ import com.github.difflib.patch.Patch;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.TextFiles;
 import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -44,6 +45,19 @@ public final class ContentDiff {
      */
     public static String unified(byte @Nullable [] from, byte[] to) {
         return cut(whole(from, to));
+    }
+
+    /** The complete diff of {@code change}. Of a large file, only the first bytes are looked at. */
+    public static String whole(Change.Content change) {
+        Bytes file = change.toBytes();
+        byte @Nullable [] from = change.from();
+        if (file == null || file.isInMemory() || file.length() <= COMPARED_BYTES) {
+            return whole(from, change.to());
+        }
+        String to = Messages.text("ContentDiff.size", file.length(), file.sha256());
+        return text(file.head()) == null || (from != null && text(from) == null)
+                ? Messages.text("ContentDiff.binary", about(from), to) + "\n"
+                : Messages.text("ContentDiff.tooLong", about(from), to) + "\n";
     }
 
     /** Like {@link #unified}, but never truncated. */

@@ -44,7 +44,7 @@ public final class PlanText {
             text.append("    ").append(planned).append('\n');
         } else if (planned.change() instanceof Change.Content content) {
             text.append("    ").append(content.what()).append(":\n");
-            ContentDiff.unified(content.from(), content.to())
+            ContentDiff.cut(ContentDiff.whole(content))
                     .lines()
                     .forEach(
                             line -> text.append(("    " + line).stripTrailing()).append('\n'));

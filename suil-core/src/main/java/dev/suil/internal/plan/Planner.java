@@ -379,7 +379,9 @@ public final class Planner {
         return a instanceof Change.Content left && b instanceof Change.Content right
                 ? left.what().equals(right.what())
                         && Arrays.equals(left.from(), right.from())
-                        && Arrays.equals(left.to(), right.to())
+                        && (left.toBytes() != null && right.toBytes() != null
+                                ? left.toBytes().equals(right.toBytes())
+                                : Arrays.equals(left.to(), right.to()))
                 : a.equals(b);
     }
 

@@ -21,6 +21,7 @@ import dev.suil.module.Item;
 import dev.suil.module.Resources;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Operation;
@@ -108,6 +109,11 @@ final class JavaResources implements Resources {
     @Override
     public byte[] moduleFile(String name) {
         return content.moduleFile(name);
+    }
+
+    @Override
+    public Bytes moduleBytes(String name) {
+        return content.moduleBytes(name);
     }
 
     @Override

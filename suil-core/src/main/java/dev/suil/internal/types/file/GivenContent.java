@@ -52,7 +52,7 @@ public record GivenContent(Bytes bytes) implements FileContent {
                     Messages.text("GivenContent.notRead", is.size()),
                     Messages.text("GivenContent.size", bytes.length(), bytes.sha256())));
         }
-        return Optional.of(new Change.Content("content", old == null ? null : old.toArray(), bytes.toArray()));
+        return Optional.of(Change.Content.of("content", old == null ? null : old.toArray(), bytes));
     }
 
     @Override

@@ -309,10 +309,12 @@ final class Applier implements AutoCloseable {
                     return failed;
                 }
                 Task first = sent.element();
-                Outcome outcome = channel.await(n -> {
-                    started.add(n);
-                    log.started(first);
-                });
+                Outcome outcome = channel.await(
+                        n -> {
+                            started.add(n);
+                            log.started(first);
+                        },
+                        (bytes, total) -> log.sent(first, bytes, total));
                 sent.remove();
                 boolean again =
                         first.retries().times() > 0 && outcome.status() != 0 && outcome.status() != Outcome.SKIPPED;

@@ -38,6 +38,12 @@ final class OperationLog {
         context.listener().on(new RunEvent.OperationStarted(node, task.module(), task.resource(), task.summary()));
     }
 
+    void sent(Task task, long bytes, long total) {
+        context.listener()
+                .on(new RunEvent.TransferProgressed(
+                        node, task.module(), task.resource(), task.summary(), bytes, total));
+    }
+
     /** Records an outcome, and returns its output without secrets. */
     String ended(Task sent, Outcome outcome) {
         int status = outcome.status();

@@ -166,7 +166,7 @@ final class PlanReporter {
         if (planned.secret() || hadSecret && change instanceof Change.Content) {
             return new ShownChange(change.what(), null, null, null, true);
         } else if (change instanceof Change.Content content) {
-            String diff = ContentDiff.whole(content.from(), content.to());
+            String diff = ContentDiff.whole(content);
             // Redact now. The record may truncate the diff in the middle of a secret, which redaction would then miss.
             return new ShownChange(change.what(), null, null, safe.of(diff), false);
         }
