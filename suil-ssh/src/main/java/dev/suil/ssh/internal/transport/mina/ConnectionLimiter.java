@@ -4,14 +4,13 @@ import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
-import org.apache.sshd.client.session.ClientSession;
 
 /**
  * Limits how many connections to one host are opened at the same time. The limit covers all nodes that are reached on
  * this host or through it. sshd drops new connections while too many others are not authenticated yet
  * ({@code MaxStartups}). Connections that are dropped anyway are retried. Thread-safe.
  */
-final class ConnectionLimiter {
+public final class ConnectionLimiter {
 
     /** Less than 10, the number at which sshd begins to drop connections by default. */
     private static final int AT_ONCE = 8;
@@ -19,18 +18,24 @@ final class ConnectionLimiter {
     private static final int TRIES = 20;
     private static final long PAUSE_MILLIS = 250;
 
+    /** sshd counts each connection that ends without a login as one second against its source. */
+    private static final long ALONE_MILLIS = 1000;
+
+    private static final int TRIES_ALONE = 3;
+
     private int limit = AT_ONCE;
     private int opening;
     private boolean anyReached;
 
     /** One attempt to connect and authenticate. */
     @FunctionalInterface
-    interface Attempted {
-        ClientSession open() throws TransportException;
+    public interface Attempted<T> {
+        T open() throws TransportException;
     }
 
     /** Connects, retrying if the host drops this connection but accepts others. */
-    ClientSession connect(Attempted attempt) throws TransportException {
+    public <T> T connect(Attempted<T> attempt) throws TransportException {
+        int alone = 0;
         for (int left = TRIES; ; left--) {
             TransportException failure;
             boolean reached = true;
@@ -47,10 +52,16 @@ final class ConnectionLimiter {
             if (!reached && !dropped) {
                 removeLimit();
             }
-            if (left == 0 || !dropped || !acceptsOthers()) {
+            // without other connections of this run, sshd is more likely broken than busy
+            alone = isIdle() ? alone + 1 : 0;
+            if (left == 0 || alone > TRIES_ALONE || !dropped || !acceptsOthers(alone > 0 ? ALONE_MILLIS : 0)) {
                 throw failure;
             }
         }
+    }
+
+    private synchronized boolean isIdle() {
+        return opening == 0;
     }
 
     private synchronized void begin() {
@@ -73,7 +84,7 @@ final class ConnectionLimiter {
     }
 
     /** Whether the host accepts other connections. Waits for their result, and gives the host time to finish them. */
-    private boolean acceptsOthers() {
+    private boolean acceptsOthers(long millis) {
         synchronized (this) {
             // assume that the host's limit is the number of connections still being opened
             limit = Math.max(1, Math.min(limit, opening));
@@ -83,7 +94,7 @@ final class ConnectionLimiter {
             }
         }
         try {
-            Thread.sleep(ThreadLocalRandom.current().nextLong(PAUSE_MILLIS));
+            Thread.sleep(millis + ThreadLocalRandom.current().nextLong(PAUSE_MILLIS));
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
