@@ -5,6 +5,7 @@ import dev.suil.internal.host.Section;
 import dev.suil.internal.host.Sections;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.selinux.Labels;
 import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Operation;
@@ -102,7 +103,7 @@ public final class ApplyChannel implements AutoCloseable {
         boolean ok = false;
         try (Deadline deadline = new Deadline(LOCK, shell::close)) {
             // Ask for two extra bytes: one to detect truncation, and one for the newline that relay adds.
-            shell.send("m=" + mark.text() + " n=" + (kept + 2) + "\n" + Undo.disk()
+            shell.send("m=" + mark.text() + " n=" + (kept + 2) + "\n" + Undo.disk() + Labels.functions()
                     + Bundled.text(ApplyChannel.class, "apply.sh") + begin);
             String answer = channel.frame(new Tail(OUTPUT));
             if (answer.startsWith("held")) {
@@ -118,7 +119,9 @@ public final class ApplyChannel implements AutoCloseable {
                                 "ApplyChannel.cannotLock",
                                 why,
                                 deadline.passed() ? Messages.text("ApplyChannel.takesTooLong") : ""),
-                        Messages.text("ApplyChannel.requirementsHint"));
+                        why.startsWith("there is no ")
+                                ? Messages.text("ApplyChannel.missingProgramHint")
+                                : Messages.text("ApplyChannel.requirementsHint"));
             }
             ok = true;
             return channel;

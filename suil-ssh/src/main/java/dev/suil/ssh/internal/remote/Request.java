@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param notified handlers that the host marks as pending before the operation runs, as {@code module/handler}
  * @param completed handlers that are no longer pending after the operation has succeeded
  * @param saves calls to {@code undo.sh} functions that back up state before the operation, if undo is enabled
+ * @param labels calls that name the paths which get SELinux labels
  */
 public record Request(
         int number,
@@ -33,7 +34,8 @@ public record Request(
         Duration limit,
         List<String> notified,
         List<String> completed,
-        Collection<String> saves) {
+        Collection<String> saves,
+        Collection<String> labels) {
 
     /** Longer scripts are sent on standard input, because a process argument is limited to 128 KiB. */
     private static final int LONG_SCRIPT = 96 * 1024;
@@ -61,6 +63,19 @@ public record Request(
         notified = List.copyOf(notified);
         completed = List.copyOf(completed);
         saves = List.copyOf(saves);
+        labels = List.copyOf(labels);
+    }
+
+    /** Creates a request that labels nothing. */
+    public Request(
+            int number,
+            Kind kind,
+            Operation operation,
+            Duration limit,
+            List<String> notified,
+            List<String> completed,
+            Collection<String> saves) {
+        this(number, kind, operation, limit, notified, completed, saves, List.of());
     }
 
     /** Creates a request that backs up nothing for undo. */
@@ -115,6 +130,7 @@ public record Request(
                 + " p=" + Sh.quote(String.join("\n", completed))
                 + " g=" + Sh.quote(triggered(operation.trigger()))
                 + " b=" + Sh.quote(String.join("\n", saves))
+                + " l=" + Sh.quote(String.join("\n", labels))
                 + "\ns=" + Sh.quote(script)
                 // Empty input encodes to an empty string. The added newline distinguishes it from no input.
                 + "\nd='" + (input == null ? "" : inPieces(Base64.getEncoder().encodeToString(input)) + "\n")

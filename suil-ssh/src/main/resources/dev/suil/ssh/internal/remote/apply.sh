@@ -261,8 +261,8 @@ $s"
 }
 
 # Runs one operation: i is its number, k its kind, t its time limit in seconds, u its user or empty, o the handlers that
-# it makes pending, p the handlers that it completes, g its trigger, b what to save before it, s the script, d the input
-# in base64.
+# it makes pending, p the handlers that it completes, g its trigger, b what to save before it, l the paths to label, s the
+# script, d the input in base64.
 run() {
   if [ -n "$failed" ] && [ "$k" != handler ]; then
     say skipped "$i"
@@ -277,7 +277,7 @@ run() {
   [ -z "$fed" ] || exec 5<&0 6>&1
   { r=$(
       { { [ -z "$fed" ] || exec 7>&3
-          { owe && perform && record_trigger; } 2>&1 </dev/null 3>&- 4>&-
+          { owe && suil_labelled perform && record_trigger; } 2>&1 </dev/null 3>&- 4>&-
           printf '%s' "$?" >&3
           printf '\n%s\n\n' "$end"
         } | relay 3>&- 5<&- 6>&-
