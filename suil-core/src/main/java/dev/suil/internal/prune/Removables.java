@@ -29,6 +29,7 @@ import dev.suil.internal.types.packages.PackageRemoval;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.ScriptedThing;
 import dev.suil.internal.types.removal.Untouchable;
+import dev.suil.internal.types.selinux.SelinuxRemoval;
 import dev.suil.internal.types.service.UnitRemoval;
 import dev.suil.internal.types.source.TreeRemoval;
 import dev.suil.internal.types.system.MountRemoval;
@@ -70,6 +71,7 @@ public final class Removables {
             case "sysctl" -> SysctlRemoval.of(arguments);
             case "mount" -> new MountRemoval(arguments.get(0), arguments.get(1));
             case "hostname", "timezone", "alternative", "locale" -> SettingRemoval.of(kind, arguments);
+            case "selinux" -> new SelinuxRemoval(arguments);
             case "firewall" -> new FirewallRemoval(arguments.get(0));
             case "unit" -> UnitRemoval.of(arguments, host);
             case "package" -> PackageRemoval.of(arguments.get(0), host);

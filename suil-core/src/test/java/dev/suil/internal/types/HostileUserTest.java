@@ -103,6 +103,9 @@ class HostileUserTest {
 
     static {
         NO_FILES.put("assert", "changes nothing");
+        NO_FILES.put("selinux_boolean", "only runs `setsebool`");
+        NO_FILES.put("selinux_fcontext", "only runs `semanage`, and `chcon` inside each folder");
+        NO_FILES.put("selinux_port", "only runs `semanage`");
         NO_FILES.put("risk", "changes nothing");
         NO_FILES.put("nixos", "only runs Nix and the activation of the system");
     }

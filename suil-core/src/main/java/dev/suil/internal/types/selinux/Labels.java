@@ -23,7 +23,12 @@ public final class Labels {
      * {@code $l}. An operation that sets labels itself is left alone.
      */
     public static String functions() {
-        return OtherUsers.ENTER + OtherUsers.FOLLOW + Bundled.script(Labels.class, "labels.sh");
+        return setting() + OtherUsers.FOLLOW + Bundled.script(Labels.class, "labels.sh");
+    }
+
+    /** The functions that set the labels of a list of paths. */
+    static String setting() {
+        return OtherUsers.ENTER + Bundled.script(Labels.class, "set-labels.sh");
     }
 
     /** The shell calls that name the paths of {@code footprint}. */

@@ -3,8 +3,7 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # apply.sh sets $l, $s and $nl
 suil_labelled() {
-  case $s in *chcon* | *restorecon* | *setfattr*) l= ;; esac
-  if [ -z "$l" ] || [ ! -e /sys/fs/selinux/enforce ]; then
+  if [ -z "$l" ] || [ ! -e /sys/fs/selinux/enforce ] || suil_labels_itself; then
     "$@"
     return
   fi
@@ -14,6 +13,9 @@ suil_labelled() {
   set -- "$?"
   (suil_relabel) </dev/null
   return "$1"
+}
+suil_labels_itself() {
+  case $s in *chcon* | *restorecon* | *setfattr*) ;; *) return 1 ;; esac
 }
 
 # Prints what to look at for the path $2: "one PATH", "all FOLDER", or "new PATH" for the highest one that is missing.
@@ -80,7 +82,7 @@ suil_relabel() {
   {
     sed 's/^/custom\t/' /etc/selinux/*/contexts/customizable_types 2>/dev/null
     printf '%s\n' "$differences"
-    printf '%s\n' "$differences" | sed -n 's/^new\t[^\t]*\t//p' | tr '\n' '\0' | xargs -0 -r matchpathcon | sed 's/^/policy\t/'
+    printf '%s\n' "$differences" | sed -n 's/^new\t[^\t]*\t//p' | suil_policy
   } | suil_choose | suil_set_labels
 }
 
@@ -108,43 +110,4 @@ suil_compare() {
     $1 != "is" { next }
     !(key in label) { print "new\t" $4 "\t" path; next }
     inode[key] != $3 && without_user(label[key]) != without_user($4) { print "kept\t" label[key] "\t" path }'
-}
-
-# Prints "LABEL PATH" for each label to set. Like restorecon, it compares types, and leaves those that the policy lets
-# users choose, such as that of a volume of a container.
-suil_choose() {
-  awk -F '\t' '
-    function type(label, parts) { split(label, parts, ":"); return parts[3] }
-    $1 == "custom" { custom[$2] }
-    $1 == "kept" { print substr($0, 6) }
-    $1 == "new" { is[substr($0, length($2) + 6)] = type($2) }
-    $1 == "policy" && type($NF) != "" {
-      path = substr($0, 8, length($0) - length($NF) - 8)
-      if (is[path] != type($NF) && !(is[path] in custom)) print $NF "\t" path
-    }'
-}
-
-# Sets the labels from inside each folder, because another user may be able to replace a name above it.
-suil_set_labels() {
-  tab=$(printf '\t') newline=$(printf '\001') folder='' label=''
-  set --
-  while IFS= read -r line; do
-    path=${line#*"$tab"}
-    case $path in *"$newline"*) path=$(printf '%s.' "$path" | tr '\001' '\n') && path=${path%.} ;; esac
-    if [ "${line%%"$tab"*}" != "$label" ] || [ "${path%/*}" != "$folder" ] || [ $# -ge 500 ]; then
-      suil_chcon "$@"
-      label=${line%%"$tab"*} folder=${path%/*}
-      set --
-    fi
-    set -- "$@" "./${path##*/}"
-  done
-  suil_chcon "$@"
-}
-suil_chcon() {
-  [ $# = 0 ] || why=$({ suil_enter "${folder:-/}" && chcon -h -- "$label" "$@"; } 2>&1 </dev/null) ||
-    case $why in *'not supported'*) ;; *) suil_unlabelled "in ${folder:-/}: ${why%%"$nl"*}" ;; esac
-}
-suil_unlabelled() {
-  echo "cannot set SELinux labels: $1"
-  logger -t suil "cannot set SELinux labels: $1" 2>/dev/null </dev/null
 }

@@ -1,0 +1,9 @@
+# These hosts have no SELinux, so the apply goes on without it. RealNodesSelinuxTest has a host with SELinux.
+steps:
+  - resources:
+      - {selinux_port: [2222, 2300-2310], type: ssh_port_t}
+      - {selinux_port: 5300, protocol: udp, absent: true}
+      - {file: /srv/types/selinux_port/after, content: "applied\n"}
+    state: cat /srv/types/selinux_port/after
+    expected: |
+      applied
