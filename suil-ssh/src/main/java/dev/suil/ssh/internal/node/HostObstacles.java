@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.prune.Removing;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Locks;
@@ -9,6 +10,7 @@ import dev.suil.resource.Need;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What the facts show to be in the way, although no resource would fail. */
 final class HostObstacles {
@@ -21,9 +23,15 @@ final class HostObstacles {
     /** Why declared resources are not in force, or will not stay so. */
     static List<String> warnings(List<Desired> desired, Facts facts) {
         List<String> warnings = new ArrayList<>();
+        // A resource warns of what it has beyond the data. That is wrong while the run removes it.
+        Set<String> losing = desired.stream()
+                .flatMap(module -> module.resources().stream())
+                .filter(Removing::is)
+                .map(item -> ((Removing) item.applied()).holding().resource())
+                .collect(Collectors.toSet());
         for (Desired module : desired) {
             for (Desired.Item item : module.resources()) {
-                if (module.touched() && item.declared().resource() instanceof BuiltInResource resource) {
+                if (module.touched() && !losing.contains(item.id().toString()) && item.declared().resource() instanceof BuiltInResource resource) {
                     resource.warnings(facts)
                             .forEach(text -> warnings.add(Messages.text("HostObstacles.warning", item.id(), text)));
                 }
