@@ -24,6 +24,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -118,6 +119,10 @@ public final class CheckedRuns {
         private static final long START = 0xcbf29ce484222325L;
         private static final long PRIME = 0x100000001b3L;
 
+        /** The values that many nodes share are among the first ones. */
+        private static final int MOST_KNOWN = 8192;
+
+        private final IdentityHashMap<Value, Long> known = new IdentityHashMap<>();
         private long hash = START;
 
         /** Adds the node's name, role, OS, labels and the configuration of its modules. */
@@ -131,24 +136,43 @@ public final class CheckedRuns {
         }
 
         private void add(Value value) {
-            if (value instanceof Mapping mapping) {
+            if (value instanceof Scalar scalar) {
+                add((char) scalar.type().ordinal());
+                add(scalar.text());
+            } else if (value instanceof Secret secret) {
+                add(secret.digest());
+            } else {
+                long part = hashOf(value);
+                for (int shift = 0; shift < Long.SIZE; shift += Character.SIZE) {
+                    add((char) (part >>> shift));
+                }
+            }
+        }
+
+        private long hashOf(Value collection) {
+            Long earlier = known.get(collection);
+            if (earlier != null) {
+                return earlier;
+            }
+            long outer = hash;
+            hash = START;
+            if (collection instanceof Mapping mapping) {
                 Entries<Value> entries = mapping.entries();
                 add('{');
                 for (int i = 0; i < entries.size(); i++) {
                     add(entries.key(i));
                     add(entries.value(i));
                 }
-                add('}');
-            } else if (value instanceof Sequence sequence) {
+            } else if (collection instanceof Sequence sequence) {
                 add('[');
                 sequence.items().forEach(this::add);
-                add(']');
-            } else if (value instanceof Scalar scalar) {
-                add((char) scalar.type().ordinal());
-                add(scalar.text());
-            } else if (value instanceof Secret secret) {
-                add(secret.digest());
             }
+            long part = hash;
+            hash = outer;
+            if (known.size() < MOST_KNOWN) {
+                known.put(collection, part);
+            }
+            return part;
         }
 
         /** Adds the names, sizes and times of a file, or of all files in a folder, as Git does to find changes. */

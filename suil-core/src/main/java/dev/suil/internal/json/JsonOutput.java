@@ -8,10 +8,6 @@ import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.io.CharacterEscapes;
 import com.fasterxml.jackson.core.io.SerializedString;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
-import com.fasterxml.jackson.core.util.Separators.Spacing;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -26,11 +22,6 @@ public final class JsonOutput {
             .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
             .characterEscapes(new Controls())
             .build();
-
-    private static final Separators SEPARATORS = Separators.createDefaultInstance()
-            .withObjectFieldValueSpacing(Spacing.AFTER)
-            .withObjectEmptySeparator("")
-            .withArrayEmptySeparator("");
 
     private JsonOutput() {}
 
@@ -64,11 +55,7 @@ public final class JsonOutput {
     /** Writes one indented document and flushes {@code out}, which stays open. */
     public static void document(OutputStream out, Content content) throws IOException {
         try (JsonGenerator json = FACTORY.createGenerator(out, JsonEncoding.UTF8)) {
-            DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
-            DefaultPrettyPrinter printer = new DefaultPrettyPrinter(SEPARATORS);
-            printer.indentArraysWith(indenter);
-            printer.indentObjectsWith(indenter);
-            json.setPrettyPrinter(printer);
+            json.setPrettyPrinter(new Indentation());
             content.writeTo(json);
             json.writeRaw('\n');
         }

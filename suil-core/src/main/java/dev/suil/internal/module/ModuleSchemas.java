@@ -104,7 +104,7 @@ public final class ModuleSchemas {
         Origin place = folder.place(ConfigSchema.FILE);
         try {
             return folder.read(".", ConfigSchema.FILE)
-                    .flatMap(bytes -> ConfigSchema.read(folder.name(), bytes, place.file(), problems));
+                    .flatMap(bytes -> ConfigSchema.read(folder.name(), bytes, place.file(), folder.ready(), problems));
         } catch (IOException e) {
             problems.add(Problem.of(
                     ProblemCode.WORKSPACE_UNREADABLE,

@@ -93,14 +93,15 @@ final class IgnoredKeys {
         for (LoadedNode node : nodes) {
             Map<String, Boolean> known = unused.computeIfAbsent(node.modules(), IgnoredKeys::usedByModules);
             Entries<Written> keys = node.data();
+            OwnFile role = data.layers().own(data.roleFile(node.role()));
+            OwnFile own = data.layers().own(data.nodeFile(node.name()));
             for (int i = 0; i < keys.size(); i++) {
                 String key = keys.key(i);
                 if (Boolean.FALSE.equals(known.get(key))
-                        || isShared(node, key)
+                        || isShared(key, role, own)
                         || !known.computeIfAbsent(key, unknown -> isUnused(node, key))) {
                     continue;
                 }
-                OwnFile own = data.layers().own(data.nodeFile(node.name()));
                 if (own != null
                         && own.layer().data().has(key)
                         && (everyFile || inNodeFiles.merge(key, 1, Integer::sum) <= MOST_NODE_FILES)) {
@@ -121,14 +122,11 @@ final class IgnoredKeys {
     }
 
     /** Whether {@code key} is a module whose settings only come from layers that other roles share. */
-    private boolean isShared(LoadedNode node, String key) {
-        return data.modules().has(key)
-                && !has(data.roleFile(node.role()), key)
-                && !has(data.nodeFile(node.name()), key);
+    private boolean isShared(String key, @Nullable OwnFile role, @Nullable OwnFile own) {
+        return !has(role, key) && !has(own, key) && data.modules().has(key);
     }
 
-    private boolean has(String path, String key) {
-        OwnFile file = data.layers().own(path);
+    private static boolean has(@Nullable OwnFile file, String key) {
         return file != null && file.layer().data().has(key);
     }
 

@@ -19,11 +19,15 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The modules that come with suil. A workspace uses one with {@code builtin: true} in {@code modules.yaml}. */
 public final class ReadyModules {
 
     private static final String PACKAGE = "dev/suil/modules/";
+
+    /** The name of the unpacked folder; null until the jar was read. */
+    private static volatile @Nullable String unpacked;
 
     private ReadyModules() {}
 
@@ -32,6 +36,13 @@ public final class ReadyModules {
      * {@code cache}, once per version.
      */
     public static Path folder(Path cache) throws IOException {
+        String known = unpacked;
+        if (known != null) {
+            Path folder = CacheFolder.make(cache, "modules").resolve(known);
+            if (Files.isDirectory(folder)) {
+                return folder;
+            }
+        }
         URL module = Objects.requireNonNull(ReadyModules.class.getResource("/" + PACKAGE + "base/module.yaml"));
         String path = module.getPath();
         int inJar = path.indexOf("!/");
@@ -46,8 +57,9 @@ public final class ReadyModules {
             String contents = files.stream()
                     .map(file -> file.getName() + " " + file.getCrc())
                     .collect(Collectors.joining("\n"));
-            Path folder = CacheFolder.make(cache, "modules")
-                    .resolve(Bytes.of(contents).sha256().substring(0, 32));
+            String name = Bytes.of(contents).sha256().substring(0, 32);
+            unpacked = name;
+            Path folder = CacheFolder.make(cache, "modules").resolve(name);
             if (!Files.isDirectory(folder)) {
                 unpack(jar, files, folder);
             }

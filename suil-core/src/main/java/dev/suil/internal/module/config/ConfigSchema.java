@@ -39,8 +39,6 @@ public final class ConfigSchema {
 
     public static final String FILE = "schema.yaml";
 
-    private static final String META = SpecificationVersion.DRAFT_2020_12.getDialectId();
-
     private final String module;
     private final JsonNode tree;
     private final Schema schema;
@@ -51,6 +49,23 @@ public final class ConfigSchema {
         this.schema = schema;
     }
 
+    /** The schema of all schemas. It takes longer to load than most runs need for their own. */
+    private static final class Meta {
+        private static final Schema SCHEMA =
+                registry().getSchema(SchemaLocation.of(SpecificationVersion.DRAFT_2020_12.getDialectId()));
+
+        static {
+            SCHEMA.initializeValidators();
+        }
+    }
+
+    private static SchemaRegistry registry() {
+        return SchemaRegistry.withDefaultDialect(
+                SpecificationVersion.DRAFT_2020_12,
+                builder -> builder.schemaLoader(
+                        loader -> loader.allow(iri -> iri.toString().startsWith("https://json-schema.org/"))));
+    }
+
     /**
      * Reads a schema.
      *
@@ -58,6 +73,12 @@ public final class ConfigSchema {
      * @return empty if the schema is invalid; the errors are reported
      */
     public static Optional<ConfigSchema> read(String module, byte[] bytes, String file, Problems problems) {
+        return read(module, bytes, file, false, problems);
+    }
+
+    /** @param ready whether the schema comes with suil, so that it is known to be valid */
+    public static Optional<ConfigSchema> read(
+            String module, byte[] bytes, String file, boolean ready, Problems problems) {
         ReadFile read = YamlReader.readPlain(bytes, file);
         problems.addAll(read.problems());
         if (!read.problems().isEmpty() || !(read.root() instanceof Value root)) {
@@ -71,17 +92,13 @@ public final class ConfigSchema {
             return Optional.empty();
         }
         JsonNode tree = PublicTree.of(root);
-        SchemaRegistry registry = SchemaRegistry.withDefaultDialect(
-                SpecificationVersion.DRAFT_2020_12,
-                builder -> builder.schemaLoader(
-                        loader -> loader.allow(iri -> iri.toString().startsWith("https://json-schema.org/"))));
-        List<Error> flaws = registry.getSchema(SchemaLocation.of(META)).validate(tree);
+        List<Error> flaws = ready ? List.of() : Meta.SCHEMA.validate(tree);
         if (!flaws.isEmpty()) {
             problems.addAll(new Violations(mapping, KeyPath.ROOT, tree).problems(flaws));
             return Optional.empty();
         }
         try {
-            Schema schema = registry.getSchema(tree);
+            Schema schema = registry().getSchema(tree);
             schema.initializeValidators();
             return Optional.of(new ConfigSchema(module, tree, schema));
         } catch (SchemaException e) {

@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,9 +139,16 @@ public final class ModuleLoader {
         Loading loading = new Loading(all, complete, java, problems);
         Map<String, LoadedModule> loaded = new LinkedHashMap<>();
         Set<String> broken = new LinkedHashSet<>();
+        Map<String, Alone> ready = folders.values().stream()
+                .filter(ModuleFolder::ready)
+                .toList()
+                .parallelStream()
+                .collect(Collectors.toMap(ModuleFolder::name, folder -> alone(folder, loading)));
         folders.forEach((name, folder) -> {
             int before = problems.list().size();
-            load(folder, loading).ifPresent(module -> loaded.put(name, module));
+            Alone done = ready.get(name);
+            problems.addAll(done == null ? List.of() : done.problems());
+            (done == null ? load(folder, loading) : done.module()).ifPresent(module -> loaded.put(name, module));
             if (problems.list().size() > before) {
                 broken.add(name);
             }
@@ -157,6 +165,16 @@ public final class ModuleLoader {
      * @param java whether to load Java code
      */
     private record Loading(Map<String, TypeRecord> types, boolean complete, boolean java, Problems problems) {}
+
+    private record Alone(Optional<LoadedModule> module, List<Problem> problems) {}
+
+    /** Loads a module without touching shared state, so that several can be loaded at the same time. */
+    private Alone alone(ModuleFolder folder, Loading loading) {
+        Problems own = new Problems();
+        Optional<LoadedModule> module =
+                load(folder, new Loading(loading.types(), loading.complete(), loading.java(), own));
+        return new Alone(module, own.list());
+    }
 
     private static boolean hasJars(ModuleFolder folder) {
         try {
@@ -354,6 +372,7 @@ public final class ModuleLoader {
                         folder.name(),
                         bytes.get(),
                         folder.place(ConfigSchema.FILE).file(),
+                        folder.ready(),
                         problems);
     }
 }

@@ -51,7 +51,7 @@ record YamlModule(
         KeyCheck keys,
         Definitions definitions,
         Configuration rules,
-        LastDeclared last)
+        LastResults last)
         implements LoadedModule {
 
     @Override
@@ -66,8 +66,9 @@ record YamlModule(
 
     @Override
     public Set<Class<?>> usedTypes() {
-        // A handler counts as an ordinary type.
-        Set<Class<?>> types = new HashSet<>(yaml.handlers().isEmpty() ? Set.of() : Set.of(ResourceType.class));
+        // A handler counts as an ordinary type. So does a module without items, whose types are known too.
+        boolean ordinary = !yaml.handlers().isEmpty() || yaml.items().isEmpty();
+        Set<Class<?>> types = new HashSet<>(ordinary ? Set.of(ResourceType.class) : Set.of());
         addTypes(yaml.items(), types);
         return types;
     }
@@ -133,7 +134,10 @@ record YamlModule(
 
     @Override
     public Set<Fact<?, ?>> probes(Mapping configuration, NodeContext node) {
-        return definitions.reads(configuration, node, new Problems()); // declare() reports the problems
+        // declare() reports the problems
+        return definitions.assumed() != null || definitions.facts().isEmpty()
+                ? Set.of()
+                : last.probes(configuration, node, () -> definitions.reads(configuration, node, new Problems()));
     }
 
     @Override
@@ -195,13 +199,13 @@ record YamlModule(
     @Override
     public Declarations declare(
             Mapping configuration, Function<Secret, String> reveal, NodeContext node, boolean force) {
-        if (!rules.problems(configuration).isEmpty()) {
+        if (!last.isValid(configuration, rules)) {
             throw new SuilException(ofNode(check(configuration), node));
         }
         Problems problems = new Problems();
         Map<String, @Nullable Object> facts = definitions.values(configuration, node, problems);
         return problems.isEmpty()
-                ? last.get(
+                ? last.declarations(
                         configuration, node, facts, reveal, how -> declare(configuration, how, node, facts, problems))
                 : declare(configuration, reveal, node, facts, problems);
     }

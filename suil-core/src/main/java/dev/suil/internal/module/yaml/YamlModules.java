@@ -28,6 +28,6 @@ public record YamlModules(ModuleFolder folder, String digest, ModuleScope scope,
                 new KeyCheck(templates, yaml, scope),
                 new Definitions(scope, yaml.facts(), yaml.vars(), null),
                 configuration,
-                new LastDeclared(folder));
+                new LastResults(folder));
     }
 }

@@ -11,10 +11,14 @@ import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +49,19 @@ class ConfigSchemaTest {
 
     private Optional<ConfigSchema> schema(String yaml) {
         return ConfigSchema.read("m", yaml.getBytes(StandardCharsets.UTF_8), "modules/m/schema.yaml", problems);
+    }
+
+    @Test
+    void schemasOfTheReadyModulesAreValid() throws IOException {
+        List<Path> files;
+        try (Stream<Path> found = Files.walk(Path.of("src/main/resources/dev/suil/modules"))) {
+            files = found.filter(file -> file.endsWith(ConfigSchema.FILE)).toList();
+        }
+
+        assertThat(files).hasSizeGreaterThan(15);
+        for (Path file : files) {
+            assertThat(schema(Files.readString(file))).as(file + problems.list().toString()).isPresent();
+        }
     }
 
     private List<Problem> problems(String configuration) {

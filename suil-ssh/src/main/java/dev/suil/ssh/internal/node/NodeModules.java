@@ -25,6 +25,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -47,11 +49,21 @@ final class NodeModules {
         this.declarer = context.declarer().with(prepared.build()::built);
     }
 
+    /** Starts to find the {@link #expected} facts, so that this happens during the login. */
+    Supplier<Set<Fact<?, ?>>> expecting() {
+        CompletableFuture<Set<Fact<?, ?>>> expected = CompletableFuture.supplyAsync(this::expected, task -> {
+            Thread thread = new Thread(task, "suil-expect");
+            thread.setDaemon(true);
+            thread.start();
+        });
+        return () -> expected.exceptionally(again -> Set.of()).join();
+    }
+
     /**
      * The facts that the modules will read if the node has not changed since the last run. They are read together with
      * the probe. Errors are ignored here, because they will surface again later.
      */
-    Set<Fact<?, ?>> expected() {
+    private Set<Fact<?, ?>> expected() {
         @Nullable OsFacts os = state.node.os();
         if (os == null) {
             return Set.of();

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -132,20 +133,20 @@ public final class NodeRun {
             throw before;
         }
         Deployment deployment = context.links().deployment(state.node);
+        Supplier<Set<Fact<?, ?>>> expected = modules.expecting();
         timeline.step(Step.CONNECT, () -> {
             link.open(deployment);
             return link;
         });
-        NodeResult result = steps(link, deployment);
+        NodeResult result = steps(link, deployment, expected.get());
         Optional.ofNullable(state.facts)
                 .flatMap(facts -> prepared.build().notice(result, facts))
                 .ifPresent(text -> context.listener().on(new RunEvent.Notice(name, text)));
         return result;
     }
 
-    private NodeResult steps(NodeLink link, Deployment deployment) throws NodeFailure, TransportException {
+    private NodeResult steps(NodeLink link, Deployment deployment, Set<Fact<?, ?>> expected) throws NodeFailure, TransportException {
         FactReader factReader = new FactReader(link, context.settings().timeout());
-        Set<Fact<?, ?>> expected = modules.expected();
         state.probe = timeline.step(Step.PROBE, () -> factReader.probe(expected));
         link.notice().ifPresent(text -> context.listener().on(new RunEvent.Notice(name, text)));
         if (state.probe.format() == Probe.NO_STATE) {
