@@ -82,8 +82,18 @@ final class StartScriptTest {
     void eachJavaInstallationHasItsOwnArchive() throws Exception {
         start(script);
         java("25.0.1", "");
-        assertThat(start(script).text()).contains("/25.0.1/");
+        assertThat(start(script).lines())
+                .contains("-XX:AOTCache=" + home().toRealPath() + "/target/archive/25.0.1/suil.aot");
         assertThat(rehearsals()).isEqualTo(2);
+    }
+
+    @Test
+    void optionsThatJavaRefusesWithItsCacheGetTheClassArchive() throws Exception {
+        java("25.0.1", "");
+
+        Started started = start(script, folder, Map.of("SUIL_JAVA_OPTS", "-Xshare:off"));
+
+        assertThat(started.text()).contains("-Xshare:off").doesNotContain("AOTCache");
     }
 
     @Test
@@ -179,7 +189,7 @@ final class StartScriptTest {
                 %s
                 for argument; do
                   case $argument in
-                    -XX:ArchiveClassesAtExit=*) : >"${argument#*=}"; echo made >>'%s' ;;
+                    -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*) : >"${argument#*=}"; echo made >>'%s' ;;
                   esac
                 done
                 printf '%%s\\n' "$@"

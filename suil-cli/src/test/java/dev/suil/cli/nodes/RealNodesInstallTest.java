@@ -30,7 +30,7 @@ final class RealNodesInstallTest {
                 "apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq"
                         + " --no-install-recommends /root/suil.deb >/root/apt.log 2>&1 || { tail /root/apt.log; exit 1; }");
         assertThat(nodes.shell(HERE, "suil --version")).startsWith("suil ");
-        assertThat(nodes.shell(HERE, "ls /usr/share/suil/archive/*/suil.jsa")).isNotEmpty();
+        assertThat(nodes.shell(HERE, "ls /usr/share/suil/archive/*/suil.*.place")).isNotEmpty();
         site();
 
         assertThat(nodes.shell(HERE, AS_DEPLOY + "suil" + APPLY)).contains("1 changed");
@@ -38,7 +38,7 @@ final class RealNodesInstallTest {
 
         nodes.shell(HERE, "mkdir /opt/suil && tar -C /opt/suil --strip-components=1 -xzf /root/suil.tar.gz");
         assertThat(nodes.shell(HERE, AS_DEPLOY + "/opt/suil/bin/suil" + APPLY)).contains("1 unchanged");
-        assertThat(nodes.shell(HERE, "ls /home/deploy/.cache/suil/archive/*/suil.jsa"))
+        assertThat(nodes.shell(HERE, "ls /home/deploy/.cache/suil/archive/*/suil.*.place"))
                 .as("the user gets a separate archive, because root owns the installation")
                 .isNotEmpty();
 
@@ -71,7 +71,7 @@ final class RealNodesInstallTest {
 
         assertThat(nodes.shell(HERE, AS_DEPLOY + "suil" + APPLY)).contains("1 changed");
         assertThat(nodes.shell(THERE, "cat /etc/installed")).isEqualTo("from Java");
-        assertThat(nodes.shell(HERE, "ls /opt/suil/archive/*/suil.jsa")).isNotEmpty();
+        assertThat(nodes.shell(HERE, "ls /opt/suil/archive/*/suil.*.place")).isNotEmpty();
         assertThat(nodes.shell(HERE, AS_DEPLOY + "suil demo")).contains("That was suil");
         assertThat(nodes.shell(HERE, AS_DEPLOY + """
                 bash -c '. /opt/suil/share/bash-completion/completions/suil

@@ -51,7 +51,8 @@ import org.jspecify.annotations.Nullable;
 public final class ModuleLoader {
 
     /** Built-in types whose names were free in a release. A type in a jar keeps its name. */
-    private static final Set<String> YIELDING = Set.of("assert", "risk");
+    private static final Set<String> YIELDING =
+            Set.of("assert", "risk", "compose", "selinux_boolean", "selinux_fcontext", "selinux_port");
 
     private final Path cache;
     private final Map<String, TypeRecord> types;
