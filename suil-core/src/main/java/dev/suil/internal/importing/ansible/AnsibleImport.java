@@ -99,7 +99,7 @@ public final class AnsibleImport {
                 ? source.inventory()
                 : Optional.ofNullable(source.inventory().getParent()).orElse(source.inventory());
         this.files = new SourceFiles(source.workspace(), source.vault());
-        this.data = new VariableData(source.vault());
+        this.data = new VariableData(source.vault(), new Assumptions(values::get));
         this.project = new Project(folder, source.playbooks(), source.workspace(), files);
         this.configuration = project.configuration();
         this.inventory =
@@ -129,7 +129,7 @@ public final class AnsibleImport {
                     Inventory.groupsOf(host).stream().map(Group::name).toList();
             HostIdentity owner = new HostIdentity(host.name(), node, own);
             Map<String, Value> effective = variables.effective(host, inventory.all());
-            values.put(host.name(), new HostValues(owner, effective, files::isUnsafe, values::get));
+            values.put(host.name(), new HostValues(owner, effective, files, values::get));
         });
         Map<String, Value> defaults = configuration.variables(source.workspace());
         if (!names.isEmpty()) {

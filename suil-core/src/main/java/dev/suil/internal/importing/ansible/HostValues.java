@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -89,23 +88,20 @@ final class HostValues {
 
     private final HostIdentity owner;
     private final Map<String, Value> variables;
-    private final Predicate<Origin> unsafe;
+    private final SourceFiles files;
     private final Function<String, @Nullable HostValues> hosts;
     private final IdentityHashMap<Value, Converted> known = new IdentityHashMap<>();
     private final Set<Value> open = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /**
-     * @param unsafe whether the string at a location is marked {@code !unsafe}
-     * @param hosts finds another host by its name in the inventory
-     */
+    /** @param hosts finds another host by its name in the inventory */
     HostValues(
             HostIdentity owner,
             Map<String, Value> variables,
-            Predicate<Origin> unsafe,
+            SourceFiles files,
             Function<String, @Nullable HostValues> hosts) {
         this.owner = owner;
         this.variables = variables;
-        this.unsafe = unsafe;
+        this.files = files;
         this.hosts = hosts;
     }
 
@@ -117,15 +113,22 @@ final class HostValues {
     boolean isTemplate(Value value) {
         return value instanceof Scalar scalar
                 && Interpolation.isTemplate(scalar.text())
-                && !unsafe.test(scalar.origin());
+                && !files.isUnsafe(scalar.origin());
+    }
+
+    boolean isTyped(Origin place) {
+        return files.isTyped(place);
     }
 
     /** Converts a string for this host. */
     Converted of(Scalar scalar) {
         if (!isTemplate(scalar)) {
-            boolean old = scalar.type() == Scalar.Type.INTEGER && scalar.text().matches("[-+]?0.+|.*:.*");
+            boolean old = scalar.type() == Scalar.Type.INTEGER
+                    ? scalar.text().matches("[-+]?0.+|.*:.*")
+                    : scalar.type() == Scalar.Type.FLOAT && scalar.text().matches("(?i).*(inf|nan)");
             Scalar kept = old && scalar.text().contains(":") ? Scalar.text(scalar.text(), scalar.origin()) : scalar;
-            return new Converted(kept, kept, old ? Note.Kind.NUMBER : null);
+            Note.@Nullable Kind typed = isTyped(scalar.origin()) ? Note.Kind.STRING : null;
+            return new Converted(kept, kept, old ? Note.Kind.NUMBER : typed);
         }
         Converted converted = known.get(scalar);
         if (converted == null) {
@@ -369,6 +372,7 @@ final class HostValues {
                 size += part.size();
                 items.add(part.value());
                 if (keys != null) {
+                    exact &= !isTyped(keys.keyOrigin(i));
                     entries.add(keys.key(i), keys.keyOrigin(i), part.value());
                 }
             }

@@ -31,11 +31,14 @@ record Interpolation(List<KeyPath> paths, List<String> literals) {
 
     /** Whether Ansible evaluates {@code text} as a template. */
     static boolean isTemplate(String text) {
-        return text.contains("{{") || text.contains("{%") || (text.contains("{#") && text.contains("#}"));
+        return text.contains("{{") || text.contains("{%") || text.contains("{#");
     }
 
-    /** Parses a template; empty if it has filters, operators, statements or comments. */
+    /** Parses a template; empty if it has filters, operators, statements, comments or settings. */
     static Optional<Interpolation> parse(String text) {
+        if (text.startsWith("#jinja2:") || text.contains("\r")) { // Jinja changes line ends
+            return Optional.empty();
+        }
         List<KeyPath> paths = new ArrayList<>();
         List<String> literals = new ArrayList<>();
         int at = 0;

@@ -26,9 +26,12 @@ public record Note(Kind kind, Origin place, KeyPath path, String file) {
         EXPRESSION(Messages.text("Note.expressions"), Messages.text("Note.expressionsHint")),
         UNDEFINED(Messages.text("Note.undefined"), Messages.text("Note.undefinedHint")),
         DEPENDENT(Messages.text("Note.dependent"), Messages.text("Note.dependentHint")),
+        PART(Messages.text("Note.parts"), Messages.text("Note.partsHint")),
+        ADDRESS(Messages.text("Note.address"), Messages.text("Note.addressHint")),
         EVALUATED(Messages.text("Note.evaluated"), Messages.text("Note.evaluatedHint")),
         TYPE(Messages.text("Note.types"), Messages.text("Note.typesHint")),
         NUMBER(Messages.text("Note.numbers"), Messages.text("Note.numbersHint")),
+        STRING(Messages.text("Note.strings"), Messages.text("Note.stringsHint")),
         NAME(Messages.text("Note.renamed"), Messages.text("Note.renamedHint")),
         PARTIAL_ROLE(Messages.text("Note.partialRoles"), Messages.text("Note.partialRolesHint")),
         UNUSED(Messages.text("Note.unused"), Messages.text("Note.unusedHint"));

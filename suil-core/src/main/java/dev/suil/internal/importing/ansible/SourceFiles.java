@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads Ansible files. Records their problems and which files could not be decrypted. */
@@ -29,12 +30,24 @@ final class SourceFiles {
 
     private static final String UNSAFE = "!unsafe";
 
+    /** The unquoted values that YAML 1.1 reads as a time, which Ansible prints in another form. */
+    private static final Pattern TIME = Pattern.compile(
+            "\\d{4}-\\d\\d?-\\d\\d?([Tt]|[ \\t]+)\\d\\d?:\\d\\d:\\d\\d(\\.\\d*)?([ \\t]*(Z|[-+]\\d\\d?(:\\d\\d)?))?");
+
+    /** The unquoted keys that YAML 1.1 reads as a boolean, null, or a number that Ansible prints in another form. */
+    private static final Pattern TYPED_KEY = Pattern.compile(String.join(
+            "|",
+            "yes|Yes|YES|no|No|NO|true|True|TRUE|false|False|FALSE|on|On|ON|off|Off|OFF|~|null|Null|NULL",
+            "[-+]?(0[0-7_]+|0b[01_]+|0x[\\da-fA-F_]+|[1-9]\\d*_[\\d_]*|[1-9]\\d*(:[0-5]?\\d)+|\\d+\\.(\\d+0)?)|\\+\\d+",
+            TIME.pattern()));
+
     private final Path workspace;
     private final Vault vault;
     private final Problems problems = new Problems();
     private final List<Origin> locked = new ArrayList<>();
     private final List<Origin> hiddenTemplates = new ArrayList<>();
     private final Set<Origin> unsafe = new HashSet<>();
+    private final Set<Origin> typed = new HashSet<>();
 
     /** @param workspace the folder that reported paths are relative to */
     SourceFiles(Path workspace, Vault vault) {
@@ -59,6 +72,11 @@ final class SourceFiles {
     /** Whether the string at {@code place} is marked {@code !unsafe}, and so is no template. */
     boolean isUnsafe(Origin place) {
         return unsafe.contains(place);
+    }
+
+    /** Whether the key or value at {@code place} is a string to suil, but not to Ansible. */
+    boolean isTyped(Origin place) {
+        return typed.contains(place);
     }
 
     /** The file's path as shown in source locations. */
@@ -117,9 +135,7 @@ final class SourceFiles {
         }
         ReadFile read = YamlReader.readAnsible(text.getBytes(StandardCharsets.UTF_8), shown);
         if (read.problems().isEmpty() && read.root() instanceof Mapping mapping) {
-            if (text.contains(UNSAFE)) {
-                findUnsafe(mapping, text.lines().toList(), false);
-            }
+            findMarks(mapping, text.lines().toList(), false);
             return (Mapping) secrets(mapping, encrypted);
         } else if (encrypted && !read.problems().isEmpty()) {
             // The original problems are not reported, because they may quote the decrypted file.
@@ -131,21 +147,33 @@ final class SourceFiles {
         return nothing;
     }
 
-    /** The reader drops the tag, but a tagged value starts at its tag. */
-    private void findUnsafe(Value value, List<String> lines, boolean inside) {
-        Origin place = value.origin();
-        String line = place.line() >= 1 && place.line() <= lines.size() ? lines.get(place.line() - 1) : "";
-        int column = Math.min(Math.max(0, place.column() - 1), line.codePointCount(0, line.length()));
-        boolean marked = inside || line.startsWith(UNSAFE, line.offsetByCodePoints(0, column));
+    /** The reader drops tags and quotes, but a value starts at them. */
+    private void findMarks(Value value, List<String> lines, boolean inside) {
+        boolean marked = inside || startsWith(UNSAFE, value.origin(), lines);
         if (value instanceof Mapping mapping) {
             for (int i = 0; i < mapping.entries().size(); i++) {
-                findUnsafe(mapping.entries().value(i), lines, marked);
+                findTyped(TYPED_KEY, mapping.entries().key(i), mapping.entries().keyOrigin(i), lines);
+                findMarks(mapping.entries().value(i), lines, marked);
             }
         } else if (value instanceof Sequence list) {
-            list.items().forEach(item -> findUnsafe(item, lines, marked));
+            list.items().forEach(item -> findMarks(item, lines, marked));
         } else if (marked) {
-            unsafe.add(place);
+            unsafe.add(value.origin());
+        } else if (value instanceof Scalar scalar) {
+            findTyped(TIME, scalar.text(), scalar.origin(), lines);
         }
+    }
+
+    private void findTyped(Pattern form, String text, Origin place, List<String> lines) {
+        if (form.matcher(text).matches() && !startsWith("\"", place, lines) && !startsWith("'", place, lines)) {
+            typed.add(place);
+        }
+    }
+
+    private static boolean startsWith(String mark, Origin place, List<String> lines) {
+        String line = place.line() >= 1 && place.line() <= lines.size() ? lines.get(place.line() - 1) : "";
+        int column = Math.min(Math.max(0, place.column() - 1), line.codePointCount(0, line.length()));
+        return line.startsWith(mark, line.offsetByCodePoints(0, column));
     }
 
     /**

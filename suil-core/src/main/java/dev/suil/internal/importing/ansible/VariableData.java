@@ -32,13 +32,15 @@ final class VariableData {
     static final String DEPLOYMENT = "deployment";
 
     private final Vault vault;
+    private final Assumptions assumptions;
     /** Encrypted passwords, cached by location and plain text. Encrypting again would give a different value. */
     private final Map<List<Object>, Optional<Written>> passwords = new HashMap<>();
     /** Each difference is noted once, even if it affects several hosts. */
     private final Map<List<Object>, Note> notes = new LinkedHashMap<>();
 
-    VariableData(Vault vault) {
+    VariableData(Vault vault, Assumptions assumptions) {
         this.vault = vault;
+        this.assumptions = assumptions;
     }
 
     /** Converts the variables of a host. An omitted value is empty, but still hides the value from a lower group. */
@@ -146,6 +148,9 @@ final class VariableData {
             for (int i = 0; i < mapping.entries().size(); i++) {
                 String key = mapping.entries().key(i);
                 Origin place = mapping.entries().keyOrigin(i);
+                if (host.isTyped(place)) {
+                    note(Note.Kind.STRING, place, path.child(key), file);
+                }
                 value(mapping.entries().value(i), host, path.child(key), file)
                         .ifPresent(entry -> entries.add(key, place, entry));
             }
@@ -162,6 +167,7 @@ final class VariableData {
         } else if (value instanceof Scalar scalar) {
             HostValues.Converted converted = host.of(scalar);
             Optional.ofNullable(converted.note()).ifPresent(kind -> note(kind, value.origin(), path, file));
+            assumptions.of(scalar, host).ifPresent(kind -> note(kind, value.origin(), path, file));
             return Optional.of(converted.written());
         }
         return Optional.of(value);
