@@ -274,6 +274,29 @@ class ExpressionTest {
     }
 
     @Test
+    void documentsAreReadIntoValues() {
+        String template = "{{ ('{\"a\": [1, 2]}' | from_json).a | sum }} {{ ('a: 010' | from_yaml).a + 1 }}";
+
+        assertThat(templates.text(template, PLACE).render(variables())).isEqualTo("3 9");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'[1,\\nhunter2' | from_json",
+                "'1\\n2' | from_json",
+                "'a: 1\\na: hunter2' | from_yaml",
+                "'a: 1\\n--- *hunter2' | from_yaml_all"
+            })
+    void invalidDocumentIsReportedWithItsLineButNotItsText(String expression) {
+        TemplateException refused = catchThrowableOfType(
+                TemplateException.class,
+                () -> templates.text("{{ " + expression + " }}", PLACE).render(variables()));
+
+        assertThat(refused.problem().message()).contains("at its line 2").doesNotContain("hunter2");
+    }
+
+    @Test
     void rangeCanEndAtLongMaxValue() {
         assertThat(templates
                         .text("{{ range(9223372036854775806, 9223372036854775807) | join(' ') }}", PLACE)

@@ -30,6 +30,8 @@ class SameAsJinjaTest {
             {"n": 7, "z": 0, "neg": -3, "f": 3.40, "t": true, "nil": null, "w": "Word up", "off": "off", "e": "",
              "num": "12", "path": "/etc/a.b/c.conf", "text": "it's: a\\n\\n  \\"b\\" é\\n", "none_": [],
              "xs": ["b", "A", "c", "b"], "ns": [3, 1, 2], "m": {"b": 1, "a": "x y", "c": null},
+             "json": " {\\"a\\": [1.10, 1e3, -0, 12345678901234567890, null], \\"b\\": 1, \\"b\\": true}\\n",
+             "streams": "# c\\n---\\na: [&x yes, 0644, 1:30, 0x1F, 1_0, 1.50, 1e3, ~]\\nb: *x\\n---\\n--- |\\n ---\\n",
              "users": [{"name": "bo", "id": 2, "tags": ["x"]}, {"name": "Al", "id": 1, "tags": []}],
              "deep": {"k": {"l": [1, {"m": "yes"}, [2.5]], "q": "a: b", "v": "1.10"}, "e": {},
                       "long": "one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen x"}}
@@ -61,7 +63,9 @@ class SameAsJinjaTest {
                     range(3) | list; range(5, neg, -2) | list; $L | map('string') | list; $L | select | list; $L | batch(2) | list
                     users | map(attribute='name') | list; users | sort(attribute='name'); users | selectattr('tags') | list
                     users | rejectattr('id', 'gt', $N) | list; $M | dict2items; $L | flatten; $L | zip($L) | list
-                    $L | difference($L); $L | union($L); $S | regex_findall('[a-z]+'); $S | splitext | list"""),
+                    $L | difference($L); $L | union($L); $S | regex_findall('[a-z]+'); $S | splitext | list
+                    $L | to_json | from_json; $L | to_yaml | from_yaml; streams | from_yaml_all | list; [json | from_json]
+                    [$A | from_yaml]; [$S | from_json]"""),
             'M',
                     forms(
                             "m; deep; users[0]; {'k': $A, 'a': $A}; dict(a=$A); $M | combine($M); $M | combine($M, recursive=true)"),

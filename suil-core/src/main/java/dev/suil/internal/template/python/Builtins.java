@@ -70,6 +70,7 @@ public final class Builtins {
                         .replaceAll(one -> "\\\\u" + Python.hex(one.group().charAt(0), 4)));
         filters.add("to_yaml", YamlDump.PARAMETERS, (x, args) -> YamlDump.text(x, args, false));
         filters.add("to_nice_yaml", YamlDump.PARAMETERS, (x, args) -> YamlDump.text(x, args, true));
+        Documents.addTo(filters);
         TextFilters.addTo(filters);
         ListFilters.addTo(filters);
         Numbers.addFilters(filters);
