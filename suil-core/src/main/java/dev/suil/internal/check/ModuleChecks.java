@@ -20,6 +20,7 @@ import dev.suil.internal.problem.ProblemCollector;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.HostFacts;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.GivenContent;
@@ -30,13 +31,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +59,10 @@ public final class ModuleChecks {
     private final List<Problem> problems;
     private final Set<String> broken;
     private final boolean complete;
-    /** The warnings about scripts, by node. {@link #check} finds them. */
-    private final Map<String, Set<Problem>> scripts = new ConcurrentSkipListMap<>();
+    /** The warnings that {@link #check} finds, by node. */
+    private final Map<String, Set<Problem>> doubts = new ConcurrentSkipListMap<>();
+
+    private final Set<String> withoutFacts = new ConcurrentSkipListSet<>();
 
     private ModuleChecks(LayeredWorkspace workspace, ModuleLoader.Loaded loaded) {
         this.workspace = workspace;
@@ -109,7 +115,7 @@ public final class ModuleChecks {
                 node -> code(node).stream()
                         .flatMap(code -> Stream.ofNullable(modules.get(code)))
                         .toList()));
-        scripts.values().forEach(ofNode -> all.addAll(List.copyOf(ofNode)));
+        doubts.values().forEach(ofNode -> all.addAll(List.copyOf(ofNode)));
         return all.list();
     }
 
@@ -118,14 +124,18 @@ public final class ModuleChecks {
             if (item.declared().resource() instanceof FileResource file
                     && file.wanted() instanceof GivenContent given) {
                 given.scriptWarning()
-                        .ifPresent(text -> scripts.computeIfAbsent(node, name -> new LinkedHashSet<>())
-                                .add(Problem.of(
-                                                ProblemCode.MODULE_RESOURCE,
-                                                item.declared().place(),
-                                                item.id() + ": " + text)
-                                        .withNode(node)));
+                        .ifPresent(text -> warn(
+                                node,
+                                Problem.of(
+                                        ProblemCode.MODULE_RESOURCE,
+                                        item.declared().place(),
+                                        item.id() + ": " + text)));
             }
         }
+    }
+
+    private void warn(String node, Problem warning) {
+        doubts.computeIfAbsent(node, name -> new LinkedHashSet<>()).add(warning.withNode(node));
     }
 
     /** The modules that have code, including those with problems. */
@@ -140,12 +150,22 @@ public final class ModuleChecks {
      * those already in {@code directory}.
      */
     public Directory check(Directory directory) {
+        return check(directory, node -> SavedFacts.NONE);
+    }
+
+    /** Like {@link #check(Directory)}, but also declares the modules whose facts are saved. */
+    Directory checkWithSavedFacts(Directory directory) {
+        return check(directory, node -> SavedFacts.read(workspace.root(), node.name()));
+    }
+
+    private Directory check(Directory directory, Function<Node, SavedFacts> facts) {
         ProblemCollector all = new ProblemCollector();
         all.addAll(directory.problems());
         all.addAll(problems);
         List<Node> correct = new ArrayList<>();
-        List<List<Problem>> found =
-                directory.nodes().parallelStream().map(this::problems).toList();
+        List<List<Problem>> found = directory.nodes().parallelStream()
+                .map(node -> problems(node, facts.apply(node)))
+                .toList();
         for (int i = 0; i < found.size(); i++) {
             all.addAll(found.get(i));
             Node node = directory.nodes().get(i);
@@ -156,8 +176,24 @@ public final class ModuleChecks {
         return all.list().isEmpty() ? directory : ResolvedRun.of(directory).with(correct, all.list());
     }
 
-    /** Returns the problems in the node's modules. */
-    private List<Problem> problems(Node node) {
+    /** The problems in the node's modules. Saved facts can be old, so a problem that needs them is a warning. */
+    private List<Problem> problems(Node node, SavedFacts saved) {
+        List<Problem> found = problems(node, saved, withoutFacts);
+        if (found.isEmpty() || saved.named().isEmpty()) {
+            return found;
+        }
+        Set<Problem> certain = new HashSet<>(problems(node, SavedFacts.NONE, new HashSet<>()));
+        certain.addAll(problems(node, saved.opposite(), new HashSet<>()));
+        found.stream()
+                .filter(problem -> !certain.contains(problem))
+                .forEach(problem -> warn(
+                        node.name(),
+                        problem.withMessage(Messages.text("ModuleChecks.withSavedFacts", problem.message()))));
+        return found.stream().filter(certain::contains).toList();
+    }
+
+    /** @param skipped receives the modules whose facts are not in {@code saved} */
+    private List<Problem> problems(Node node, SavedFacts saved, Set<String> skipped) {
         Problems found = new Problems();
         List<Desired> desired = new ArrayList<>();
         ModuleSupport support = ModuleSupport.of(
@@ -176,7 +212,7 @@ public final class ModuleChecks {
                 found.addAll(
                         os == null
                                 ? onAnyOs(module, configuration, node)
-                                : problems(module, configuration, context(node, os), desired));
+                                : problems(module, configuration, context(node, os), saved, desired, skipped));
             }
         }
         if (complete && Collections.disjoint(code(node), broken)) {
@@ -193,14 +229,12 @@ public final class ModuleChecks {
         if (!certain.isEmpty() || workspace.dependsOnOs(module.name())) {
             return certain;
         }
-        List<Problem> all = problems(module, configuration, context(node, STAND_INS.get(0)), new ArrayList<>());
+        Function<OsFacts, List<Problem>> on = os ->
+                problems(module, configuration, context(node, os), SavedFacts.NONE, new ArrayList<>(), new HashSet<>());
+        List<Problem> all = on.apply(STAND_INS.get(0));
         return all.isEmpty()
                 ? all
-                : all.stream()
-                        .filter(
-                                problems(module, configuration, context(node, STAND_INS.get(1)), new ArrayList<>())
-                                        ::contains)
-                        .toList();
+                : all.stream().filter(on.apply(STAND_INS.get(1))::contains).toList();
     }
 
     private static NodeContext context(Node node, OsFacts os) {
@@ -210,12 +244,22 @@ public final class ModuleChecks {
 
     /** @param desired receives what the module declares */
     private List<Problem> problems(
-            LoadedModule module, Mapping configuration, NodeContext context, List<Desired> desired) {
+            LoadedModule module,
+            Mapping configuration,
+            NodeContext context,
+            SavedFacts saved,
+            List<Desired> desired,
+            Set<String> skipped) {
         try {
-            if (!module.probes(configuration, context).isEmpty()) {
+            Desired declared;
+            if (module.probes(configuration, context).isEmpty()) {
+                declared = desired(module, configuration, context);
+            } else if (saved.answers(module, configuration, context)) {
+                declared = desired(module.assuming(saved.of(module)), configuration, saved.on(context));
+            } else {
+                skipped.add(module.name());
                 return module.check(configuration);
             }
-            Desired declared = desired(module, configuration, context);
             checkScripts(declared, context.name());
             desired.add(declared);
             return List.of();
@@ -224,25 +268,9 @@ public final class ModuleChecks {
         }
     }
 
-    /** The modules of {@code node} that need host facts before they can declare resources. */
-    Set<String> probing(Node node) {
-        Set<String> probing = new TreeSet<>();
-        @Nullable OsFacts os = node.os();
-        for (NodeModule named : node.modules()) {
-            @Nullable LoadedModule module = modules.get(named.code());
-            if (module != null && os != null && !broken.contains(named.code())) {
-                try {
-                    if (!module.withoutHost()
-                            .probes(node.config(named.name()).orElse(NOTHING), context(node, os))
-                            .isEmpty()) {
-                        probing.add(named.name());
-                    }
-                } catch (SuilException e) {
-                    // reported when the node is checked
-                }
-            }
-        }
-        return probing;
+    /** The modules that {@link #check} could not declare, because they need facts of a host. */
+    Set<String> withoutFacts() {
+        return withoutFacts;
     }
 
     /**

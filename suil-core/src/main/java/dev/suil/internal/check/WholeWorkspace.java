@@ -41,7 +41,7 @@ public final class WholeWorkspace {
         directory.nodes().forEach(node -> names.addAll(ModuleChecks.code(node)));
         attempt(workspace::modules).ifPresent(modules -> modules.forEach(module -> names.add(module.name())));
         ModuleChecks modules = ModuleChecks.of(workspace, names, true);
-        problems.addAll(modules.check(directory).problems());
+        problems.addAll(modules.checkWithSavedFacts(directory).problems());
         attempt(() -> Exports.evaluate(ModuleSchemas.typed(workspace, directory), workspace.exports()));
         boolean nix = modules.hasPreparedType()
                 || workspace.exports().values().stream()
@@ -73,8 +73,7 @@ public final class WholeWorkspace {
             unchecked.add(
                     Messages.text("WholeWorkspace.uncheckedWithoutOs", unknown, unknown == 1 ? " node" : " nodes"));
         }
-        Set<String> probing = new TreeSet<>();
-        directory.nodes().forEach(node -> probing.addAll(modules.probing(node)));
+        Set<String> probing = modules.withoutFacts();
         if (!probing.isEmpty()) {
             unchecked.add(Messages.text("WholeWorkspace.uncheckedWithoutFacts", String.join(", ", probing)));
         }

@@ -1,0 +1,100 @@
+package dev.suil.internal.check;
+
+import dev.suil.data.Mapping;
+import dev.suil.data.Secret;
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.template.PlainValues;
+import dev.suil.internal.template.python.Python;
+import dev.suil.internal.text.YamlFiles;
+import dev.suil.internal.yaml.ReadFile;
+import dev.suil.internal.yaml.YamlReader;
+import dev.suil.resource.NodeContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The facts that the last run saved for a node. A file that is missing or damaged counts as empty.
+ *
+ * @param host what templates read as {@code host}
+ * @param named what they read as {@code facts}, by module
+ */
+record SavedFacts(Map<String, Object> host, Map<String, Map<String, @Nullable Object>> named) {
+
+    static final SavedFacts NONE = new SavedFacts(Map.of(), Map.of());
+
+    static SavedFacts read(Path workspace, String node) {
+        Path folder = workspace.resolve("facts");
+        Map<String, Map<String, @Nullable Object>> named = new LinkedHashMap<>();
+        file(folder, node + "/facts.yaml").forEach((module, facts) -> {
+            if (facts instanceof Map<?, ?> values) {
+                Map<String, @Nullable Object> own = new LinkedHashMap<>();
+                values.forEach((name, value) -> own.put(String.valueOf(name), value));
+                named.put(module, own);
+            }
+        });
+        Map<String, Object> host = new LinkedHashMap<>();
+        if (!named.isEmpty()) {
+            file(folder, node + "/host.yaml").forEach((name, value) -> {
+                if (value != null) {
+                    host.put(name, value);
+                }
+            });
+        }
+        return new SavedFacts(host, named);
+    }
+
+    private static Map<String, @Nullable Object> file(Path folder, String name) {
+        try {
+            Path file = folder.resolve(YamlFiles.stored(folder, name));
+            ReadFile read = YamlReader.readPlain(Files.readAllBytes(file), name);
+            return read.problems().isEmpty() && read.root() instanceof Mapping mapping
+                    ? PlainValues.of(mapping, Secret::digest)
+                    : Map.of();
+        } catch (IOException e) {
+            return Map.of();
+        }
+    }
+
+    Map<String, @Nullable Object> of(LoadedModule module) {
+        return named.getOrDefault(module.name(), Map.of());
+    }
+
+    /** Whether every fact of {@code module} is saved. Those of a Java module have no names, so they never are. */
+    boolean answers(LoadedModule module, Mapping configuration, NodeContext node) {
+        Set<String> names = of(module).isEmpty()
+                ? Set.of()
+                : module.assuming(Map.of()).facts(configuration, node).keySet();
+        return !names.isEmpty() && of(module).keySet().containsAll(names);
+    }
+
+    /** {@code node} with the saved host facts, if there are any. */
+    NodeContext on(NodeContext node) {
+        return host.isEmpty()
+                ? node
+                : new NodeContext(node.name(), node.role(), node.os(), host).labelled(node.labels());
+    }
+
+    /** The facts of a host on which every answer is different. A problem with both sets does not come from a fact. */
+    SavedFacts opposite() {
+        Map<String, Map<String, @Nullable Object>> other = new LinkedHashMap<>();
+        named.forEach((module, facts) -> {
+            Map<String, @Nullable Object> own = new LinkedHashMap<>();
+            facts.forEach((name, value) -> own.put(name, opposite(value)));
+            other.put(module, own);
+        });
+        return new SavedFacts(Map.of(), other);
+    }
+
+    private static @Nullable Object opposite(@Nullable Object value) {
+        if (value instanceof List<?> list) {
+            return list.isEmpty() ? List.of("1") : List.of();
+        }
+        return Python.isTrue(value) ? null : "1";
+    }
+}
