@@ -37,6 +37,7 @@ public final class ProgressText implements RunListener {
 
     private boolean dryRun;
     private boolean starts = true;
+    private long printed;
 
     /**
      * @param verbosity 1 for verbose, 0 for normal, -1 for quiet
@@ -59,6 +60,7 @@ public final class ProgressText implements RunListener {
 
     @Override
     public void on(RunEvent event) {
+        summary.overview().note(event);
         if (event instanceof RunEvent.RunStarted e) {
             dryRun = e.dryRun();
         } else if (event instanceof RunEvent.PhaseStarted e) {
@@ -103,7 +105,7 @@ public final class ProgressText implements RunListener {
             reportPlan(e.node());
             node(e);
         } else if (event instanceof RunEvent.RunEnded e) {
-            result(-1, summary.of(e, dryRun, verbosity >= 0));
+            result(-1, summary.of(e, dryRun, verbosity >= 0, printed));
         }
     }
 
@@ -185,6 +187,7 @@ public final class ProgressText implements RunListener {
     private void progress(int level, String text) {
         if (verbosity >= level) {
             out.stream().flush();
+            printed += text.lines().count();
             err.stream().print(text + "\n");
             err.stream().flush();
         }
@@ -192,6 +195,7 @@ public final class ProgressText implements RunListener {
 
     private void result(int level, String text) {
         if (verbosity >= level) {
+            printed += text.lines().count();
             out.stream().print(text);
             out.stream().flush();
         }

@@ -22,6 +22,7 @@ final class SummaryText {
     private final Colours colours;
     private final boolean readingOnly;
     private final Map<String, RunEvent.NodeEnded> ended = new HashMap<>();
+    private final Overview overview;
 
     private int leftovers;
 
@@ -29,6 +30,11 @@ final class SummaryText {
         this.width = width;
         this.colours = colours;
         this.readingOnly = readingOnly;
+        this.overview = new Overview(width, colours);
+    }
+
+    Overview overview() {
+        return overview;
     }
 
     /** Stores the result of a node. */
@@ -40,8 +46,11 @@ final class SummaryText {
         leftovers += LeftoverText.remains(leftover) ? 1 : 0;
     }
 
-    /** @param withNodes whether to name the nodes, if there is more than one */
-    String of(RunEvent.RunEnded event, boolean dryRun, boolean withNodes) {
+    /**
+     * @param withNodes whether to name the nodes, if there is more than one
+     * @param printed the number of lines that the run has printed. If they leave the screen, the overview is added
+     */
+    String of(RunEvent.RunEnded event, boolean dryRun, boolean withNodes, long printed) {
         Map<String, NodeResult> nodes = event.result().nodes();
         List<String> counts = new ArrayList<>();
         Table table = new Table(width, 2)
@@ -63,6 +72,9 @@ final class SummaryText {
             }
         }
         StringBuilder text = new StringBuilder(withNodes && nodes.size() > 1 ? "\n" + table : "");
+        if (withNodes && !readingOnly && printed + text.toString().lines().count() >= Overview.SCREEN) {
+            text.append(overview.text(dryRun));
+        }
         text.append(counts.isEmpty() ? Messages.text("RunsText.noNodes") : String.join(", ", counts));
         if (!readingOnly && event.result().ok() && !event.result().changes()) {
             text.append(": " + Messages.text("PlanText.nothingToDo"));

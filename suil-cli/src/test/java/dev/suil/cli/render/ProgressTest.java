@@ -166,6 +166,10 @@ final class ProgressTest {
                 .endsWith("""
                           failed       bad          1.2 s
                           not reached  later
+
+                        FAILED on bad
+                          no route to host
+
                         15 changed, 1 failed, 1 not reached (1.2 s)
                         recorded in /w/.runs/1
                         """);
