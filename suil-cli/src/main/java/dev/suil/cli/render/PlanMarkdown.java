@@ -5,6 +5,7 @@ import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.SavedPlan;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,24 +14,79 @@ import java.util.stream.Collectors;
 
 /**
  * Formats a plan as Markdown, for a merge request. Nodes with the same changes share a table. Long diffs are collapsed.
+ * A plan that is too long loses diffs first, then its end, and says so below its heading.
  */
 public final class PlanMarkdown {
 
     /** Diffs with more lines than this are collapsed. */
     private static final int OPEN_LINES = 12;
 
+    /** GitHub drops a job summary above 1 MiB. The rest of that size is for the note on what is left out. */
+    private static final int MAX_BYTES = 1_000_000;
+
+    /** The most nodes that this note names. */
+    private static final int NAMED = 20;
+
     private final Diffs diffs;
     private final StringBuilder text = new StringBuilder();
 
-    private PlanMarkdown(Diffs diffs) {
+    /** Where in {@link #text} the part about each node ends. */
+    private final Map<String, Integer> ends = new LinkedHashMap<>();
+
+    private long bytesForDiffs;
+    private int diffsLeftOut;
+
+    private PlanMarkdown(Diffs diffs, long bytesForDiffs) {
         this.diffs = diffs;
+        this.bytesForDiffs = bytesForDiffs;
     }
 
     /** @param diffs {@link Diffs#NONE} omits the diffs */
     public static String of(SavedPlan plan, Diffs diffs) {
-        PlanMarkdown markdown = new PlanMarkdown(diffs);
+        PlanMarkdown whole = of(plan, diffs, Long.MAX_VALUE);
+        if (bytes(whole.text) <= MAX_BYTES) {
+            return whole.text.toString();
+        }
+        int free = MAX_BYTES - bytes(of(plan, diffs, 0).text);
+        if (free >= 0) {
+            PlanMarkdown some = of(plan, diffs, free);
+            return some.noted(Messages.text("PlanMarkdown.diffsLeftOut", RunText.count(some.diffsLeftOut, "diff")));
+        }
+        return of(plan, Diffs.NONE, 0).cut();
+    }
+
+    private static PlanMarkdown of(SavedPlan plan, Diffs diffs, long bytesForDiffs) {
+        PlanMarkdown markdown = new PlanMarkdown(diffs, bytesForDiffs);
         markdown.add(plan);
-        return markdown.text.toString();
+        return markdown;
+    }
+
+    /** Returns the whole lines that fit. Without diffs, no line opens something that a later line must close. */
+    private String cut() {
+        byte[] all = text.toString().getBytes(StandardCharsets.UTF_8);
+        int end = new String(all, 0, Math.min(all.length, MAX_BYTES), StandardCharsets.UTF_8).lastIndexOf('\n') + 1;
+        int lines = (int) text.substring(end).lines().count();
+        text.setLength(end);
+        List<String> missing =
+                ends.keySet().stream().filter(node -> ends.getOrDefault(node, 0) > end).toList();
+        String note = lines == 0
+                ? Messages.text("PlanMarkdown.diffsLeftOut", Messages.text("PlanMarkdown.allDiffs"))
+                : Messages.text("PlanMarkdown.cut", RunText.count(lines, "line"));
+        if (!missing.isEmpty()) {
+            String names = String.join(", ", missing.subList(0, Math.min(NAMED, missing.size())))
+                    + (missing.size() > NAMED ? ", ..." : "");
+            note += "\n\n" + Messages.text("PlanMarkdown.cutNodes", RunText.count(missing.size(), "node"), names);
+        }
+        return noted(note);
+    }
+
+    /** Returns the text with {@code note} below the heading. */
+    private String noted(String note) {
+        return text.insert(text.indexOf("\n") + 1, "\n" + note + "\n").toString();
+    }
+
+    private static int bytes(CharSequence markdown) {
+        return markdown.toString().getBytes(StandardCharsets.UTF_8).length;
     }
 
     private void add(SavedPlan plan) {
@@ -78,6 +134,7 @@ public final class PlanMarkdown {
             text.append("**").append(node.name()).append("** failed: ").append(code(lines.get(0)));
             text.append(lines.size() > 1 ? "\n" : "");
             lines.stream().skip(1).forEach(line -> text.append("\n- ").append(code(line.strip())));
+            ends.put(node.name(), text.length());
             text.append("\n\n");
         });
         changed.values().forEach(this::add);
@@ -131,6 +188,7 @@ public final class PlanMarkdown {
                     handler.undecided() ? PlanTable.UNDECIDED : Messages.text("PlanTable.wouldRun"));
         }
         commands(first, "after");
+        nodes.forEach(node -> ends.put(node.name(), text.length()));
         text.append('\n');
         first.resources().forEach(this::diffs);
     }
@@ -155,13 +213,20 @@ public final class PlanMarkdown {
             for (String diff : Diffs.among(List.of(change))) {
                 String title = resource.resource() + ": " + Diffs.count(diff);
                 boolean folded = diff.lines().count() > OPEN_LINES;
-                text.append(
-                        folded
-                                ? "<details><summary><code>" + html(title) + "</code></summary>\n\n"
-                                : code(title) + "\n\n");
                 String fence = "`".repeat(Math.max(3, longestRun(diff) + 1));
-                text.append(fence).append("diff\n").append(diff).append(diff.endsWith("\n") ? "" : "\n");
-                text.append(fence).append(folded ? "\n\n</details>\n\n" : "\n\n");
+                String fenced = fence + "diff\n" + diff + (diff.endsWith("\n") ? "" : "\n") + fence + "\n\n";
+                String block = folded
+                        ? "<details><summary><code>" + html(title) + "</code></summary>\n\n" + fenced + "</details>\n\n"
+                        : code(title) + "\n\n" + fenced;
+                int size = bytes(block);
+                if (size <= bytesForDiffs) {
+                    bytesForDiffs -= size;
+                    text.append(block);
+                } else {
+                    diffsLeftOut++;
+                    text.append(Messages.text("PlanMarkdown.diffLeftOut", code(title)))
+                            .append("\n\n");
+                }
             }
         }
     }

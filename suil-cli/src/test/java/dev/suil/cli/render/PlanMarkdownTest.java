@@ -1,0 +1,80 @@
+package dev.suil.cli.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.Run;
+import dev.suil.internal.json.RunJson;
+import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.RunEvent.ShownChange;
+import dev.suil.ssh.SavedPlan;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests plans that exceed GitHub's limit for a job summary. */
+final class PlanMarkdownTest {
+
+    @Test
+    void hugeDiffIsLeftOutAndTheSmallOnesStay() {
+        String text = markdown(List.of(node(1, "/a", "ü".repeat(600_000)), node(2, "/b", "small")));
+
+        assertThat(text)
+                .startsWith("### Plan for all nodes: 2 nodes would change\n\n**This plan is too long")
+                .contains("Not shown: 1 diff.", "`file /a: +1 line` (diff not shown)", "+small\n```");
+    }
+
+    @Test
+    void manyDiffsFillThePageAndEveryNodeKeepsItsTable() {
+        String text = markdown(IntStream.range(0, 1000)
+                .mapToObj(i -> node(i, "/a", i + "x".repeat(2000)))
+                .toList());
+
+        long shown = text.lines().filter("```diff"::equals).count();
+        assertThat(shown).isGreaterThan(400);
+        assertThat(text).contains("Not shown: " + (1000 - shown) + " diffs.", "**web-999**");
+    }
+
+    @Test
+    void tablesThatDoNotFitAreCutAfterALineAndTheMissingNodesAreNamed() {
+        String text = markdown(IntStream.range(0, 1000)
+                .mapToObj(i -> node(i, "/" + i + "€".repeat(1000), "x"))
+                .toList());
+
+        long shown = text.lines().filter(line -> line.startsWith("| web |")).count();
+        assertThat(shown).isGreaterThan(300);
+        assertThat(text)
+                .contains("1000 nodes would change", "missing for " + (1000 - shown) + " nodes: web-" + shown + ", ")
+                .doesNotContain("\uFFFD")
+                .endsWith("\n");
+    }
+
+    @Test
+    void planThatFitsIsWhole() {
+        assertThat(markdown(List.of(node(1, "/a", "x".repeat(990_000))))).doesNotContain("too long", "not shown");
+    }
+
+    private static String markdown(List<PlannedNode> nodes) {
+        SavedPlan plan = new SavedPlan(
+                RunJson.of(Run.all()), null, false, List.of(), false, "now", nodes, List.of(), 1, null, false);
+        String text = PlanMarkdown.of(plan, Diffs.FULL);
+        assertThat(text.getBytes(StandardCharsets.UTF_8).length).isLessThan(1 << 20);
+        return text;
+    }
+
+    private static PlannedNode node(int number, String path, String line) {
+        ShownChange change = new ShownChange("content", null, null, "@@ -0,0 +1 @@\n+" + line + "\n", false);
+        PlannedNode.Resource file =
+                new PlannedNode.Resource("web", "file " + path, null, List.of(change), List.of(), false, null);
+        return new PlannedNode(
+                "web-" + number,
+                "main",
+                "would change",
+                null,
+                List.of(),
+                List.of(file),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+}
