@@ -4,13 +4,17 @@
 , kernel ? "6.1.1"
 , ballast ? 0  # MiB of random bytes
 , fault ? ""   # eval, build, test, unit, hang, network or init
+, dbus ? null  # the value of a switch inhibitor; null for a system without inhibitors
+, vm ? ""      # how the unit microvm@vm-01 ends: fails, crashes (and restarts) or rests (and restarts)
+, users ? [ ]  # the names of system users
+, unit ? null  # the settings of shop.service
 , notes ? null # any value; it becomes the file notes.json of the system
 , ...
 }:
 let
   make = name: variables: script: derivation (variables // {
     inherit name;
-    system = builtins.currentSystem;
+    system = "x86_64-linux"; # pure evaluation has no currentSystem
     builder = "/bin/sh";
     args = [ "-ec" script ];
     PATH = "/usr/bin:/bin";
@@ -29,9 +33,17 @@ let
     hang = "ExecStart=/bin/sleep infinity";
     network = "ExecStart=${links "down"}\nExecStop=${links "up"}";
   }.${fault} or "ExecStart=/bin/cp ${shop} /run/shop";
+  microvm = {
+    fails = "Type=oneshot\nExecStart=/bin/false";
+    crashes = "Restart=always\nRestartSec=600\nExecStart=/bin/false";
+    rests = "Restart=always\nRestartSec=600\nExecStart=/bin/true";
+  };
 
   toplevel = make "nixos-system-${name}" {
-    unit = "[Service]\nType=oneshot\nRemainAfterExit=yes\n${commands}\n";
+    unit = "[Service]\nType=oneshot\nRemainAfterExit=yes\n${if unit == null then commands else unit}\n";
+    microvm = if vm == "" then "" else "[Service]\n${microvm.${vm}}\n";
+    inhibitors = "{\n  \"dbus-implementation\": \"${toString dbus}\"\n}\n";
+    users = toString users;
     notes = builtins.toJSON notes;
     switch = builtins.readFile ./switch.sh;
   } ''
@@ -45,6 +57,9 @@ let
     printf quiet >kernel-params
     echo ${if fault == "init" then "next" else "usual"} >init-interface-version
     printenv unit >etc/systemd/system/shop.service
+    printf %s "$microvm" >etc/systemd/system/microvm@.service
+    ${if dbus == null then "" else "printenv inhibitors >switch-inhibitors"}
+    for user in $users; do echo $user; done >users
     printenv notes >notes.json
     printenv switch >bin/switch-to-configuration
     chmod +x bin/*

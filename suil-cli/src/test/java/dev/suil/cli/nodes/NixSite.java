@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.cli.demo.Folders;
+import dev.suil.internal.host.LinuxTools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -30,10 +32,11 @@ final class NixSite {
                 let built = import ./nixpkgs ({ inherit name; } // node.data.system or { });
                 in { system = built.toplevel; inherit (built) tests; }
                 """);
-        local("cp -r " + FIXTURE + "/nixpkgs " + folder + "/modules/system/");
+        Folders.copy(FIXTURE.resolve("nixpkgs"), folder.resolve("modules/system/nixpkgs"));
     }
 
     static void assumeNix() {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         assumeTrue(
                 local("command -v nix >/dev/null && { [ -w /nix/store ] || [ -w / ]; } && echo yes || true")
                         .equals("yes"),

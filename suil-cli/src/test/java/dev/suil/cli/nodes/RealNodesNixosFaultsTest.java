@@ -71,6 +71,65 @@ class RealNodesNixosFaultsTest extends NixHosts {
         assertThat(activations(ONE)).isEqualTo("boot test switch");
     }
 
+    @ParameterizedTest
+    @CsvSource({"fails, 6.1.7, 1", "crashes, 6.1.8, 1", "rests, 6.1.9, 0"})
+    void unitsAfterARebootAreJudgedAsASwitchJudgesThem(String vm, String kernel, int exit) throws IOException {
+        node(ONE, "kernel: " + kernel + ", vm: " + vm);
+        String printed = site.run(exit, APPLY);
+        assertThat(printed.contains("failed units: microvm@vm-01.service"))
+                .as(printed)
+                .isEqualTo(exit == 1);
+        assertThat(nodes.shell(ONE, "systemctl show -P SubState microvm@vm-01"))
+                .isEqualTo(vm.equals("fails") ? "failed" : "auto-restart");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"auto, 6.1.1", "switch, 6.1.1", "switch, 6.1.9"})
+    void changedSwitchInhibitorIsActivatedByAReboot(String goal, String kernel) throws IOException {
+        node(ONE, "dbus: dbus");
+        site.run(0, APPLY);
+        node(ONE, "version: 2, dbus: broker, goal: " + goal + ", kernel: " + kernel);
+        assertThat(site.run(0, "apply --all --dry-run"))
+                .contains("switch inhibitor dbus-implementation: dbus -> broker", "handler reboot");
+        site.run(0, APPLY);
+        assertThat(activations(ONE)).isEqualTo("switch boot test");
+        assertThat(versions(ONE)).isEqualTo("2 2 2");
+        assertThat(site.run(0, APPLY)).contains("2 unchanged");
+    }
+
+    @Test
+    void inhibitedSystemWaitsForAnAllowedRebootAndCanBeTakenBack() throws IOException {
+        node(ONE, "dbus: dbus");
+        site.run(0, APPLY);
+        node(ONE, "version: 2, dbus: broker");
+        site.run(0, APPLY + " --set system.goal=boot");
+        site.module("{nixos: system.nix, reboot: no}");
+        assertThat(site.run(0, APPLY)).contains(ONE + ": the host needs a reboot", "2 unchanged");
+        assertThat(versions(ONE)).isEqualTo("1 2 2");
+
+        site.module("{nixos: system.nix}");
+        site.run(0, APPLY + " --handlers later");
+        assertThat(site.run(0, "handlers --all")).contains("reboot");
+        node(ONE, "version: 3, dbus: dbus");
+        site.run(0, APPLY);
+        assertThat(activations(ONE)).isEqualTo("switch boot switch");
+        assertThat(versions(ONE)).isEqualTo("3 3 3");
+    }
+
+    @Test
+    void activationStaysPendingWhileAnotherSwitchHoldsTheLock() throws IOException {
+        node(ONE, "version: 2");
+        String lock = "/run/nixos/switch-to-configuration.lock";
+        nodes.shell(ONE, "systemd-run -q --unit other flock " + lock + " sleep infinity");
+        try {
+            assertThat(site.run(1, APPLY)).contains("another switch holds the lock");
+        } finally {
+            nodes.shell(ONE, "systemctl stop other");
+        }
+        site.run(0, APPLY);
+        assertThat(versions(ONE)).isEqualTo("2 2 2");
+    }
+
     @Test
     void hostLostInARebootStopsTheRunDespiteAllowedFailures() throws IOException {
         node(ONE, "kernel: 6.1.9, fault: network");

@@ -135,7 +135,9 @@ class RealNodesNixosTest extends NixHosts {
                 .with(Map.of(
                         "192.0.2.11", one.address(),
                         "192.0.2.12", nodes.host(TWO).address(),
-                        "github:NixOS/nixpkgs/nixos-25.11", "path:" + NixSite.FIXTURE + "/nixpkgs",
+                        "github:NixOS/nixpkgs/nixos-26.05", "path:" + site.suil.folder() + "/modules/system/nixpkgs",
+                        "/opt/shop/bin/shop --password-file", "/bin/cp -t /run/shop-data",
+                        "User = \"shop\";", "User = \"shop\"; RuntimeDirectory = \"shop-data\";",
                         "ssh_user: deploy",
                                 "ssh_user: deploy\n  ssh_key: %s\n  ssh_known_hosts_file: %s"
                                         .formatted(one.identityFile(), one.knownHosts())));
@@ -159,6 +161,20 @@ class RealNodesNixosTest extends NixHosts {
         assertThat(nodes.shell(TWO, notes)).doesNotContain("vm-01");
         page.section("From a plans.nix").follow(suil, true);
         assertThat(nodes.shell(TWO, notes)).contains("web-02").doesNotContain("Authorised");
+
+        page.section("Deploy two hosts").follow(suil, false);
+        FollowedPage.of(Path.of("../docs/reference/secrets.md")).section("Keys").follow(suil, false);
+        page.section("Secrets").follow(suil, true);
+        String password = nodes.shell(TWO, "cat /var/lib/secrets/shop-password");
+        assertThat(nodes.shell(TWO, "cd /run/shop-data && stat -c %U password && cat password"))
+                .matches("shop\n[0-9a-f]{48}")
+                .endsWith(password);
+        assertThat(nodes.shell(TWO, "grep -rl " + password + " /nix/store || true"))
+                .isEmpty();
+        String first = running(TWO);
+        page.section("Secrets").follow(suil, true);
+        assertThat(running(TWO)).isNotEqualTo(first);
+        assertThat(nodes.shell(TWO, "cat /run/shop-data/password")).isNotEqualTo(password);
     }
 
     @Test

@@ -3,7 +3,17 @@
 with builtins;
 let
   load = module: if isPath module then load (import module) else if isFunction module then module specialArgs else module;
-  config = foldl' (all: module: all // load module) { } modules;
+  merge = a: b: if isAttrs a && isAttrs b then a // mapAttrs (key: merge (a.${key} or null)) b else b;
+  config = foldl' (all: module: merge all (load module)) { } modules;
+  shop = config.systemd.services.shop or null;
+  settings = shop.serviceConfig // { X-Restart-Triggers = hashString "sha256" (toString shop.restartTriggers); };
 in {
-  config = config // { system.build = import ../.. { name = specialArgs.name or config.networking.hostName; notes = config; }; };
+  config = config // {
+    system.build = import ../.. {
+      name = specialArgs.name or config.networking.hostName;
+      users = attrNames (config.users.users or { });
+      unit = if shop == null then null else concatStringsSep "\n" (map (key: "${key}=${settings.${key}}") (attrNames settings));
+      notes = config;
+    };
+  };
 }

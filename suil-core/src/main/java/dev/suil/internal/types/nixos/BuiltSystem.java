@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param boot the parts that only a reboot replaces, as {@link NixosHosts#boot()} prints them
  * @param closure the size in bytes of each store path that it needs
  */
-public record BuiltSystem(String path, List<String> boot, Map<String, Long> closure) {
+public record BuiltSystem(String path, List<String> boot, SwitchInhibitors inhibitors, Map<String, Long> closure) {
 
     /** Stands in for a system if Nix does not run, as in module tests. */
-    public static final BuiltSystem UNKNOWN = new BuiltSystem("unbuilt", List.of(), Map.of());
+    public static final BuiltSystem UNKNOWN = new BuiltSystem("unbuilt", List.of(), SwitchInhibitors.NONE, Map.of());
 
     private static final Pattern STORE = Pattern.compile("^/nix/store/[a-z0-9]{32}-");
     private static final Pattern OUTPUT = Pattern.compile("-([a-z]+|lib32|lib64)$");

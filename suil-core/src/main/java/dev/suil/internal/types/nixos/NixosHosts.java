@@ -38,6 +38,7 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
      *
      * @param profile the system of the selected generation
      * @param running the active system
+     * @param inhibitors those of the active system; none if it is the desired one
      * @param booted the {@link #BOOT_PARTS} that the host booted with
      * @param willActivate whether the activation is pending
      * @param willReboot whether a reboot is pending
@@ -50,6 +51,7 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
             boolean isNixos,
             String profile,
             String running,
+            SwitchInhibitors inhibitors,
             List<String> booted,
             boolean willActivate,
             boolean willReboot,
@@ -59,11 +61,12 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
 
         /** A NixOS host without any system. */
         public static final Systems NONE =
-                new Systems(true, true, "", "", List.of(), false, false, 0, List.of(), List.of());
+                new Systems(true, true, "", "", SwitchInhibitors.NONE, List.of(), false, false, 0, List.of(), List.of());
 
         /** Returns the host's state after {@code system} is selected as its generation. */
         public Systems selected(String system) {
-            return new Systems(hasNix, isNixos, system, running, booted, true, willReboot, free, closure, List.of());
+            return new Systems(
+                    hasNix, isNixos, system, running, inhibitors, booted, true, willReboot, free, closure, List.of());
         }
     }
 
@@ -102,6 +105,7 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
                             isYes(answer),
                             answer.next(),
                             answer.next(),
+                            SwitchInhibitors.parse(answer.next()),
                             BOOT_PARTS.stream().map(part -> answer.next()).toList(),
                             isYes(answer),
                             isYes(answer),

@@ -162,11 +162,13 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
     }
 
     /**
-     * A running host cannot switch to a system with a different init interface, which is the last of the boot parts.
+     * A running host cannot switch to a system with a different switch inhibitor or init interface, which is the last
+     * of the boot parts.
      */
     private boolean canSwitch(Systems host) {
         int skipped = goal == Goal.SWITCH ? NixosHosts.BOOT_PARTS.size() - 1 : 0;
         return goal != Goal.BOOT
+                && system.inhibitors().conflicts(host.inhibitors()).isEmpty()
                 && host.booted().stream()
                         .skip(skipped)
                         .toList()
@@ -185,37 +187,36 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
      * it.
      */
     private Operation activation() {
+        boolean mayBeInhibited = !isPrepared() || !system.inhibitors().equals(SwitchInhibitors.NONE);
         return Operation.of(
                 NixosHosts.ACTIVATE,
                 NixosHosts.boot()
                         + "system=$(readlink -f %s) goal=%s\n"
                                 .formatted(NixosHosts.PROFILE, goal.name().toLowerCase(Locale.ROOT))
+                        + (mayBeInhibited ? Bundled.script(NixosResource.class, "nixos-inhibitors.sh") : "")
                         + Bundled.script(NixosResource.class, "nixos-activate.sh"));
     }
 
-    /**
-     * The handler that runs after a reboot. It fails for the same reason as a switch would: one of the system's units
-     * failed.
-     */
+    /** The handler that runs after a reboot. It fails for the same reason as a switch would: a unit failed. */
     private static Operation unitCheck() {
         return Operation.of(NixosHosts.CHECK, Bundled.script(NixosResource.class, "nixos-units.sh"));
     }
 
     /**
-     * The resource that reboots the host when the kernel changes; empty if reboots are disabled or if the kernel is
+     * The resource that reboots the host if the system needs that; empty if reboots are disabled or if the system is
      * unknown.
      */
     @Override
     public List<Resource> followers() {
-        return fields.reboot().orElse(true) && isPrepared() ? List.of(new Kernel(system)) : List.of();
+        return fields.reboot().orElse(true) && isPrepared() ? List.of(new Kernel(system, goal)) : List.of();
     }
 
     private static Change change(String what, String from, String to) {
         return new Change.Attribute(what, BuiltSystem.shown(from), BuiltSystem.shown(to));
     }
 
-    /** Ensures that the host runs the system's kernel. The operation only makes the reboot pending. */
-    public record Kernel(BuiltSystem system) implements BuiltInResource {
+    /** Ensures that the host runs what only a reboot replaces. The operation only makes the reboot pending. */
+    public record Kernel(BuiltSystem system, Goal goal) implements BuiltInResource {
 
         @Override
         public ResourceId id() {
@@ -237,24 +238,35 @@ public record NixosResource(NixosType fields, Path source, Goal goal, BuiltSyste
             return List.of(NixosHosts.ACTIVATE, "reboot", NixosHosts.CHECK);
         }
 
-        /** Ignores {@code force}: only a kernel change is a reason to reboot. */
+        /** Ignores {@code force}: only a difference is a reason to reboot. */
         @Override
         public Plan plan(Facts facts, boolean force) {
             Systems host = facts.get(NixosHosts.of(system));
             if (host.willReboot()
                     || !host.profile().equals(system.path())
-                    || host.booted().equals(system.boot())) {
+                    || differences(host).isEmpty()) {
                 return Plan.nothing();
             }
-            List<Change> changes = IntStream.range(0, NixosHosts.BOOT_PARTS.size())
+            return new Plan(
+                    differences(host),
+                    List.of(Operation.of(Messages.text("NixosResource.requestReboot"), ":")),
+                    Map.of());
+        }
+
+        /** The reasons to reboot. A switch inhibitor is none with {@code goal: boot}, which asks for no switch. */
+        public List<Change> differences(Systems host) {
+            List<Change> changes = new ArrayList<>();
+            IntStream.range(0, NixosHosts.BOOT_PARTS.size())
                     .filter(i -> !host.booted().get(i).equals(system.boot().get(i)))
                     .mapToObj(i -> change(
                             NixosHosts.BOOT_PARTS.get(i),
                             host.booted().get(i),
                             system.boot().get(i)))
-                    .toList();
-            return new Plan(
-                    changes, List.of(Operation.of(Messages.text("NixosResource.requestReboot"), ":")), Map.of());
+                    .forEach(changes::add);
+            if (goal != Goal.BOOT) {
+                changes.addAll(system.inhibitors().conflicts(host.inhibitors()));
+            }
+            return changes;
         }
     }
 }

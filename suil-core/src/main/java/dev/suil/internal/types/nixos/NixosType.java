@@ -19,11 +19,15 @@ public record NixosType(
                         + " `nixos` is then only a name. Default output: the node in `nixosConfigurations`.")
         Optional<String> flake,
 
-        @Description("`switch` activates the system now, `boot` at the next boot. `auto` switches unless the system has"
-                + " a different kernel. A key `goal` in the data of the module overrides it. Default: `auto`.")
+        @Description("Whether the flake may read this machine's files and environment. Default: only if it needs to,"
+                + " with a warning.")
+        Optional<Boolean> impure,
+
+        @Description("`switch` activates the system now, `boot` at the next boot. `auto` switches unless the system"
+                + " needs a reboot. A key `goal` in the data of the module overrides it. Default: `auto`.")
         Optional<Goal> goal,
 
-        @Description("Whether the host reboots for a different kernel. Default: yes.")
+        @Description("Whether the host reboots for a different kernel or switch inhibitor. Default: yes.")
         Optional<Boolean> reboot,
 
         @Description("The seconds after which a host that suil cannot reach returns to its old system; 0 for never."
@@ -49,6 +53,8 @@ public record NixosType(
             throw new BadResource(Messages.text("NixosType.negativeConfirm"));
         } else if (flake.filter(reference -> !reference.matches("[^-#].*")).isPresent()) {
             throw new BadResource(Messages.text("NixosType.badFlake", flake.get()));
+        } else if (impure.isPresent() && flake.isEmpty()) {
+            throw new BadResource(Messages.text("NixosType.pureFile"));
         }
     }
 

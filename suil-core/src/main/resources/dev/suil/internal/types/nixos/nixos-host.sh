@@ -12,6 +12,8 @@ suil_nixos() {
   echo "$nix"
   suil_if suil_is_nixos
   printf '%s\n' "$profile" "$running"
+  [ "$running" = "$wanted" ] || [ ! -f "$running/switch-inhibitors" ] || tr -d '\r\n' <"$running/switch-inhibitors"
+  echo
   suil_boot /run/booted-system
   # shellcheck disable=SC2154 # set earlier: $activation
   suil_if suil_pending "$activation"

@@ -11,7 +11,8 @@ final class NixosCases implements TypeCases {
         return List.of(new Sample<>(
                 NixosHosts.INSTANCE,
                 List.of(BuiltSystem.UNKNOWN),
-                "yes\nyes\n/nix/store/a\n/nix/store/b\nk\ni\nm\n\n2\nyes\nno\n3\n/nix/store/b\nend\n/nix/store/c\nend\n",
+                "yes\nyes\n/nix/store/a\n/nix/store/b\n{  \"bus\": \"a\"}\n"
+                        + "k\ni\nm\n\n2\nyes\nno\n3\n/nix/store/b\nend\n/nix/store/c\nend\n",
                 Map.of(
                         BuiltSystem.UNKNOWN,
                         new NixosHosts.Systems(
@@ -19,6 +20,7 @@ final class NixosCases implements TypeCases {
                                 true,
                                 "/nix/store/a",
                                 "/nix/store/b",
+                                new SwitchInhibitors(Map.of("bus", "a")),
                                 List.of("k", "i", "m", "", "2"),
                                 true,
                                 false,

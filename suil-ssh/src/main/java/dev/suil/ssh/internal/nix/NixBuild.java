@@ -3,8 +3,10 @@ package dev.suil.ssh.internal.nix;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.nixos.BuiltSystem;
 import dev.suil.internal.types.nixos.NixosHosts;
+import dev.suil.internal.types.nixos.SwitchInhibitors;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.internal.nix.NixProgram.NixException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -130,6 +132,15 @@ public record NixBuild(NixProgram program) {
                 .map(line -> line.split("\\s+"))
                 .forEach(words -> closure.put(words[0].intern(), Long.valueOf(words[1])));
         String boot = program.run(new ProcessBuilder("sh", "-c", NixosHosts.boot() + "suil_boot " + Sh.quote(path)));
-        return new BuiltSystem(path, boot.lines().toList(), Collections.unmodifiableMap(closure));
+        return new BuiltSystem(path, boot.lines().toList(), inhibitors(path), Collections.unmodifiableMap(closure));
+    }
+
+    private static SwitchInhibitors inhibitors(String system) throws NixException {
+        Path file = Path.of(system, "switch-inhibitors");
+        try {
+            return Files.isRegularFile(file) ? SwitchInhibitors.parse(Files.readString(file)) : SwitchInhibitors.NONE;
+        } catch (IOException e) {
+            throw new NixException(file + ": " + e.getMessage());
+        }
     }
 }

@@ -106,11 +106,13 @@ public final class NixosDelivery implements PreparedBuild {
         return PublicTree.of(now.data()).equals(PublicTree.of(before.data()));
     }
 
-    /** A pending reboot for a kernel that is no longer wanted is discarded. */
+    /** A pending reboot for a system that is no longer wanted is discarded. */
     @Override
     public List<Desired> toPlan(List<Desired> desired, Facts facts) {
         boolean booted = facts.has(resource.host())
-                && facts.get(resource.host()).booted().equals(resource.system().boot());
+                && new NixosResource.Kernel(resource.system(), resource.goal())
+                        .differences(facts.get(resource.host()))
+                        .isEmpty();
         return booted ? desired.stream().map(NixosDelivery::withoutKernel).toList() : desired;
     }
 

@@ -203,8 +203,27 @@ public final class NixosSystems {
             }
             return true;
         });
+        warnOfImpurity(evaluated);
         refuse(problems.values());
         return evaluated;
+    }
+
+    /** Gives one warning for each resource and cause. */
+    private void warnOfImpurity(Map<Wanted, Evaluated> evaluated) {
+        Map<List<String>, List<String>> nodes = new LinkedHashMap<>();
+        evaluated.forEach((one, system) -> {
+            if (system.impurity() != null) {
+                nodes.computeIfAbsent(List.of(one.place().toString(), system.impurity()), same -> new ArrayList<>())
+                        .add(one.node().name());
+            }
+        });
+        nodes.forEach((cause, names) ->
+                progress.accept(Messages.text("NixosSystems.impure", cause.get(0), cause.get(1), first(names))));
+    }
+
+    private static String first(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
+                + (names.size() > NAMED ? ", ..." : "");
     }
 
     /** Throws an exception that lists each problem once, along with the affected nodes. */
@@ -214,9 +233,8 @@ public final class NixosSystems {
                 .add(problem.nodes()));
         List<Problem> joined = new ArrayList<>();
         nodes.forEach((problem, names) -> {
-            String first = String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
-                    + (names.size() > NAMED ? ", ..." : "");
-            Problem named = names.size() == 1 ? problem : plus(problem, Messages.text("NixosSystems.affected", first));
+            Problem named =
+                    names.size() == 1 ? problem : plus(problem, Messages.text("NixosSystems.affected", first(names)));
             joined.add(named.withNodes(names.get(0), names.size() - 1));
         });
         SuilException.throwIfAny(joined);

@@ -1,9 +1,8 @@
 # Turns the value of a module's Nix file or flake into the paths that suil builds.
-value:
+# `short` is the node's name without its domain if that is unique, else its full name.
+{ name, short, withTests, noSystem }: nodes: value:
 with builtins;
 let
-  name = getEnv "SUIL_NIX_NODE";
-  nodes = fromJSON (readFile (getEnv "SUIL_NIX_DATA"));
   arguments = { inherit name nodes; node = nodes.${name}; };
   # A function gets the arguments that it names, or all if it names none.
   call = f: f (if functionArgs f == { } then arguments else intersectAttrs (functionArgs f) arguments);
@@ -11,14 +10,12 @@ let
 
   isDerivation = x: x.type or null == "derivation";
   isSystem = x: isDerivation x || x ? config.system.build || x ? system;
-  short = node: head (split "\\." node);
-  unique = filter (other: short other == short name) (attrNames nodes) == [ name ];
-  own = if isSystem result then result else result.${name} or (if unique then result.${short name} or null else null);
+  own = if isSystem result then result else result.${name} or result.${short} or null;
   toplevel = x:
     if isDerivation x then x
     else if x ? config.system.build then x.config.system.build.toplevel
     else if x ? system then toplevel x.system
-    else throw (getEnv "SUIL_NIX_NO_SYSTEM");
+    else throw noSystem;
 
   tests = own.tests or own.config.system.build.tests or { };
   byName = x:
@@ -28,5 +25,5 @@ let
 in {
   derivation = (toplevel own).drvPath;
   path = (toplevel own).outPath;
-  tests = if getEnv "SUIL_NIX_TESTS" == "" then { } else mapAttrs (_: test: test.drvPath) (byName tests);
+  tests = if withTests then mapAttrs (_: test: test.drvPath) (byName tests) else { };
 }
