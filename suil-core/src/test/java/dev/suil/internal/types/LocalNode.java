@@ -1,7 +1,9 @@
 package dev.suil.internal.types;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
@@ -104,6 +106,7 @@ public record LocalNode(String name, List<String> shell, String searchPath) {
 
     /** Runs {@code script} from a file, so that the operation has standard input to itself. */
     private Output run(String script, byte[] input) {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         try {
             Path file = Files.createTempFile("script", ".sh");
             Files.writeString(file, script);
