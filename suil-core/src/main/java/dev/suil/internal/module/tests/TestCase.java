@@ -15,6 +15,7 @@ import dev.suil.internal.problem.Problems;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.HostFacts;
+import dev.suil.internal.workspace.OsRelease;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.NodeContext;
@@ -133,15 +134,15 @@ record TestCase(
     }
 
     private static OsFacts os(@Nullable Written os, KeyPath path, Problems found) {
-        String text = os instanceof Scalar scalar ? scalar.text() : "debian/12";
+        String text = os instanceof Scalar scalar ? scalar.text() : os == null ? "debian/12" : "";
         int slash = text.indexOf('/');
         if (slash <= 0 || slash == text.length() - 1) {
             found.add(bad(
                     os == null ? Origin.file("") : os.origin(), path.child("os"), Messages.text("TestCase.invalidOs")));
             return new OsFacts("debian", "12", "debian", "bookworm", "x86_64");
         }
-        String family = text.substring(0, slash);
-        return new OsFacts(family, text.substring(slash + 1), family, null, "x86_64");
+        String name = text.substring(0, slash);
+        return new OsFacts(OsRelease.family(name).orElse(name), text.substring(slash + 1), name, null, "x86_64");
     }
 
     private static Map<String, Object> host(OsFacts os, @Nullable Written host) {
