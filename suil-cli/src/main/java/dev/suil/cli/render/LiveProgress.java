@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,7 +28,13 @@ public final class LiveProgress implements RunListener, AutoCloseable {
     private final Set<String> started = new HashSet<>();
     private final LiveLines lines;
 
-    private record Work(String step, String operation, long since) {}
+    /** @param sent the progress of a transfer; empty if none is running */
+    private record Work(String step, String operation, long since, String sent) {
+
+        Work(String step, String operation, long since) {
+            this(step, operation, since, "");
+        }
+    }
 
     /**
      * @param size the current size of the terminal
@@ -81,6 +88,10 @@ public final class LiveProgress implements RunListener, AutoCloseable {
         } else if (event instanceof RunEvent.OperationStarted e) {
             String operation = Harmless.inLine(e.module() + ": " + e.summary());
             working.put(e.node(), new Work(ProgressText.step(RunEvent.Step.APPLY), operation, now));
+        } else if (event instanceof RunEvent.TransferProgressed e) {
+            String sent = e.sent() < e.total() ? ": " + TransferText.of(e) : "";
+            working.computeIfPresent(
+                    e.node(), (node, work) -> new Work(work.step(), work.operation(), work.since(), sent));
         } else if (event instanceof RunEvent.OperationEnded e) {
             working.computeIfPresent(e.node(), (node, work) -> new Work(work.step(), "", now));
         } else if (event instanceof RunEvent.NodeEnded e) {
@@ -107,8 +118,11 @@ public final class LiveProgress implements RunListener, AutoCloseable {
             table.row(node, work.step(), seconds(Duration.ofNanos(time - work.since())), work.operation());
         });
         List<String> all = new ArrayList<>();
+        Iterator<Work> works = working.values().iterator();
         for (String line : table.toString().lines().toList()) {
-            all.add(colours.faint(Wrapping.cut(line, now.columns() - 1)));
+            String sent = works.hasNext() ? works.next().sent() : "";
+            String start = sent.isEmpty() ? line : Wrapping.cut(line, Math.max(2, now.columns() - 1 - sent.length()));
+            all.add(colours.faint(Wrapping.cut(start + sent, now.columns() - 1)));
         }
         if (shown < working.size()) {
             all.add(colours.faint("  " + Messages.text("ResolvedRun.andMore", working.size() - shown)));

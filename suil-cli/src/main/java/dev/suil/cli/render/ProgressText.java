@@ -34,6 +34,8 @@ public final class ProgressText implements RunListener {
     private final Map<String, String> places = new HashMap<>();
     /** The last failed operation, by node. */
     private final Map<String, String> failed = new HashMap<>();
+    /** The quarters of its running transfer that were reported, by node. */
+    private final Map<String, Integer> quarters = new HashMap<>();
 
     private boolean dryRun;
     private boolean starts = true;
@@ -52,7 +54,7 @@ public final class ProgressText implements RunListener {
         this.summary = new SummaryText(layout.width(), out.colours(), readingOnly);
     }
 
-    /** Does not report when nodes start, because {@link LiveProgress} shows what is running. */
+    /** Does not report starts and transfers, because {@link LiveProgress} shows what is running. */
     public ProgressText withoutStarts() {
         starts = false;
         return this;
@@ -99,7 +101,10 @@ public final class ProgressText implements RunListener {
             planned.computeIfAbsent(e.node(), node -> new ArrayList<>()).add(e);
         } else if (event instanceof RunEvent.OperationStarted e) {
             progress(1, e.node() + ": " + e.module() + ": " + e.summary() + " ...");
+        } else if (event instanceof RunEvent.TransferProgressed e) {
+            transfer(e);
         } else if (event instanceof RunEvent.OperationEnded e) {
+            quarters.remove(e.node());
             operation(e);
         } else if (event instanceof RunEvent.NodeEnded e) {
             reportPlan(e.node());
@@ -135,6 +140,14 @@ public final class ProgressText implements RunListener {
         } else {
             progress(1, Messages.text("ProgressText.nothingToDo", where));
         }
+    }
+
+    private void transfer(RunEvent.TransferProgressed event) {
+        int quarter = TransferText.percent(event) / 25;
+        if (starts && quarter < 4 && quarter > quarters.getOrDefault(event.node(), 0)) {
+            progress(0, event.node() + ": " + event.summary() + ": " + TransferText.of(event));
+        }
+        quarters.put(event.node(), quarter);
     }
 
     private void operation(RunEvent.OperationEnded event) {

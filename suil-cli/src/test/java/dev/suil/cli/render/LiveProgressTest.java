@@ -37,6 +37,18 @@ final class LiveProgressTest {
     }
 
     @Test
+    void transferKeepsItsFiguresIfTheLineIsCut() {
+        LiveProgress live = live(24, 60);
+        live.on(new RunEvent.OperationStarted("a", "app", "file /x", "write /a/long/path/to/something"));
+
+        live.on(new RunEvent.TransferProgressed("a", "app", "file /x", "write", 3L << 29, 3L << 30));
+        assertThat(written()).endsWith("\n  a  apply  0 s  app: write /a/long/…: 1.5 of 3.0 GiB (50%)\n");
+
+        live.on(new RunEvent.TransferProgressed("a", "app", "file /x", "write", 3L << 30, 3L << 30));
+        assertThat(written()).endsWith("app: write /a/long/path/to/something\n");
+    }
+
+    @Test
     void nodesThatDoNotFitAreCounted() {
         LiveProgress live = live(6, 40);
         for (String node : new String[] {"a", "b", "c", "d"}) {

@@ -89,6 +89,19 @@ final class ProgressTest {
     }
 
     @Test
+    void transferIsReportedOnceForEachQuarter() {
+        report(
+                0,
+                false,
+                IntStream.of(10, 30, 40, 80, 100)
+                        .mapToObj(sent -> new RunEvent.TransferProgressed(
+                                "a", "app", "file /x", "write /x", (long) sent << 20, 100L << 20))
+                        .toArray(RunEvent[]::new));
+
+        assertThat(err()).isEqualTo("a: write /x: 30 of 100 MiB (30%)\na: write /x: 80 of 100 MiB (80%)\n");
+    }
+
+    @Test
     void secretChangeHidesOldAndNewValues() {
         report(0, false, planned(SECRET), next());
 
