@@ -37,10 +37,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,13 @@ public final class ModuleChecks {
     private final Map<String, Set<Problem>> doubts = new ConcurrentSkipListMap<>();
 
     private final Set<String> withoutFacts = new ConcurrentSkipListSet<>();
+
+    /** The last desired state of each module without secrets. Nodes with equal input share their declarations. */
+    private final Map<String, Open> open = new ConcurrentHashMap<>();
+
+    private volatile List<Desired> lastCorrect = List.of();
+
+    private record Open(Declarations declarations, Desired desired) {}
 
     private ModuleChecks(LayeredWorkspace workspace, ModuleLoader.Loaded loaded) {
         this.workspace = workspace;
@@ -216,11 +225,35 @@ public final class ModuleChecks {
             }
         }
         if (complete && Collections.disjoint(code(node), broken)) {
-            found.addAll(DeclarationChecks.problems(desired));
+            found.addAll(together(desired));
         }
         return found.list().stream()
                 .map(problem -> problem.withNode(node.name()))
                 .toList();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // comparing the content would cost as much as the check
+    private List<Problem> together(List<Desired> desired) {
+        List<Desired> known = lastCorrect;
+        if (known.size() == desired.size()
+                && IntStream.range(0, known.size()).allMatch(i -> known.get(i) == desired.get(i))) {
+            return List.of();
+        }
+        List<Problem> found = DeclarationChecks.problems(desired);
+        if (found.isEmpty()) {
+            lastCorrect = desired;
+        }
+        return found;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private Desired open(String module, Declarations declarations) {
+        Open known = open.get(module);
+        if (known == null || known.declarations() != declarations) {
+            known = new Open(declarations, Desired.open(module, declarations));
+            open.put(module, known);
+        }
+        return known.desired();
     }
 
     /** The problems that do not depend on the OS: those that two very different systems have in common. */
@@ -277,7 +310,7 @@ public final class ModuleChecks {
      * Returns the module's desired state. Renders secrets with two different values, to detect declarations that depend
      * on a secret but must not.
      */
-    private static Desired desired(LoadedModule module, Mapping configuration, NodeContext context) {
+    private Desired desired(LoadedModule module, Mapping configuration, NodeContext context) {
         AtomicBoolean secrets = new AtomicBoolean();
         Declarations shown = module.declare(
                 configuration,
@@ -292,7 +325,7 @@ public final class ModuleChecks {
                         module.name(),
                         shown,
                         module.declare(configuration, ModuleChecks::anotherDigest, context, false))
-                : Desired.open(module.name(), shown);
+                : open(module.name(), shown);
     }
 
     private static String anotherDigest(Secret secret) {

@@ -42,7 +42,9 @@ public final class WholeWorkspace {
         attempt(workspace::modules).ifPresent(modules -> modules.forEach(module -> names.add(module.name())));
         ModuleChecks modules = ModuleChecks.of(workspace, names, true);
         problems.addAll(modules.checkWithSavedFacts(directory).problems());
-        attempt(() -> Exports.evaluate(ModuleSchemas.typed(workspace, directory), workspace.exports()));
+        if (!workspace.exports().isEmpty()) {
+            attempt(() -> Exports.evaluate(ModuleSchemas.typed(workspace, directory), workspace.exports()));
+        }
         boolean nix = modules.hasPreparedType()
                 || workspace.exports().values().stream()
                         .anyMatch(export -> CommonFile.nixFile(export).isPresent());

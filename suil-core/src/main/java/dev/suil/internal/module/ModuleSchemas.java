@@ -61,6 +61,7 @@ public final class ModuleSchemas {
         Map<String, Optional<ConfigSchema>> schemas = new HashMap<>();
         List<Node> nodes = new ArrayList<>();
         IdentityHashMap<Value, Boolean> known = new IdentityHashMap<>();
+        Map<String, IdentityHashMap<Mapping, Mapping>> done = new HashMap<>();
         for (Node node : directory.nodes()) {
             nodes.add(ResolvedNode.of(node)
                     .with((module, configuration) -> hasWord(configuration, known)
@@ -70,7 +71,8 @@ public final class ModuleSchemas {
                                                     .moduleHomes()
                                                     .find(name, new Problems())
                                                     .flatMap(home -> read(ModuleFolder.of(home), new Problems())))
-                                    .map(schema -> schema.typed(configuration))
+                                    .map(schema -> done.computeIfAbsent(module, name -> new IdentityHashMap<>())
+                                            .computeIfAbsent(configuration, schema::typed))
                                     .orElse(configuration)
                             : configuration));
         }

@@ -58,6 +58,9 @@ public final class AptDependents implements FactSource<AptDependents.Key, AptDep
     @Override
     public String script(List<Key> keys) {
         StringBuilder script = new StringBuilder(Bundled.script(AptDependents.class, "apt-dependents.sh"));
+        script.append("suil_known");
+        keys.forEach(key -> script.append(' ').append(key));
+        script.append('\n');
         for (Key key : keys) {
             script.append("suil_removed ")
                     .append(key.autoremove() ? "--auto-remove " : "'' ")

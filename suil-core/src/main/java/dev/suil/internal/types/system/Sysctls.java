@@ -40,9 +40,9 @@ public final class Sysctls implements FactSource<String, Sysctls.Setting> {
 
     @Override
     public String script(List<String> keys) {
-        StringBuilder script = new StringBuilder(Bundled.script(Sysctls.class, "sysctls.sh"));
-        keys.forEach(key -> script.append("suil_sysctl ").append(Sh.quote(key)).append('\n'));
-        return script.toString();
+        StringBuilder script = new StringBuilder(Bundled.script(Sysctls.class, "sysctls.sh")).append("suil_sysctls");
+        keys.forEach(key -> script.append(' ').append(Sh.quote(key)));
+        return script.append('\n').toString();
     }
 
     @Override

@@ -1,12 +1,17 @@
-# `suil_removed OPTION NAME...` prints the packages that apt would remove.
+# `suil_removed OPTION NAME...` prints the packages that apt would remove. `suil_known NAME...` comes first, and asks
+# dpkg once for all names: usually it knows none of them.
 # shellcheck shell=sh
 LC_ALL=C; export LC_ALL
+suil_known() {
+  known=$(dpkg-query -W -f '${Package}\n' -- "$@" 2>/dev/null) || :
+}
 suil_removed() {
   option=$1
   shift
   echo "with $*"
   for name do
     shift
+    case $known in *"${name%%:*}"*) ;; *) continue ;; esac
     ! dpkg-query -W -f '${db:Status-Status}\n' -- "$name" 2>/dev/null |
       grep -q -v -e '^config-files' -e '^not-installed' || set -- "$@" "$name"
   done

@@ -1,12 +1,25 @@
-# `suil_sysctl PATH` prints whether a kernel setting can be changed, and its value.
+# `suil_sysctls KEY...` prints for each setting whether it can be changed, and its value.
 # shellcheck shell=sh
-suil_sysctl() {
-  if [ ! -e "/proc/sys/$1" ]; then echo absent; return; fi
-  may=fixed
-  [ ! -w "/proc/sys/$1" ] || may=open
-  set -f
-  # shellcheck disable=SC2046 # split into words on purpose
-  set -- $(cat "/proc/sys/$1" 2>/dev/null)
-  set +f
-  printf '%s %s\n' "$may" "$*"
+suil_sysctls() {
+  for key do
+    shift
+    set -- "$@" "/proc/sys/$key"
+  done
+  {
+    grep -s '' /dev/null "$@"
+    for file do
+      if [ ! -e "$file" ]; then echo absent
+      elif [ -w "$file" ]; then printf 'open %s\n' "$file"
+      else printf 'fixed %s\n' "$file"
+      fi
+    done
+  } | awk '
+    /^\// { line[++lines] = $0; next }
+    $0 == "absent" { print; next }
+    $1 == "open" || $1 == "fixed" {
+      may = $1; start = substr($0, length(may) + 2) ":"; value = ""
+      for (i = 1; i <= lines; i++) if (index(line[i], start) == 1) value = value " " substr(line[i], length(start) + 1)
+      $0 = value; $1 = $1
+      print may " " $0
+    }'
 }
