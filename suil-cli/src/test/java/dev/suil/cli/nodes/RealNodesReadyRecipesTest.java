@@ -81,7 +81,7 @@ final class RealNodesReadyRecipesTest {
 
         String printed = follow("Restore onto a new host");
 
-        assertThat(printed.lines().filter(line -> line.contains("ERROR:"))).hasSize(2);
+        assertThat(printed).doesNotContain("ERROR");
         assertThat(nodes.shell(SERVER, """
                         cd / && cat /srv/upload && mariadb blog -Ne 'SELECT id FROM posts' &&
                         runuser -u postgres -- psql shop -tAc 'SELECT id FROM orders' &&

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RealNodesRightsEndTest {
 
     private static final String SERVER = System.getProperty("suil.host", "web-01.example.com");
-    private static final String CLIENT = "web-02.example.com";
+    private static final String CLIENT = System.getProperty("suil.client", "web-02.example.com");
 
     private final RealNodes nodes = RealNodes.orSkip(SERVER, CLIENT);
 
@@ -47,7 +47,12 @@ final class RealNodesRightsEndTest {
                     .as(user)
                     .isEqualTo("yes");
         }
-        postgres("GRANT TRUNCATE ON b TO reader");
+        postgres("""
+                GRANT TRUNCATE ON b TO reader; CREATE TABLE notes AS SELECT 'GRANT SELECT ON a TO bob;' AS text;
+                CREATE FUNCTION give() RETURNS void LANGUAGE sql AS '
+                GRANT SELECT ON a TO bob;
+                '""");
+        nodes.shell(SERVER, "cd /; runuser -u postgres -- pg_dumpall --clean --if-exists >/root/dump");
 
         String taken = role + """
                     dba: {password: x}
@@ -80,7 +85,24 @@ final class RealNodesRightsEndTest {
         RealNodes.await("the end of the session", () -> postgres(sessions).equals("0"));
         assertThat(apply(site, taken, "--prune")).contains("nothing to do", "postgresql_user bob", "a closed account");
 
-        apply(site, given);
+        nodes.shell(SERVER, "postgresql-restore /root/dump");
+        assertThat(apply(site, taken)).doesNotContain("superuser", "membership", "state: privileges");
+        for (String user : new String[] {"dba", "reader", "writer", "member"}) {
+            assertThat(psql(user, "x", "FROM a")).as(user).contains("permission denied");
+        }
+        assertThat(psql("ann", "x", "") + psql("bob", "x", "")).doesNotContain("yes");
+        assertThat(postgres("SELECT * FROM notes; SELECT length(prosrc) FROM pg_proc WHERE proname = 'give'"))
+                .isEqualTo("GRANT SELECT ON a TO bob;\n27");
+        assertThat(nodes.shell(SERVER, "cat /var/backups/postgresql-rights.sql")).contains("public.b TO old");
+
+        nodes.shell(SERVER, "cd /; runuser -u postgres -- psql -q </root/dump");
+        assertThat(apply(site, taken))
+                .contains("does not state: attribute superuser", "membership in readers", "state: privileges in shop");
+
+        apply(site, given.replace("ann: {password: x}", "ann: {password: x, attributes: []}"));
+        assertThat(psql("ann", "x", "")).contains("not permitted to log in");
+        apply(site, given, "--prune");
+        assertThat(psql("ann", "x", "")).isEqualTo("yes");
         assertThat(psql("bob", "x", "FROM a")).isEqualTo("yes");
         assertThat(apply(site, given.replaceFirst("bob: .*", "bob: {absent: yes}")))
                 .doesNotContain("leftover");
@@ -120,6 +142,7 @@ final class RealNodesRightsEndTest {
                     .isEqualTo("yes");
         }
         root("GRANT INSERT ON shop.* TO reader@'" + client + "'");
+        nodes.shell(SERVER, "mariadb-dump-local --all-databases --routines --events --flush-privileges >/root/dump");
 
         String taken = role + """
                     dba: {password: x}
@@ -146,6 +169,17 @@ final class RealNodesRightsEndTest {
         assertThat(mariadb("bob", "x", "DO 0")).contains("Access denied");
         RealNodes.await("the end of the session", () -> root(sessions).equals("0"));
         assertThat(apply(site, taken, "--prune")).contains("nothing to do", "mariadb_user bob@", "a closed account");
+
+        nodes.shell(SERVER, "mariadb-restore /root/dump");
+        assertThat(root("SELECT count(*) FROM a")).isEqualTo("0");
+        for (String user : new String[] {"dba", "reader", "writer"}) {
+            assertThat(mariadb(user, "x", "SELECT * FROM shop.a")).as(user).contains("SELECT command denied");
+        }
+        assertThat(mariadb("ann", "x", "DO 0") + mariadb("bob", "x", "DO 0")).doesNotContain("yes");
+        assertThat(nodes.shell(SERVER, "cat /var/backups/mariadb-rights.sql")).contains("'bob'");
+
+        nodes.shell(SERVER, "mariadb </root/dump");
+        assertThat(apply(site, taken)).contains("does not state: privileges on *.*", "does not state: password");
 
         apply(site, given);
         assertThat(mariadb("bob", "x", "DO (SELECT 1 FROM shop.a)")).isEqualTo("yes");

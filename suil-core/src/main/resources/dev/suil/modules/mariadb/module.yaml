@@ -27,6 +27,12 @@ resources:
       {% include "local-login.sh" %}
       suil_local_mariadb 'mysqldump mariadb-dump' mariadb-dump "$@"
     mode: "0755"
+  - file: /usr/local/sbin/mariadb-restore
+    content: |
+      #!/bin/sh
+      {% include "local-login.sh" %}
+      {% include "restore.sh" %}
+    mode: "0755"
   - file: "{{ file }}"
     template: settings.cnf
     mode: "0644"

@@ -41,6 +41,11 @@ resources:
   - file: /usr/local/bin/with-postgresql
     content: "#!/bin/sh\n{{ client }}"
     mode: "0755"
+  - file: /usr/local/sbin/postgresql-restore
+    content: |
+      #!/bin/sh
+      {% include "restore.sh" %}
+    mode: "0755"
 
   - owner: postgres
     group: postgres

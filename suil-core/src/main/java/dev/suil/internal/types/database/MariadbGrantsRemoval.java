@@ -69,7 +69,7 @@ public record MariadbGrantsRemoval(MariadbUserRemoval of, String level, String d
     public Verdict prune(Past past, Facts facts) {
         Entry is = entry(facts);
         if (MariadbUserRemoval.isOwn(is)) {
-            return Verdict.keep(Messages.text("OwnLogin.needed"));
+            return Verdict.keep(Messages.text("SuilLogin.needed"));
         }
         Set<String> held = is.all(level);
         Set<String> given = MariadbGrants.words(declared);

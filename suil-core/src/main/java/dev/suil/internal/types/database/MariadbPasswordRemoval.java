@@ -35,7 +35,8 @@ public record MariadbPasswordRemoval(MariadbUserRemoval of) implements DatabaseT
                 || !user.all("also").isEmpty();
     }
 
-    private static Optional<String> mark(Entry user) {
+    /** Empty if no password is valid. */
+    static Optional<String> mark(Entry user) {
         return MariadbUserRemoval.isClosed(user)
                         || user.get("digest").equals(Bytes.of(INVALID).sha256())
                 ? Optional.empty()
@@ -64,7 +65,7 @@ public record MariadbPasswordRemoval(MariadbUserRemoval of) implements DatabaseT
     public Verdict prune(Past past, Facts facts) {
         Entry is = entry(facts);
         if (MariadbUserRemoval.isOwn(is) && !hasSocket(is)) {
-            return Verdict.keep(Messages.text("OwnLogin.needed"));
+            return Verdict.keep(Messages.text("SuilLogin.needed"));
         } else if (DatabaseThing.isOtherPassword(is, of.id(), past)) {
             return Verdict.keep(Messages.text("FileRemoval.changed"));
         }

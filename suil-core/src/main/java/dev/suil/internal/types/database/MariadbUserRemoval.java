@@ -64,7 +64,7 @@ public record MariadbUserRemoval(String name) implements DatabaseThing {
         if (!past.created() && !CLOSED.equals(past.found())) {
             return Verdict.keep(Messages.text("Leftovers.asFound"));
         } else if (isOwn(is)) {
-            return Verdict.keep(Messages.text("OwnLogin.needed"));
+            return Verdict.keep(Messages.text("SuilLogin.needed"));
         } else if (isClosed(is)) {
             return Verdict.keep(stays);
         }

@@ -131,6 +131,25 @@ public record MariadbUserType(
         return new Footprint(claims);
     }
 
+    /** A restored dump, or an administrator, can bring back what the data does not give. */
+    @Override
+    public List<String> warnings(Facts facts) {
+        if (!revoke || absent || SYSTEM.contains(name) || !facts.has(fact())) {
+            return List.of();
+        }
+        Entry is = facts.get(fact());
+        List<String> rights = new ArrayList<>();
+        if (password.isEmpty() && MariadbPasswordRemoval.mark(is).isPresent()) {
+            rights.add("password");
+        }
+        if (privileges.isEmpty()) {
+            rights.addAll(MariadbPrivileges.reduced(is, Map.of()));
+        }
+        return rights.isEmpty()
+                ? List.of()
+                : List.of(Messages.text("MariadbUserType.unstated", String.join(", ", rights)));
+    }
+
     @Override
     public List<Need> needs() {
         List<Need> needs = new ArrayList<>(List.of(DatabaseEdit.answers(fact())));

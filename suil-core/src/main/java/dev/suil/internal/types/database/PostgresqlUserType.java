@@ -158,6 +158,9 @@ public record PostgresqlUserType(
             claims.add(PostgresqlRightRemoval.exact(id(), field));
             all.forEach(one -> claims.add(new PostgresqlRightRemoval(role, field, one).claim(revoke)));
         });
+        if (attributes.filter(all -> !all.contains("login")).isPresent()) {
+            claims.add(new PostgresqlNoLoginRemoval(role).claim());
+        }
         if (password.isPresent()) {
             claims.add(new PostgresqlRightRemoval(role, PostgresqlRightRemoval.PASSWORD, "").claim(revoke));
         }
@@ -171,10 +174,26 @@ public record PostgresqlUserType(
     @Override
     public List<String> warnings(Facts facts) {
         Fact<Question, Entry> fact = fact(server(), name);
-        boolean unstated = revoke && !absent && attributes.isEmpty() && !name.equals(ADMINISTRATOR);
-        return unstated && facts.has(fact) && facts.get(fact).all("attributes").contains("superuser")
-                ? List.of(Messages.text("PostgresqlUserType.superuser"))
-                : List.of();
+        if (!revoke || absent || name.equals(ADMINISTRATOR) || !facts.has(fact)) {
+            return List.of();
+        }
+        Entry is = facts.get(fact);
+        List<String> rights = new ArrayList<>();
+        for (String field : List.of(PostgresqlRightRemoval.ATTRIBUTES, PostgresqlRightRemoval.MEMBER_OF)) {
+            if (!lists().containsKey(field)) {
+                is.all(field).forEach(one -> rights.add(PostgresqlRightRemoval.what(field, one)));
+            }
+        }
+        rights.remove(PostgresqlRightRemoval.what(PostgresqlRightRemoval.ATTRIBUTES, "login"));
+        if (password.isEmpty() && !is.all("digest").isEmpty()) {
+            rights.add(PostgresqlRightRemoval.PASSWORD);
+        }
+        is.all("privileges in").stream()
+                .filter(database -> !privileges.orElse(Map.of()).containsKey(database))
+                .forEach(database -> rights.add("privileges in " + database));
+        return rights.isEmpty()
+                ? List.of()
+                : List.of(Messages.text("PostgresqlUserType.unstated", String.join(", ", rights)));
     }
 
     /** The complete lists that the item has, by field. */

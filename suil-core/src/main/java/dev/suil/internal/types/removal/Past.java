@@ -10,8 +10,13 @@ import org.jspecify.annotations.Nullable;
  * @param left the last result of {@link Removable#left}
  * @param going the keys of the leftovers that suil created and may prune in this run, such as {@code package nginx}
  * @param declared the keys of the things that are still declared
+ * @param made those of them that suil created
  */
-public record Past(@Nullable String found, String left, Set<String> going, Set<String> declared) {
+public record Past(@Nullable String found, String left, Set<String> going, Set<String> declared, Set<String> made) {
+
+    public Past(@Nullable String found, String left, Set<String> going, Set<String> declared) {
+        this(found, left, going, declared, Set.of());
+    }
 
     public boolean created() {
         return found == null;

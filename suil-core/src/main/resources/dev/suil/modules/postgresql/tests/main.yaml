@@ -26,6 +26,7 @@ an owner is removed after its database:
       - file /etc/postgresql-common/createcluster.d/checksums.conf
       - package postgresql-17
       - file /usr/local/bin/with-postgresql
+      - file /usr/local/sbin/postgresql-restore
       - file /etc/postgresql/17/main/conf.d/settings.conf
       - file /etc/postgresql/17/main/pg_hba.conf
       - service postgresql@17-main.service

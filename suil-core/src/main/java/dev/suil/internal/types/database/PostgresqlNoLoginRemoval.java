@@ -1,0 +1,76 @@
+package dev.suil.internal.types.database;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.database.DatabaseEntries.Entry;
+import dev.suil.internal.types.database.DatabaseEntries.Question;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Takes back a list of attributes without {@code login}. A role that suil created and that is still declared can then log
+ * in, like a new one. A role that suil found stays locked.
+ */
+public record PostgresqlNoLoginRemoval(PostgresqlRoleRemoval of) implements DatabaseThing {
+
+    private static final String FIELD = PostgresqlRightRemoval.ATTRIBUTES;
+
+    Claim claim() {
+        return DatabaseThing.part(
+                "attribute nologin", of.id(), Removal.of("postgresql nologin", of.server().instance(), of.role()));
+    }
+
+    @Override
+    public Fact<Question, Entry> fact() {
+        return of.fact();
+    }
+
+    @Override
+    public Optional<String> note(Facts facts) {
+        Entry is = entry(facts);
+        return is.exists() && !PostgresqlRoleRemoval.isClosed(is) && !is.all(FIELD).contains("login")
+                ? Optional.of("yes")
+                : Optional.empty();
+    }
+
+    @Override
+    public Set<Fact<?, ?>> readsToPrune() {
+        return of.readsToPrune();
+    }
+
+    @Override
+    public Verdict prune(Past past, Facts facts) {
+        if (!past.made().contains(of.id().toString())) {
+            return Verdict.keep(Messages.text("FileRemoval.limits"));
+        }
+        of.checkChangeable(past, facts);
+        Entry is = entry(facts);
+        Set<String> then = new TreeSet<>(is.all(FIELD));
+        then.add("login");
+        Operation allow = of.server()
+                .operation(
+                        Messages.text("PostgresqlNoLoginRemoval.allow", of.role()),
+                        "ALTER ROLE " + of.server().identifier(of.role()) + " LOGIN;\n");
+        return Verdict.remove(new Plan(
+                        List.of(new Change.Attribute("login", "no", "yes")),
+                        List.of(allow),
+                        Map.of(fact(), is.with(FIELD, then)))
+                .withRisk(Messages.text("PostgresqlNoLoginRemoval.risk", of.id())));
+    }
+
+    @Override
+    public List<Claim> inside() {
+        return List.of(Claim.of(of.id()), PostgresqlRightRemoval.exact(of.id(), FIELD));
+    }
+}
