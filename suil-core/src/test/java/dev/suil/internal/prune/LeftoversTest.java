@@ -3,7 +3,7 @@ package dev.suil.internal.prune;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.ReferenceTest;
-import dev.suil.internal.types.packages.AptNeeds;
+import dev.suil.internal.types.packages.PackageNeeds;
 import dev.suil.internal.types.packages.PackageStatus;
 import dev.suil.internal.types.service.SystemdUnit;
 import dev.suil.resource.Fact;
@@ -37,7 +37,7 @@ final class LeftoversTest {
                 .forEach(fact -> facts.put(fact, new PackageStatus(true, "1", null, null)));
         Removables.of(installed.removal(), ReferenceTest.DEBIAN)
                 .readsToPrune()
-                .forEach(fact -> facts.put(fact, new AptNeeds.Others(List.of(), List.of())));
+                .forEach(fact -> facts.put(fact, new PackageNeeds.Others(List.of(), List.of(), List.of())));
         return new Leftovers(new Ledger(List.of(installed, unit), Map.of()), List.of(), new Pruning())
                 .judge(Facts.of(facts)).stream()
                         .map(leftover -> leftover.holding().key())

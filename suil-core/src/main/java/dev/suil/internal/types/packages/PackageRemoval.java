@@ -30,7 +30,8 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
 
     /** Without these, suil is locked out, or more users get in. */
     private static final Pattern GUARDS = Pattern.compile(
-            "(sudo(-.*)?|doas|openssh-(sftp-)?server|nftables|iptables(-persistent)?|ufw|firewalld|libpam-.*)(:.*)?");
+            "(sudo(-.*)?|(open)?doas|openssh-(sftp-)?server|nftables|iptables(-persistent|-services|-nft)?|ufw|firewalld"
+                    + "|libpam-.*|pam(_.*)?|libpwquality|selinux-policy.*)([:.].*)?");
 
     public static PackageRemoval of(String name, NodeContext host) {
         PackageManager manager = PackageResource.manager(host.os().family());
@@ -56,7 +57,11 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        return manager == Apt.INSTANCE && !stays(name) ? Set.of(AptNeeds.of(name)) : Set.of();
+        return needs().isPresent() && !stays(name) ? Set.of(needs().get()) : Set.of();
+    }
+
+    private Optional<Fact<String, PackageNeeds.Others>> needs() {
+        return PackageNeeds.of(manager, name);
     }
 
     @Override
@@ -73,15 +78,17 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
             return Verdict.keep(Messages.text("FileRemoval.limits"));
         } else if (Precious.isMountPackage(name)) {
             return Verdict.keep(Messages.text("Precious.mount"));
-        } else if (manager != Apt.INSTANCE) {
+        } else if (needs().isEmpty()) {
             return Verdict.keep(Messages.text("PackageRemoval.cannotTell"));
         }
-        AptNeeds.Others others = facts.get(AptNeeds.of(name));
+        PackageNeeds.Others others = facts.get(needs().get());
         List<String> needing = others.needing().stream()
                 .filter(other -> !past.going().contains("package " + other) || stays(other))
                 .toList();
         if (!needing.isEmpty()) {
             return Verdict.keep(Messages.text("PackageRemoval.needed", String.join(", ", needing)));
+        } else if (!others.files().isEmpty()) {
+            return Verdict.keep(Messages.text("PackageRemoval.holds", String.join(", ", others.files())));
         }
         Set<String> removed = new LinkedHashSet<>(List.of(name));
         removed.addAll(others.needing());
@@ -116,14 +123,21 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         }
         Map<String, UnaryOperator<PackageStatus>> then = new HashMap<>();
         removed.forEach(other -> then.put(other, was -> new PackageStatus(false, null, null, was.candidate())));
-        String script = (is.held() ? manager.mark("unhold", List.of(name)) : "")
-                + Bundled.script(PackageRemoval.class, "apt-stop-units.sh") + "units=$(suil_units " + Sh.words(removed)
-                + ")\n" + manager.remove(removed, PackageOptions.NONE) + "suil_stop $units\n";
+        String script = (is.held() ? manager.mark("unhold", List.of(name)) : "") + script(removed);
         return new Plan(
                 changes,
                 List.of(Operation.of(Messages.text("Operation.remove", name), script)),
                 PackageManager.known(then, facts),
                 true);
+    }
+
+    private String script(List<String> removed) {
+        String remove = manager.remove(removed, PackageOptions.NONE);
+        // dnf would take along whatever has come to need them.
+        return manager == Apt.INSTANCE
+                ? Bundled.script(PackageRemoval.class, "apt-stop-units.sh") + "units=$(suil_units " + Sh.words(removed)
+                        + ")\n" + remove + "suil_stop $units\n"
+                : "rpm -e --test --allmatches -- " + Sh.words(removed) + " </dev/null || exit\n" + remove;
     }
 
     @Override

@@ -36,8 +36,8 @@ final class StorageKeptTest {
         Facts facts = Facts.of(Map.of(
                 Apt.INSTANCE.fact(name, null),
                 new PackageStatus(true, "1", null, null),
-                AptNeeds.of(name),
-                new AptNeeds.Others(List.of(), List.of(brought))));
+                PackageNeeds.of(Apt.INSTANCE, name).orElseThrow(),
+                new PackageNeeds.Others(List.of(), List.of(brought), List.of())));
         return new PackageRemoval(Apt.INSTANCE, name).prune(new Past(null, "", Set.of(), Set.of()), facts);
     }
 

@@ -1,0 +1,83 @@
+package dev.suil.internal.types.packages;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactSource;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the removal of a package would take with it. */
+public final class PackageNeeds implements FactSource<String, PackageNeeds.Others> {
+
+    private static final PackageNeeds APT = new PackageNeeds("apt", "debian");
+    private static final PackageNeeds RPM = new PackageNeeds("rpm", "redhat");
+
+    private final String tool;
+    private final String family;
+
+    private PackageNeeds(String tool, String family) {
+        this.tool = tool;
+        this.family = family;
+    }
+
+    /**
+     * @param needing the packages that depend on it
+     * @param brought the packages that were installed automatically, and that only it needs; only apt reports them
+     * @param files the files with data that would go too
+     */
+    public record Others(List<String> needing, List<String> brought, List<String> files) {}
+
+    /** Empty if suil cannot tell with this manager. */
+    static Optional<Fact<String, Others>> of(PackageManager manager, String name) {
+        return Stream.of(APT, RPM)
+                .filter(source -> PackageResource.manager(source.family).equals(manager))
+                .findFirst()
+                .map(source -> new Fact<>(source, name));
+    }
+
+    @Override
+    public String name() {
+        return "package." + tool + "-needs";
+    }
+
+    @Override
+    public String script(List<String> keys) {
+        return Bundled.script(PackageNeeds.class, tool + "-needs.sh") + "for name in " + Sh.words(keys)
+                + "; do suil_needs \"$name\"; done\necho end\n";
+    }
+
+    @Override
+    public Map<String, Others> parse(byte[] output, List<String> keys) {
+        AnswerReader answer = new AnswerReader(name(), output);
+        Map<String, Others> all = new LinkedHashMap<>();
+        for (String key : keys) {
+            answer.next("of " + key);
+            List<String> lines = new ArrayList<>();
+            while (String.valueOf(answer.peek()).matches("(needs|with|holds) .+")) {
+                lines.add(answer.next());
+            }
+            all.put(key, new Others(marked("needs ", lines), marked("with ", lines), marked("holds ", lines)));
+        }
+        answer.next("end");
+        answer.end();
+        return all;
+    }
+
+    private static List<String> marked(String mark, List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.startsWith(mark))
+                .map(line -> line.substring(mark.length()))
+                .toList();
+    }
+
+    @Override
+    public Object shown(Others value) {
+        return value.needing();
+    }
+}
