@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -95,5 +97,67 @@ final class PruningKeepsTest extends PruningHost {
         prune();
 
         assertThat(host.resolve("conf")).doesNotExist();
+    }
+
+    @Test
+    void folderThatIsFilledDuringTheRunIsNotSaidToBePrunedAndStaysListed() throws IOException {
+        write("data/roles/web.yaml", "modules: [first, m]");
+        module("first", "resources: []");
+        resources("{directory: HOST/data}");
+        apply();
+        module("first", "resources: [{command: touch HOST/data/row HOST/done, creates: HOST/done}]");
+        resources();
+
+        assertThat(prune()).contains("directory HOST/data was not pruned");
+        assertThat(prune()).contains("directory HOST/data");
+    }
+
+    @Test
+    void dataWrittenInTheApplyOfAnArchiveOutlivesTheNextVersion() throws Exception {
+        String data = "{command: 'echo row >HOST/app/data', creates: HOST/app/data}";
+        resources(archive("a"), data);
+        apply();
+        resources(archive("b"), data);
+        apply();
+        resources();
+
+        prune();
+
+        assertThat(host.resolve("app/data")).hasContent("row");
+    }
+
+    @Test
+    void whatOthersWroteAfterAKilledApplyIsNotTakenForSuils() throws Exception {
+        Path settings = Files.writeString(host.resolve("settings"), "colour = none\n");
+        String replace = "{replace: HOST/settings, match: 'colour = [a-z]*', text: 'colour = %s'}";
+        String download = "{file: HOST/seed, url: 'file://HOST/a.tar', force: no}";
+        String copy = "{command: 'cp $(find HOST -name state.json) HOST/started', creates: HOST/started}";
+        resources(archive("a"), replace.formatted("red"), download, copy);
+        apply();
+        // A killed apply leaves the state that it wrote at its start.
+        try (Stream<Path> files = Files.walk(host)) {
+            Path state = files.filter(file -> file.endsWith("state.json")).findFirst().orElseThrow();
+            Files.write(state, Files.readAllBytes(host.resolve("started")));
+        }
+        Files.writeString(host.resolve("app/data"), "row");
+        Files.writeString(host.resolve("seed"), "row");
+        Files.writeString(settings, "row\n", StandardOpenOption.APPEND);
+        resources(archive("b"), replace.formatted("green"), download);
+        apply();
+        resources();
+
+        prune();
+
+        assertThat(Stream.of("app/data", "seed", "settings").map(host::resolve))
+                .allSatisfy(file -> assertThat(file).content().contains("row"));
+    }
+
+    private String archive(String version) throws Exception {
+        Files.writeString(host.resolve("program"), version);
+        Process tar = new ProcessBuilder("tar", "cf", version + ".tar", "program")
+                .directory(host.toFile())
+                .start();
+        assertThat(tar.waitFor()).isZero();
+        return "{archive: HOST/app, url: 'file://HOST/" + version + ".tar'}";
     }
 }

@@ -11,6 +11,7 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.PlanException;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,12 +25,18 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the ledger of a host up to date during one run. */
 public final class Bookkeeper {
 
+    /** Stands for what suil left, if the apply did not record it. No thing looks like this. */
+    private static final String UNRECORDED = "unrecorded";
+
     private final Ledger stored;
     private final Circumstances run;
     private final Map<String, Holding> before = new LinkedHashMap<>();
 
     /** For each thing whose resource was changed, what the host had just before. */
     private final Map<String, Sighting> seen = new HashMap<>();
+
+    /** The keys of the leftovers whose removal has run. */
+    private final Set<String> pruned = new HashSet<>();
 
     /** @param note empty unless the thing existed */
     private record Sighting(Holding.Beginning how, String note) {}
@@ -59,6 +66,16 @@ public final class Bookkeeper {
     /** Call this just before resources are changed, with the facts that their plans rest on. */
     public void changing(List<PlannedResource> resources, Facts facts) {
         see(resources, facts, seen);
+        for (PlannedResource resource : resources) {
+            if (resource.declared().resource() instanceof Removing removal) {
+                pruned.add(removal.holding().key());
+            }
+        }
+    }
+
+    /** The leftovers that the plan said it would prune, and that the run then had to keep, each with the reason. */
+    public Map<Holding, String> skipped(Leftovers leftovers, Facts facts) {
+        return leftovers.skipped(pruned, facts);
     }
 
     private void see(List<PlannedResource> resources, Facts facts, Map<String, Sighting> into) {
@@ -122,9 +139,11 @@ public final class Bookkeeper {
             Sighting sighting = seen.get(claim.key());
             if (sighting != null) {
                 Holding holding = unfinished(claim, sighting, applied(claim.module(), run.commit(), modules));
-                boolean unpacked =
-                        claim.removal().kind().equals("tree") && !sighting.note.equals(left(claim, "", facts));
-                holdings.put(claim.key(), unpacked ? holding.leaving(left(claim, holding.left(), facts)) : holding);
+                // No later apply can tell which part of such a thing is suil's.
+                boolean records = claim.removal().kind().equals("tree")
+                        || thing(claim).acceptsOthers() && holding.left().isEmpty();
+                boolean written = records && !sighting.note.equals(left(claim, "", facts));
+                holdings.put(claim.key(), written ? holding.leaving(left(claim, holding.left(), facts)) : holding);
             }
         }
         return ledger(holdings.values(), desired);
@@ -138,6 +157,7 @@ public final class Bookkeeper {
     public Ledger succeeded(List<Desired> desired, Facts facts, Leftovers leftovers, String commit) {
         Map<String, Claims.Tracked> declared = new Claims(desired).tracked();
         Map<String, Optional<Holding>> outcome = leftovers.outcome();
+        skipped(leftovers, facts).keySet().forEach(kept -> outcome.put(kept.key(), Optional.of(kept.undeclared())));
         Map<String, Applied> modules = new HashMap<>();
         Map<String, Holding> holdings = new LinkedHashMap<>();
         for (Claims.Tracked claim : declared.values()) {
@@ -256,8 +276,11 @@ public final class Bookkeeper {
         if (thing.acceptsOthers() && sighting == null) {
             return earlier;
         }
+        boolean untouched = thing.acceptsOthers() && sighting != null && thing.isUntouched(sighting.note, earlier);
+        if (thing.acceptsOthers() && sighting != null && !untouched && isUnrecorded(claim.key(), sighting)) {
+            return UNRECORDED;
+        }
         try {
-            boolean untouched = thing.acceptsOthers() && sighting != null && sighting.note.equals(earlier);
             String now = thing.left(untouched ? "" : earlier, facts);
             return now.equals(earlier)
                             || !claim.item().declared().optional()
@@ -271,6 +294,16 @@ public final class Bookkeeper {
         } catch (PlanException | FactException e) {
             return earlier;
         }
+    }
+
+    /** Whether an earlier apply has changed the thing without recording the result, so that others may have too. */
+    private boolean isUnrecorded(String key, Sighting sighting) {
+        Holding old = before.get(key);
+        return old != null
+                && old.beginning() != Holding.Beginning.FOUND
+                && old.left().isEmpty()
+                && sighting.how != Holding.Beginning.CREATED
+                && !sighting.note.equals(old.found());
     }
 
     private Ledger ledger(Collection<Holding> holdings, List<Desired> desired) {

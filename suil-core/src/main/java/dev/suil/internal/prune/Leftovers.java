@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +59,8 @@ public final class Leftovers {
             }
         }
         if (candidates.size() > 1) {
-            candidates.sort(Comparator.comparing(Unclaimed::folder, Comparator.nullsFirst(Comparator.reverseOrder())));
+            candidates.sort(Comparator.comparing(Unclaimed::isGroup)
+                    .thenComparing(Unclaimed::folder, Comparator.nullsFirst(Comparator.reverseOrder())));
         }
     }
 
@@ -136,12 +138,16 @@ public final class Leftovers {
             }
         }
         Set<String> declared = claims.keys();
+        Set<String> made = ledger.holdings().stream()
+                .filter(holding -> holding.beginning() == Holding.Beginning.CREATED && declared.contains(holding.key()))
+                .map(Holding::key)
+                .collect(Collectors.toSet());
         List<Leftover> listed = new ArrayList<>();
         Facts then = facts;
         for (Unclaimed candidate : candidates) {
             Holding holding = candidate.holding();
             boolean created = holding.beginning() == Holding.Beginning.CREATED;
-            Past past = new Past(created ? null : holding.found(), holding.left(), going, declared);
+            Past past = new Past(created ? null : holding.found(), holding.left(), going, declared, made);
             Leftover leftover = present.contains(candidate.key())
                     ? judge(candidate, past, doubts.get(candidate.key()), then).orElse(null)
                     : null;
@@ -160,9 +166,7 @@ public final class Leftovers {
                 listed.add(leftover);
             }
         }
-        candidates.stream()
-                .filter(candidate -> removals.containsKey(candidate.key()))
-                .forEach(this::emptyFirst);
+        keepOrder(facts);
         listed.removeIf(this::goesWithPackage);
         listed.sort(Comparator.comparing(leftover -> !leftover.givesAccess()));
         return listed;
@@ -191,23 +195,27 @@ public final class Leftovers {
         }
     }
 
-    /** If a folder and its content are not in one place of the plan, both go before the first module. */
-    private void emptyFirst(Unclaimed folder) {
-        String path = folder.folder();
-        if (path == null) {
-            return;
-        }
-        List<Holding> content = removals.values().stream()
-                .filter(removal -> removal.thing().wholePath().orElse("").startsWith(path + "/"))
-                .map(Removing::holding)
-                .toList();
-        String module = folder.holding().applied().module();
-        if (first.contains(folder.key())
-                || content.stream()
-                        .anyMatch(holding -> !holding.applied().module().equals(module))) {
-            first.add(folder.key());
-            content.forEach(holding -> first.add(holding.key()));
-        }
+    /** If a leftover and those that must go before it are not in one place of the plan, all go before the first module. */
+    private void keepOrder(Facts facts) {
+        int size;
+        do {
+            size = first.size();
+            for (Removing later : removals.values()) {
+                List<Holding> earlier = removals.values().stream()
+                        .filter(other -> later.thing().goesAfter(other.thing(), facts))
+                        .map(Removing::holding)
+                        .toList();
+                Holding own = later.holding();
+                if (first.contains(own.key()) || earlier.stream().anyMatch(other -> isApart(own, other))) {
+                    first.add(own.key());
+                    earlier.forEach(other -> first.add(other.key()));
+                }
+            }
+        } while (first.size() > size);
+    }
+
+    private boolean isApart(Holding one, Holding other) {
+        return !other.applied().module().equals(one.applied().module()) || claims.declares(other.resource());
     }
 
     /** Empty if it is not worth tracking. */
@@ -278,6 +286,24 @@ public final class Leftovers {
         return removals.isEmpty()
                 ? desired
                 : new RemovalOrder(ledger, judged, first).merged(removals.values(), desired);
+    }
+
+    /**
+     * The leftovers that this run was to prune and then had to keep, each with the reason.
+     *
+     * @param ran the keys of those whose removal has run
+     */
+    Map<Holding, String> skipped(Set<String> ran, Facts facts) {
+        Map<Holding, String> skipped = new LinkedHashMap<>();
+        for (Removing removal : removals.values()) {
+            if (!ran.contains(removal.holding().key())) {
+                Optional<String> why = removal.reads().stream().allMatch(facts::has)
+                        ? removal.verdict(facts).map(Verdict::stays)
+                        : Optional.of(Messages.text("Leftovers.unreadable"));
+                why.ifPresent(reason -> skipped.put(removal.holding(), reason));
+            }
+        }
+        return skipped;
     }
 
     /**

@@ -29,6 +29,11 @@ record Unclaimed(Holding holding, Removable thing, Claims.Cover cover, Inquiry i
         return holding.removal().kind().equals("directory") ? thing.wholePath().orElse(null) : null;
     }
 
+    /** A group goes after the files and folders that have it. */
+    boolean isGroup() {
+        return holding.removal().kind().equals("group");
+    }
+
     /** True also if the facts do not tell. */
     boolean mayExist(Facts facts) {
         try {

@@ -2,6 +2,7 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -51,17 +52,17 @@ public record AuthorizedKeyRemoval(KeyFile file, String fingerprint) implements 
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        return Set.of(OwnLogin.FACT);
+        return Set.of(SuilLogin.FACT);
     }
 
     @Override
     public Verdict prune(Past past, Facts facts) {
-        OwnLogin.Session login = facts.get(OwnLogin.FACT);
+        SuilLogin.Session login = facts.get(SuilLogin.FACT);
         boolean needed = login.logged()
                 ? login.keys().contains(fingerprint)
                 : file.lines(facts).stream().allMatch(this::isIn);
         if (needed && login.user().equals(file.user())) {
-            return OwnLogin.refusal();
+            return SuilLogin.refusal();
         }
         return Verdict.remove(file.plan(
                 lines -> new KeysEdit(lines.stream().filter(this::isIn).toList(), List.of(), false), facts, false));

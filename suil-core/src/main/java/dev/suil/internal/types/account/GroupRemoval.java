@@ -1,6 +1,7 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.removal.Past;
@@ -47,7 +48,7 @@ public record GroupRemoval(String name) implements Removable {
         List<String> users = new ArrayList<>(uses.primary());
         uses.members().stream().filter(member -> stays(member, past, facts)).forEach(users::add);
         Optional<String> file = uses.files().stream()
-                .filter(path -> uses.files().size() >= GroupUses.MOST_FILES || !isGone(path, facts))
+                .filter(path -> uses.files().size() >= GroupUses.MOST_FILES || stillHas(path, facts))
                 .findFirst();
         if (!users.isEmpty()) {
             return Verdict.keep(Messages.text("GroupRemoval.users", String.join(", ", users)));
@@ -68,9 +69,26 @@ public record GroupRemoval(String name) implements Removable {
                         && (!facts.has(user) || facts.get(user).groups().contains(name));
     }
 
-    private static boolean isGone(String path, Facts facts) {
-        return facts.has(FilesSource.attributes(path))
-                && facts.get(FilesSource.attributes(path)).type() == FileState.Type.ABSENT;
+    /** Whether a file still has the group after the removals so far. */
+    private boolean stillHas(String path, Facts facts) {
+        for (String above = path; above.startsWith("/") && !above.equals("/"); above = Check.parent(above)) {
+            if (facts.has(FilesSource.attributes(above))) {
+                FileState is = facts.get(FilesSource.attributes(above));
+                String group = is.group().name();
+                if (is.type() == FileState.Type.ABSENT || above.equals(path) && group != null && !group.equals(name)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public boolean goesAfter(Removable other, Facts facts) {
+        GroupUses.Uses uses = facts.get(GroupUses.of(name));
+        return other instanceof MembershipRemoval membership && membership.group().equals(name)
+                || other instanceof UserRemoval user && uses.members().contains(user.name())
+                || other.wholePath().filter(uses.files()::contains).isPresent();
     }
 
     @Override

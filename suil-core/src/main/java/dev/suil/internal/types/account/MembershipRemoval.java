@@ -3,6 +3,7 @@ package dev.suil.internal.types.account;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
@@ -46,14 +47,14 @@ public record MembershipRemoval(String user, String group) implements Removable 
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        return Set.of(OwnLogin.FACT);
+        return Set.of(SuilLogin.FACT);
     }
 
     @Override
     public Verdict prune(Past past, Facts facts) {
         boolean declared = past.declared().contains(Claim.user(user).toString());
-        if (OwnLogin.is(user, facts) && (!declared || group.matches(FOR_LOGIN))) {
-            return OwnLogin.refusal();
+        if (SuilLogin.is(user, facts) && (!declared || group.matches(FOR_LOGIN))) {
+            return SuilLogin.refusal();
         }
         return Verdict.remove(new Plan(
                 List.of(new Change.Attribute("group", group, null)),

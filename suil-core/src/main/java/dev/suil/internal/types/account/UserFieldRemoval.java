@@ -6,6 +6,7 @@ import dev.suil.internal.types.account.ShadowSource.Password;
 import dev.suil.internal.types.base.Ident;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
@@ -103,7 +104,7 @@ public record UserFieldRemoval(String name, String field, String declared) imple
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        return Set.of(OwnLogin.FACT);
+        return Set.of(SuilLogin.FACT);
     }
 
     @Override
@@ -114,8 +115,8 @@ public record UserFieldRemoval(String name, String field, String declared) imple
             return Verdict.keep(Messages.text("UserFieldRemoval.group"));
         } else if (allows(then) > allows(now)) {
             return Verdict.keep(Messages.text("UserFieldRemoval.widens"));
-        } else if (OwnLogin.is(name, facts) && (allows(then) < allows(now) || field.equals(GROUP))) {
-            return OwnLogin.refusal();
+        } else if (SuilLogin.is(name, facts) && (allows(then) < allows(now) || field.equals(GROUP))) {
+            return SuilLogin.refusal();
         }
         return Verdict.remove(new UserResource(
                         name,

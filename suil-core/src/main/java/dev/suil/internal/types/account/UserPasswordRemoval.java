@@ -4,6 +4,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
@@ -53,13 +54,13 @@ public record UserPasswordRemoval(String name) implements Removable {
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        return Set.of(OwnLogin.FACT);
+        return Set.of(SuilLogin.FACT);
     }
 
     @Override
     public Verdict prune(Past past, Facts facts) {
-        if (OwnLogin.is(name, facts)) {
-            return OwnLogin.refusal();
+        if (SuilLogin.is(name, facts)) {
+            return SuilLogin.refusal();
         } else if (!past.left().isEmpty() && !past.left().equals(left("", facts)) && !UserRemoval.isGoing(name, past)) {
             return Verdict.keep(Messages.text("FileRemoval.changed"));
         }

@@ -9,6 +9,7 @@ import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
@@ -79,7 +80,7 @@ public record UserRemoval(String name) implements Removable {
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        Set<Fact<?, ?>> reads = new HashSet<>(Set.of(OwnLogin.FACT, UsersSource.of(name, true), ShadowSource.of(name)));
+        Set<Fact<?, ?>> reads = new HashSet<>(Set.of(SuilLogin.FACT, UsersSource.of(name, true), ShadowSource.of(name)));
         keyFiles().forEach(file -> reads.addAll(file.reads()));
         jobs().forEach(path -> reads.add(CommandChecks.exists(path)));
         return reads;
@@ -104,8 +105,8 @@ public record UserRemoval(String name) implements Removable {
         UserAccount is = facts.get(UsersSource.of(name, true));
         if (is.directory() || !past.created() && !CLOSED.equals(past.found())) {
             return Verdict.keep(Messages.text("Leftovers.asFound"));
-        } else if (OwnLogin.is(name, facts)) {
-            return OwnLogin.refusal();
+        } else if (SuilLogin.is(name, facts)) {
+            return SuilLogin.refusal();
         } else if (past.declared().contains(loginOf(name).toString())) {
             return Verdict.keep(Messages.text("Leftovers.used"));
         }

@@ -5,6 +5,7 @@ import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.file.AccessFiles;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
+import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
@@ -43,13 +44,13 @@ record BlockRemoval(String path, BlockEdit absent) implements EditRemoval {
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        return AccessFiles.ownLogin(path);
+        return SuilLogin.readsFor(path);
     }
 
     @Override
     public Verdict prune(Past past, Facts facts) {
         List<String> lines = lines(facts);
-        if (lines.stream().anyMatch(line -> AccessFiles.isOwnRule(path, line, facts))) {
+        if (lines.stream().anyMatch(line -> SuilLogin.needsRule(path, line, facts))) {
             return Verdict.keep(Messages.text("FileRemoval.ownRule"));
         }
         boolean grants = lines.stream().anyMatch(line -> AccessFiles.isGrant(path, line));

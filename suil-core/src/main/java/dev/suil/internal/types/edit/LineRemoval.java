@@ -6,6 +6,7 @@ import dev.suil.internal.types.file.AccessFiles;
 import dev.suil.internal.types.file.Originals;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
+import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
@@ -60,7 +61,7 @@ record LineRemoval(String path, String written, String how, String match, boolea
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        Set<Fact<?, ?>> reads = new HashSet<>(AccessFiles.ownLogin(path));
+        Set<Fact<?, ?>> reads = new HashSet<>(SuilLogin.readsFor(path));
         if (!how.equals("none")) {
             reads.add(Originals.of(path));
         }
@@ -77,7 +78,7 @@ record LineRemoval(String path, String written, String how, String match, boolea
         String found = past.found();
         if (line == null) {
             return Verdict.DONE;
-        } else if (AccessFiles.isOwnRule(path, line, facts)) {
+        } else if (SuilLogin.needsRule(path, line, facts)) {
             return Verdict.keep(Messages.text("FileRemoval.ownRule"));
         } else if (AccessFiles.isLimit(path, line)) {
             return Verdict.keep(Messages.text("FileRemoval.limits"));

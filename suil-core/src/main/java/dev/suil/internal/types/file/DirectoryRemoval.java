@@ -72,6 +72,11 @@ public record DirectoryRemoval(String path) implements Removable {
     }
 
     @Override
+    public boolean goesAfter(Removable other, Facts facts) {
+        return other.wholePath().orElse("").startsWith(path + "/");
+    }
+
+    @Override
     public Optional<String> wholePath() {
         return Optional.of(path);
     }

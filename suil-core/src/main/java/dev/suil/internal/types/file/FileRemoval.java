@@ -11,6 +11,7 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
@@ -108,7 +109,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        Set<Fact<?, ?>> reads = new HashSet<>(AccessFiles.ownLogin(path));
+        Set<Fact<?, ?>> reads = new HashSet<>(SuilLogin.readsFor(path));
         reads.addAll(List.of(whole(), Originals.of(path)));
         return reads;
     }
@@ -122,6 +123,11 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     public boolean exists(Facts facts) {
         FileState.Type type = facts.get(state()).type();
         return type == FileState.Type.FILE || type == FileState.Type.LINK && part == Part.TARGET;
+    }
+
+    @Override
+    public boolean acceptsOthers() {
+        return part == Part.DOWNLOAD;
     }
 
     @Override
@@ -152,7 +158,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         String now = PathNote.digest(is.sha256());
         boolean asWritten = part == Part.ATTRIBUTES ? is.size() == 0 : now.equals(written) || now.equals(past.left());
         List<String> own = AccessFiles.rules(content).stream()
-                .filter(rule -> AccessFiles.isOwnRule(path, rule, facts))
+                .filter(rule -> SuilLogin.needsRule(path, rule, facts))
                 .toList();
         boolean forbids = AccessFiles.grants(path)
                 && AccessFiles.rules(content).stream().anyMatch(rule -> AccessFiles.isLimit(path, rule));

@@ -12,7 +12,8 @@ public final class Precious {
     private static final Pattern MOUNTING_LINE = Pattern.compile("(?m)^\\h*+(?!#|.*\\h(swap|tmpfs|proc)\\h)\\S");
 
     private static final Pattern MOUNTING_PACKAGE = Pattern.compile("(cryptsetup(-.*)?|lvm2|mdadm|nfs-common|cifs-utils"
-            + "|open-iscsi|multipath-tools|zfs(utils-linux|-dkms)|ceph-common|glusterfs-client)(:.*)?");
+            + "|open-iscsi|multipath-tools|zfs(utils-linux|-dkms)|ceph-common|glusterfs-client"
+            + "|nfs-utils|iscsi-initiator-utils|device-mapper-multipath|zfs|glusterfs-fuse|clevis.*)([:.].*)?");
 
     private static final Pattern KEY_STORE = Pattern.compile(".*\\.(p12|pfx|jks|keystore)");
 

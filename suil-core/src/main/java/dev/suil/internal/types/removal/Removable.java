@@ -41,10 +41,15 @@ public interface Removable {
 
     /**
      * Whether its resource also accepts what others have put there. {@link #left} is then asked only after a change, and
-     * gets no earlier answer if the thing still had that as its note.
+     * gets no earlier answer if the thing {@link #isUntouched was untouched} before it.
      */
     default boolean acceptsOthers() {
         return false;
+    }
+
+    /** Whether a thing with this note has nothing in it but what suil {@link #left}. */
+    default boolean isUntouched(String note, String left) {
+        return note.equals(left);
     }
 
     /** More facts that {@link #prune} needs. They are read only for a leftover. */
@@ -85,6 +90,11 @@ public interface Removable {
 
     /** Whether it must go before any module is applied, because it can hold a port or a name. */
     default boolean goesFirst() {
+        return false;
+    }
+
+    /** Whether it can only go after {@code other} has gone. The facts include {@link #readsToPrune}. */
+    default boolean goesAfter(Removable other, Facts facts) {
         return false;
     }
 

@@ -30,6 +30,7 @@ import java.util.Set;
 public record TreeRemoval(String path, String last) implements Removable {
 
     private static final String EMPTY = "empty";
+    private static final String NEWER = "newer";
 
     private Fact<TreePrints.Key, String> print() {
         return new Fact<>(TreePrints.INSTANCE, new TreePrints.Key(path, last));
@@ -56,6 +57,11 @@ public record TreeRemoval(String path, String last) implements Removable {
     }
 
     @Override
+    public boolean isUntouched(String note, String left) {
+        return note.equals(EMPTY) || note.equals(left) && !note.endsWith(NEWER);
+    }
+
+    @Override
     public String left(String earlier, Facts facts) {
         return earlier.isEmpty() ? facts.get(print()) : earlier;
     }
@@ -72,7 +78,7 @@ public record TreeRemoval(String path, String last) implements Removable {
             return Verdict.keep(Messages.text("TreeRemoval.unrecorded"));
         } else if (!past.created() && !EMPTY.equals(past.found())
                 || !now.equals(past.left())
-                || now.endsWith("newer")) {
+                || now.endsWith(NEWER)) {
             return Verdict.keep(Messages.text("TreeRemoval.otherFiles"));
         } else if (!MountedBelow.points(path, facts).isEmpty()) {
             return Verdict.keep(Messages.text("MountRemoval.data"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.internal.types.base.Ident;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;
@@ -18,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class AccountRemovalsTest {
 
-    private static final OwnLogin.Session OTHER = new OwnLogin.Session("deploy", false, List.of());
-    private static final OwnLogin.Session UNLOGGED = new OwnLogin.Session("ann", false, List.of());
+    private static final SuilLogin.Session OTHER = new SuilLogin.Session("deploy", false, List.of(), List.of());
+    private static final SuilLogin.Session UNLOGGED = new SuilLogin.Session("ann", false, List.of(), List.of());
     private static final SshKey ONE = SshKey.of("ssh-ed25519 AAAAone1", "");
     private static final SshKey TWO = SshKey.of("ssh-ed25519 AAAAtwo2", "");
     private static final KeyFile KEYS = new KeyFile("ann", "authorized_keys");
@@ -91,11 +92,11 @@ final class AccountRemovalsTest {
         return new Past(found, left, Set.of(), Set.of());
     }
 
-    private static Facts host(OwnLogin.Session login, String shell) {
+    private static Facts host(SuilLogin.Session login, String shell) {
         UserAccount ann =
                 new UserAccount(true, 1001L, new Ident("ann", 1001L), Set.of("sudo"), "", "/home/ann", shell, "abcdef");
         return Facts.of(
-                Map.of(OwnLogin.FACT, login, UsersSource.of("ann", false), ann, UsersSource.of("ann", true), ann));
+                Map.of(SuilLogin.FACT, login, UsersSource.of("ann", false), ann, UsersSource.of("ann", true), ann));
     }
 
     private static Facts with(Facts host, String lines) {

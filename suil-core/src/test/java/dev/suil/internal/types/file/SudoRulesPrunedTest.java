@@ -3,15 +3,16 @@ package dev.suil.internal.types.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.CommandOutput;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.Test;
 final class SudoRulesPrunedTest {
 
     private static final String PATH = "/etc/sudoers.d/a";
+    private static final SuilLogin.Session OWN =
+            new SuilLogin.Session("ann", true, List.of(), List.of("ann", "%ops"));
 
     @Test
     void ruleWithAnExceptionStillGivesARight() {
@@ -39,6 +42,12 @@ final class SudoRulesPrunedTest {
         assertThat(pruned("# Bob\nbob ALL=(ALL) ALL, !/bin/su\n").stays()).isNull();
     }
 
+    @Test
+    void ruleOfSuilsOwnLoginStays() {
+        assertThat(pruned("bob, %ops ALL=(ALL) ALL\n").changes()).isFalse();
+        assertThat(pruned("anna ALL=(ALL) ALL\n").changes()).isTrue();
+    }
+
     private static Verdict pruned(String text) {
         Bytes content = Bytes.of(text);
         FileState is = Attributes.ANY
@@ -47,7 +56,7 @@ final class SudoRulesPrunedTest {
         FileRemoval file = FileRemoval.of(
                 FileRemoval.stated(PATH, FileRemoval.Part.CONTENT, content).arguments());
         Map<Fact<?, ?>, Object> facts = new HashMap<>(FilesSource.predict(PATH, is));
-        AccessFiles.ownLogin(PATH).forEach(fact -> facts.put(fact, CommandOutput.Output.NONE));
+        SuilLogin.readsFor(PATH).forEach(fact -> facts.put(fact, OWN));
         facts.put(Originals.of(PATH), new Originals.Original(null, null));
         return file.prune(new Past(null, "", Set.of(), Set.of()), Facts.of(facts));
     }

@@ -156,7 +156,12 @@ final class NodeLeftovers {
 
     /** The ledger to store once the host matches its data. */
     Ledger succeeded(ApplyChannel channel) throws TransportException {
-        Ledger now = bookkeeper.succeeded(state.desired, readMore(channel), leftovers, run.commit());
+        Facts facts = readMore(channel);
+        Ledger now = bookkeeper.succeeded(state.desired, facts, leftovers, run.commit());
+        bookkeeper.skipped(leftovers, facts).forEach((holding, why) -> {
+            String text = Messages.text("NodeLeftovers.skipped", holding.name(), why);
+            context.listener().on(new RunEvent.Notice(state.node.name(), text));
+        });
         release(now, channel);
         return now;
     }
