@@ -1,4 +1,5 @@
 # What the random data consists of. NAME and VALUE are replaced, each by one of a few words.
+# Of <this|that>, one part stays.
 types:
   files: |
     - {directory: /srv/NAME/conf, mode: "0750"}
@@ -43,21 +44,62 @@ types:
     - {firewall: NAME, ports: 8099}
   account: |
     - {group: NAME-team}
-    - {user: NAME, groups: [NAME-team], comment: VALUE}
+    - {user: NAME, groups: [NAME-team], comment: VALUE<|, password: "$6$salt$aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa", shell: /bin/bash>}
+    - {directory: /srv/NAME-team, group: NAME-team}
     - {authorized_key: NAME, key: "KEY"}
     - {file: /etc/sudoers.d/NAME, content: "NAME ALL=(ALL) NOPASSWD: /bin/VALUE\n", mode: "0440"}
   key-of-found: |
     - {authorized_key: found, key: "KEY"}
+  rights-of-found: |
+    - {user: found, groups: [<adm|staff>]}
+  known-host: |
+    - {known_host: NAME.example.com, key: "KEY"}
+  of-old-release: |
+    - {file: /srv/host/site.conf, content: "VALUE"}
+# A sequence has one of these, because most take long.
+rare:
+  certificate: |
+    - {certificate: /etc/ssl/NAME.pem, self_signed: [NAME.example.com], key: /etc/ssl/private/NAME.key}
+  git: |
+    - package: git
+    - command: git init -q /root/origin && cd /root/origin && cp ../program . && git add . && git -c user.name=a -c user.email=a commit -qm one && git tag one
+      name: make a repository
+      creates: /root/origin
+    - {git: /opt/NAME-checkout, repository: "file:///root/origin", version: one}
+  hostname: |
+    - hostname: localhost
+  locale: |
+    - package: locales
+    - locale: en_GB.ISO-8859-15
 ready:
-  haproxy: {}
-  logs: {files: {NAME: {paths: [/var/log/VALUE.log]}}}
-  nginx: {sites: {NAME.example.com: {redirect: "https://VALUE.example.com"}}}
-  node-exporter: {}
-  postgresql: {databases: {shop: {}}, users: {NAME: {password: secret, privileges: {shop: read}}}}
-  mariadb: {databases: {shop: {}}, users: {NAME: {password: secret, privileges: {"shop.*": select}}}}
-  prometheus: {}
-  redis: {}
-  fail2ban: {}
-  upgrades: {}
-  unbound: {settings: {port: 5353}}
-  restic: {repository: /srv/backup, password: secret, paths: [/etc/VALUE.conf]}
+  postgresql: |
+    databases: {shop: {}}
+    users: {NAME: {password: secret, <attributes: [login, createdb], privileges: {shop: write}|privileges: {shop: read}>}}
+  app: |
+    apps:
+      NAMEapp:
+        version: VALUE
+        url: file:///root/program.tar
+        command: sleep infinity
+        <processes: {worker: {command: sleep infinity}}|environment: {COLOUR: VALUE}>
+  firewall: "open: {NAME-web: {ports: <8081|8082>}}"
+  users: |
+    groups: {NAME-ops: {}}
+    accounts: {NAME-admin: {keys: ["KEY"]<|, groups: [NAME-ops], sudo: yes>}}
+  mariadb: |
+    databases: {shop: {}}
+    users: {NAME: {password: secret<|, privileges: {"shop.*": select}>}}
+  nginx: 'sites: {NAME.example.com: {redirect: "https://VALUE.example.com"}}'
+  sshd: "settings: {ClientAliveInterval: <100|200>}"
+  chrony: "servers: [127.0.0.1 port <1123|1124>]"
+  hardening: "faillock: {deny: <5|6>}"
+  restic: "{repository: /srv/backup, password: secret, paths: [/etc/VALUE.conf]}"
+  redis: "{}"
+  logs: "files: {NAME: {paths: [/var/log/VALUE.log]}}"
+  haproxy: "{}"
+  fail2ban: "{}"
+  unbound: "settings: {port: 5353}"
+  upgrades: "{}"
+  prometheus: "{}"
+  node-exporter: "{}"
+  base: "{}"
