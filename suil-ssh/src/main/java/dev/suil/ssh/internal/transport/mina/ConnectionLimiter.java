@@ -23,6 +23,8 @@ public final class ConnectionLimiter {
 
     private static final int TRIES_ALONE = 3;
 
+    private static final int TRIES_DELAYED = 3;
+
     private int limit = AT_ONCE;
     private int opening;
     private boolean anyReached;
@@ -41,7 +43,7 @@ public final class ConnectionLimiter {
             boolean reached = true;
             begin();
             try {
-                return attempt.open();
+                return queued(attempt);
             } catch (TransportException e) {
                 reached = e.kind() != Kind.UNREACHABLE;
                 failure = e;
@@ -56,6 +58,20 @@ public final class ConnectionLimiter {
             alone = isIdle() ? alone + 1 : 0;
             if (left == 0 || alone > TRIES_ALONE || !dropped || !acceptsOthers(alone > 0 ? ALONE_MILLIS : 0)) {
                 throw failure;
+            }
+        }
+    }
+
+    /** Makes the attempt in its turn. Repeats it if it got no answer while this machine was too busy to read one. */
+    private static <T> T queued(Attempted<T> attempt) throws TransportException {
+        for (int left = TRIES_DELAYED; ; left--) {
+            LoginQueue.Login login = LoginQueue.OF_PROCESS.start();
+            try (login) {
+                return attempt.open();
+            } catch (TransportException e) {
+                if (left == 0 || e.kind() != Kind.UNREACHABLE || !login.wasDelayed()) {
+                    throw e;
+                }
             }
         }
     }
