@@ -1,9 +1,11 @@
 package dev.suil.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.process.ExitCode;
+import dev.suil.internal.host.LinuxTools;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -29,6 +31,7 @@ final class DemoTest {
 
     @Test
     void demoAppliesThenConvergesThenAppliesAChangeAndCleansUp() throws IOException {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         Map<Path, String> before = outside();
 
         SuilCommand.Result result = SuilCommand.in(folder, folder).run("demo");

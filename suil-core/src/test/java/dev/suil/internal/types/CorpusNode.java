@@ -1,7 +1,9 @@
 package dev.suil.internal.types;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.resource.FactSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +25,7 @@ public final class CorpusNode {
     private final Map<String, String> moved = new LinkedHashMap<>();
 
     public CorpusNode(Path folder) throws IOException {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         this.folder = folder;
         Files.createDirectories(folder.resolve("bin"));
     }

@@ -1,5 +1,8 @@
 package dev.suil.internal.types;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.suil.internal.host.LinuxTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +17,7 @@ public final class Nodes {
     private Nodes() {}
 
     public static Stream<LocalNode> nodes() {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         return ALL.stream();
     }
 

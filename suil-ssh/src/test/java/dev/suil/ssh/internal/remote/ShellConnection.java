@@ -1,5 +1,8 @@
 package dev.suil.ssh.internal.remote;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
@@ -34,6 +37,7 @@ public final class ShellConnection implements Connection {
      * @param login the login shell that reads the command
      */
     public ShellConnection(String shell, String login, Path state) {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         this.shell = shell;
         this.login = login;
         environment.put("SUIL_NODE_STATE", state.toString());
