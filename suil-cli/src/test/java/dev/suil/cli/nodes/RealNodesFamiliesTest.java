@@ -81,7 +81,7 @@ final class RealNodesFamiliesTest {
             // The host's default lets dnf skip the repository.
             nodes.shell(HOST, "rm -rf /var/cache/dnf/*; mv /srv/repo /srv/away; echo skip_if_unavailable=1 >>" + CONF);
             failed("{upgrade: all}", "cannot list its upgrades");
-            failed("{package: suil-tool, latest: yes}", "own");
+            failed("{package: suil-tool, latest: yes}", "cannot list its upgrades");
             nodes.shell(HOST, "mv /srv/away /srv/repo");
             applied("{package: suil-tool.noarch, latest: yes}", "suil-tool-1.1-1.noarch", false);
 

@@ -3,6 +3,7 @@ supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redha
 facts:
   # The user that suil's next run logs in with; nothing if it runs on this host itself
   login: {command: 'echo "${SUIL_LOGIN:-${SUDO_USER:-${SSH_CONNECTION:+$(id -un)}}}"'}
+  selinux: {path: /sys/fs/selinux/enforce}
 vars:
   unit: '{{ os.family == "redhat" ? "sshd" : "ssh" }}'
 resources:
@@ -20,6 +21,12 @@ resources:
       now=$(sshd -T 2>/dev/null | sed -n 's/^port //p' | xargs)
       [ -z "$now" ] || ss -Hltn 'sport = {{ port }}' 2>&1 | grep -q . ||
         echo "set deployment.ssh_port to {{ port }} and deployment.bootstrap.ssh_port to ${now%% *}"
+  # The policy of SELinux lets sshd use only the ports of this type.
+  - when: port != 22 and facts.selinux
+    resources:
+      - package: policycoreutils-python-utils
+      - selinux_port: "{{ port }}"
+        type: ssh_port_t
   - file: /etc/ssh/sshd_config
     template: sshd_config
     mode: "0600"
@@ -42,8 +49,9 @@ resources:
       Host *
           {{ client | without(unused(client) | split) | lines("{key} {value}") | indent }}
 
-  # An upgrade of Ubuntu leaves this file, with which the service starts the socket again.
-  - file: /etc/systemd/system/ssh.service.d/00-socket.conf
+  # An upgrade of Ubuntu leaves this line, with which the service starts the socket again.
+  - line: /etc/systemd/system/ssh.service.d/00-socket.conf
+    text: Requires=ssh.socket
     when: os.distribution == "ubuntu"
     absent: yes
   # The socket would listen on a different port from the server. A server that it started keeps that port.

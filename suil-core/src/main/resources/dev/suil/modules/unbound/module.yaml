@@ -57,7 +57,7 @@ resources:
         create: yes
       # Since systemd 258, these would start systemd-resolved again.
       - service: [systemd-resolved-varlink.socket, systemd-resolved-monitor.socket]
-        when: facts.resolved_socket
+        when: facts.resolved and facts.resolved_socket
         running: no
         enabled: no
       # Its port would be in the way of a resolver for others.

@@ -2,10 +2,13 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Needs;
 import dev.suil.resource.Fact;
+import dev.suil.resource.Need;
 import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.resource.Sh;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +76,20 @@ enum ListedPackages implements PackageManager {
     @Override
     public Fact<?, PackageStatus> fact(String name, @Nullable PackageIndex newest) {
         return new Fact<>(list, new PackageKey(name, newest != null, newest == null ? null : newest.age()));
+    }
+
+    /** The other managers may still fetch their index when they install. dnf has tried that already. */
+    @Override
+    public List<Need> needs(String name, PackageState wanted, PackageOptions options) {
+        if (this != DNF || !(wanted instanceof PackageState.Latest)) {
+            return List.of();
+        }
+        Fact<?, PackageStatus> newest = fact(name, options.newest());
+        return List.of(new Need(
+                Set.of(newest),
+                facts -> !PackageStatus.NEWEST.equals(facts.get(newest).candidate()),
+                Messages.text("UpgradeResource.cannotAsk", query()),
+                Needs.filesBelow("/etc/")));
     }
 
     @Override

@@ -17,3 +17,6 @@ a container has no clock of its own:
     from: applied
     service.systemd: {chrony.service: {active: inactive}}
   want: nothing
+
+the Red Hat family has other names:
+  os: redhat/9

@@ -18,8 +18,7 @@ firewall:
 
 restic:
   dumps:
-    # The password is only in a file that redis itself can read. Before Redis 7, "-" is the name of a file.
+    # The password is only in a file that redis itself can read.
     redis: >-
-      export REDISCLI_AUTH="$(sed -n 's/^requirepass "\(.*\)"$/\1/p' /etc/redis/limits.conf | sed 's/\\\(.\)/\1/g')";
-      case $(redis-cli --version) in *' '[56].*) to=/dev/stdout ;; *) to=- ;; esac;
-      redis-cli -s /run/redis/redis-server.sock --rdb $to
+      REDISCLI_AUTH=$(sed -n 's/^requirepass "\(.*\)"$/\1/p' /etc/redis/limits.conf | sed 's/\\\(.\)/\1/g')
+      redis-cli -s /run/redis/redis-server.sock --rdb -

@@ -20,3 +20,12 @@ a setting that has its own key is refused:
     clients: !replace [127.0.0.1]
   want:
     problems: [redis.settings]
+
+Ubuntu 22.04 has Redis 6.0:
+  os: debian/22.04
+  config: {clients: !replace [127.0.0.1]}
+  state:
+    from: applied
+    file:
+      /etc/redis/limits.conf: {content: "#"}
+      /etc/redis/redis.conf: {content: "#"}

@@ -18,3 +18,9 @@ root can log in if suil does:
   state:
     from: applied
     file: {/etc/ssh/sshd_config: {content: PermitRootLogin no}}
+
+the Red Hat family keeps its crypto policy, unless the data has algorithms:
+  os: redhat/9
+  config:
+    settings: {MACs: hmac-sha2-512, X11Forwarding: yes}
+  facts: {login: deploy}

@@ -11,6 +11,7 @@ a resolver for a network:
     settings:
       private-address: [192.0.2.0/24, 198.51.100.0/24]
       stub-zone: {name: lab.example.com, stub-addr: [192.0.2.54, 192.0.2.55]}
+  facts: {resolved_socket: }
 
 an applied host stays as it is:
   config: *example
@@ -32,3 +33,10 @@ a name without an address is refused:
   config: {hosts: [web-01.example.com]}
   want:
     problems: [unbound.hosts]
+
+Ubuntu 22.04 has an older unbound:
+  os: debian/22.04
+  facts: {resolved: }
+  state:
+    from: applied
+    file: {/etc/unbound/unbound.conf.d/resolver.conf: {content: "server:"}}
