@@ -40,8 +40,9 @@ resources:
         template: resolv.conf
         mode: "0644"
         # The host must not lose name resolution, for example in a network that allows only its own resolvers.
+        # systemd-resolved also answers from /etc/hosts, which proves nothing.
         validate: |
-          ! getent -s dns ahosts deb.debian.org >/dev/null ||
+          getent -s files ahosts deb.debian.org >/dev/null || ! getent -s dns ahosts deb.debian.org >/dev/null ||
           dig @$(sed -n 's/^nameserver //p' %s) deb.debian.org | grep -q 'status: NOERROR' || {
             echo "unbound cannot find deb.debian.org, but the present resolver can: set 'forward'" >&2
             exit 1
