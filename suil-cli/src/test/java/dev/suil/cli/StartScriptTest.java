@@ -97,6 +97,19 @@ final class StartScriptTest {
     }
 
     @Test
+    void onlyAWorkspaceWithALargeFileGetsTheOptimizingCompiler() throws Exception {
+        Files.createDirectories(folder.resolve("a site/data/nodes"));
+        Path file = Files.createDirectories(folder.resolve("a site/modules/app/files")).resolve("app.tar");
+        Files.write(file, new byte[1024]);
+        assertThat(start(script, "-C", "a site/data/nodes", "apply").lines()).contains("-XX:TieredStopAtLevel=1");
+
+        Files.write(file, new byte[9 << 20]);
+
+        assertThat(start(script, "-C", "a site/data/nodes", "apply").text()).doesNotContain("TieredStopAtLevel");
+        assertThat(start(script, "-C", "a site", "nodes").lines()).contains("-XX:TieredStopAtLevel=1");
+    }
+
+    @Test
     void startsWithoutAnArchiveIfMakingOneFails() throws Exception {
         java("17.0.9", "case $* in *Rehearsal*) exit 1 ;; esac");
 
