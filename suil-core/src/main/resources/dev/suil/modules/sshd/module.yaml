@@ -6,6 +6,14 @@ facts:
   selinux: {path: /sys/fs/selinux/enforce}
 vars:
   unit: '{{ os.family == "redhat" ? "sshd" : "ssh" }}'
+  # On the Red Hat family, the system's crypto policy chooses the algorithms, unless the data has others than these.
+  algorithms: {KexAlgorithms: "-diffie-hellman-*,ecdh-*", MACs: "-hmac-sha1*,umac-64*"}
+  unused: >-
+    {% if os.family == "redhat" %}DebianBanner
+    {% for one in algorithms %}{{ settings[one.key] == one.value ? one.key : "" }} {% endfor %}{% endif %}
+  unused_by_client: >-
+    {% if os.family == "redhat" %}
+    {% for one in algorithms %}{{ client[one.key] == one.value ? one.key : "" }} {% endfor %}{% endif %}
 resources:
   - package: [openssh-server, '{{ os.family == "redhat" ? "openssh-clients" : "openssh-client" }}']
   - risk: these logins over SSH end
@@ -45,9 +53,8 @@ resources:
     notify: "reload {{ unit }}"
   - file: /etc/ssh/ssh_config.d/00-client.conf
     content: |
-      {% import "macros" %}
       Host *
-          {{ client | without(unused(client) | split) | lines("{key} {value}") | indent }}
+          {{ client | without(unused_by_client | split) | lines("{key} {value}") | indent }}
 
   # An upgrade of Ubuntu leaves this line, with which the service starts the socket again.
   - line: /etc/systemd/system/ssh.service.d/00-socket.conf
