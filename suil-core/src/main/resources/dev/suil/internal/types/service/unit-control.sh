@@ -26,10 +26,10 @@ suil_children() { grep -ls "^PPid:.$main\$" /proc/[0-9]*/status || :; }
 suil_has_new_child() { suil_children | grep -qvxF -e "${children:-none}"; }
 # Waits for at most $1 tenths of a second, until the status of the server has $3 lines that match $2.
 suil_await_status() {
-  tries=$1
+  tries=$(($1 * 4))
   while [ -e "/proc/$main" ] && [ "$(grep -cE "$2" "/proc/$main/status" 2>/dev/null)" != "$3" ]; do
     [ $((tries -= 1)) -gt 0 ] || return 1
-    sleep 0.1
+    sleep 0.025
   done
 }
 suil_before_reload() {
@@ -49,10 +49,22 @@ suil_before_reload() {
     *) server=other ;;
   esac
 }
+# Whether an old worker still accepts requests, or a new one is still starting. It takes its name when it is ready.
+suil_nginx_changes_workers() {
+  for one in $(suil_children); do
+    case $(tr -d '\0' 2>/dev/null <"${one%status}cmdline") in
+      *'shutting down'*) ;;
+      'nginx: master'*) return 0 ;;
+      'nginx: worker'*) case $children in *"$one"*) return 0 ;; esac ;;
+    esac
+  done
+  return 1
+}
 # nginx blocks signals while it works. It starts new workers only if it accepts the configuration.
 suil_nginx_reloaded() {
   if suil_await_status 1200 '^(State:.S|(ShdPnd|SigBlk):.0+$)' 3; then
-    sleep 0.2
+    tries=40
+    while suil_nginx_changes_workers && [ $((tries -= 1)) -gt 0 ]; do sleep 0.025; done
     ! suil_has_new_child || return 0
   fi
   echo "$unit did not take the new configuration" >&2
