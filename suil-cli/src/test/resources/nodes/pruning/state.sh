@@ -3,7 +3,7 @@
 cd / || exit 1
 find /etc /srv /opt /mnt /usr/local -xdev -type l -printf 'path %p link %l\n' -o -printf 'path %p %y %m %u\n'
 # The two hosts may differ in their names.
-find /etc /srv /opt /mnt /usr/local -xdev -type f -exec grep -L 'web-0[12]' {} + | xargs -d '\n' md5sum |
+find /etc /srv /opt /mnt /usr/local -xdev -type f -exec grep -LZ 'web-0[12]' {} + | xargs -0 md5sum |
   awk '{ print "path", $2, "content", $1 }'
 grep -rlI 'web-0[12]' /etc /srv /opt /mnt /usr/local | while read -r file; do
   echo "path $file content $(sed 's/web-0[12]//g' "$file" | md5sum)"

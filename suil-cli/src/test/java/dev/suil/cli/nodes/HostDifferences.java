@@ -61,11 +61,12 @@ record HostDifferences(Set<String> used, Set<String> fresh, Set<String> touched,
             case "packaged" -> true;
             case "path" -> isAllowedPath(name, extra);
             case "package", "mount" -> extra && isListed(words[0] + " " + name);
-            // The default of the firewall stays, and with it the rules of the items that are still declared.
+            // The default of the firewall stays, with SSH, DHCP and the items that are still declared.
             case "open" ->
                 extra
                         && isListed("firewall default")
-                        && (name.equals("22") || name.equals("8099") && hasFresh("path /etc/suil/firewall/(alpha|beta)\\..*"));
+                        && (name.matches("22|68|546")
+                                || name.equals("8099") && hasFresh("path /etc/suil/firewall/(alpha|beta)\\..*"));
             default -> false;
         };
     }
@@ -83,7 +84,9 @@ record HostDifferences(Set<String> used, Set<String> fresh, Set<String> touched,
         boolean emptyMountPoint = extra && name.startsWith("/mnt/");
         boolean ofKeptMount = name.equals("/etc/fstab") && listed.stream().anyMatch(one -> one.startsWith("mount "));
         boolean oldRelease = extra && name.matches("/opt/(alpha|beta)app/releases/.*");
-        return !ofSuil || name.endsWith("/mine") || kept || packaged || emptyMountPoint || ofKeptMount || oldRelease;
+        boolean ofKeptFirewall = name.equals("/etc/suil/firewall/ssh.nft") && isListed("firewall ssh");
+        boolean other = !ofSuil || name.endsWith("/mine") || name.contains("/.git/");
+        return other || kept || packaged || emptyMountPoint || ofKeptMount || oldRelease || ofKeptFirewall;
     }
 
     private boolean isListed(String name) {

@@ -37,7 +37,11 @@ final class RealNodesPruningTest {
     private static final Path RELEASED = Path.of("src/test/releases/325a8d5d/host");
 
     private static final List<String> FOLDERS = List.of(
-            "/srv/*/conf", "/opt/*-*", "/home/alpha* /home/beta*", "/var/lib/app/*", "$(findmnt -lno TARGET | grep ^/mnt)");
+            "/srv/*/conf",
+            "/opt/*-*",
+            "/home/alpha* /home/beta*",
+            "/var/lib/app/*",
+            "$(findmnt -lno TARGET | grep ^/mnt)");
 
     private static final String TABLE = "create table mine as select 'written by hand' as v";
     private static final String PSQL = "runuser -u postgres -- env -C / psql -qAt shop -c";
@@ -187,14 +191,18 @@ final class RealNodesPruningTest {
     private void writeRow(String host, String client, String flush, String folder) {
         String said = nodes.shell(host, client + " \"" + TABLE + flush + "\" 2>&1 && echo ok; :");
         if (said.endsWith("ok") && host.equals(USED)) {
-            foreign.add("if %1$s 'select 1'; then %1$s 'select v from mine' | grep hand; else grep -r 'written by hand' %2$s; fi"
-                    .formatted(client, folder));
+            foreign.add("""
+                    if %1$s 'select 1'; then %1$s 'select v from mine' | grep hand
+                    else grep -r 'written by hand' %2$s; fi""".formatted(client, folder));
         }
     }
 
     private String succeed(String host, String... more) throws IOException {
         SuilCommand.Result result = apply(host, more);
         assertThat(result.exit()).as("%s\n%s", failure(result), story).isZero();
+        assertThat(result.all().lines().filter(line -> line.contains("was not pruned")))
+                .as("%s", story)
+                .isEmpty();
         return result.out();
     }
 

@@ -195,7 +195,7 @@ public final class Leftovers {
         }
     }
 
-    /** If a leftover and those that must go before it are not in one place of the plan, all go before the first module. */
+    /** If a leftover and those that it waits for are in several places of the plan, all go before the first module. */
     private void keepOrder(Facts facts) {
         int size;
         do {

@@ -80,7 +80,8 @@ public record UserRemoval(String name) implements Removable {
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        Set<Fact<?, ?>> reads = new HashSet<>(Set.of(SuilLogin.FACT, UsersSource.of(name, true), ShadowSource.of(name)));
+        Set<Fact<?, ?>> reads =
+                new HashSet<>(Set.of(SuilLogin.FACT, UsersSource.of(name, true), ShadowSource.of(name)));
         keyFiles().forEach(file -> reads.addAll(file.reads()));
         jobs().forEach(path -> reads.add(CommandChecks.exists(path)));
         return reads;

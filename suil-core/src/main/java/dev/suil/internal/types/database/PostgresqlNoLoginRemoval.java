@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Takes back a list of attributes without {@code login}. A role that suil created and that is still declared can then log
- * in, like a new one. A role that suil found stays locked.
+ * Takes back a list of attributes without {@code login}. A role that suil created and that is still declared can
+ * then log in, like a new one. A role that suil found stays locked.
  */
 public record PostgresqlNoLoginRemoval(PostgresqlRoleRemoval of) implements DatabaseThing {
 

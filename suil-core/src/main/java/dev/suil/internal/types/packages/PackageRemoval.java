@@ -30,8 +30,8 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
 
     /** Without these, suil is locked out, or more users get in. */
     private static final Pattern GUARDS = Pattern.compile(
-            "(sudo(-.*)?|(open)?doas|openssh-(sftp-)?server|nftables|iptables(-persistent|-services|-nft)?|ufw|firewalld"
-                    + "|libpam-.*|pam(_.*)?|libpwquality|selinux-policy.*)([:.].*)?");
+            "(sudo(-.*)?|(open)?doas|openssh-(sftp-)?server|nftables|iptables(-persistent|-services|-nft)?|ufw"
+                    + "|firewalld|libpam-.*|pam(_.*)?|libpwquality|selinux-policy.*)([:.].*)?");
 
     public static PackageRemoval of(String name, NodeContext host) {
         PackageManager manager = PackageResource.manager(host.os().family());
