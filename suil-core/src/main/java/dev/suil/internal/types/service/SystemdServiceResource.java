@@ -92,6 +92,15 @@ public record SystemdServiceResource(
     }
 
     @Override
+    public List<String> warnings(Facts facts) {
+        boolean unwanted = facts.has(SystemdUnits.of(unit))
+                && facts.get(SystemdUnits.of(unit)).file().equals("generated-unwanted");
+        return unwanted && Boolean.TRUE.equals(enabled)
+                ? List.of(Messages.text("SystemdServiceResource.notAtBoot"))
+                : List.of();
+    }
+
+    @Override
     public Plan plan(Facts facts, boolean force) {
         SystemdUnit before = facts.get(SystemdUnits.of(unit));
         boolean startsOrEnables = Boolean.TRUE.equals(running) && !before.running() || Boolean.TRUE.equals(enabled);

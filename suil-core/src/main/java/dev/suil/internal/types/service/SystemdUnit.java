@@ -3,7 +3,8 @@ package dev.suil.internal.types.service;
 /**
  * A unit as systemd reports it.
  *
- * @param load {@code loaded}, {@code not-found}, {@code masked}, ...
+ * @param load {@code loaded}, {@code not-found}, {@code masked}, ...; {@code to-generate} if only the file for a
+ *     generator exists
  * @param active {@code active}, {@code inactive}, {@code failed}, {@code activating}, ...
  * @param sub the detailed state, which depends on the unit's type: {@code running}, {@code auto-restart}
  * @param file the state of its unit file: {@code enabled}, {@code disabled}, {@code static}, {@code masked}, ...; empty
@@ -43,7 +44,7 @@ public record SystemdUnit(String load, String active, String sub, String file) {
     /** True if it can be neither enabled nor disabled, because other units start it or its file is generated. */
     public boolean fixed() {
         return switch (file) {
-            case "static", "indirect", "generated", "transient" -> true;
+            case "static", "indirect", "generated", "generated-unwanted", "transient" -> true;
             default -> false;
         };
     }

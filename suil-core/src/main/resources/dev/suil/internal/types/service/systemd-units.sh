@@ -9,11 +9,40 @@ suil_also() {
   done
   case $on:$off in 1:) echo enabled ;; 1:1) echo enabled-partly ;; :1) echo disabled ;; *) echo indirect ;; esac
 }
+# Whether a generator would make the unit when systemd reloads.
+suil_has_source() {
+  case $1 in
+    *.mount | *.automount | *.swap)
+      [ -n "$(find /etc/fstab -newer /run/systemd/generator 2>/dev/null)" ]
+      return
+  esac
+  base=${1%.service}
+  [ ! -x "/etc/init.d/$base" ] || return 0
+  case $base in *@*) base=${base%%@*}@ ;; esac
+  for folder in /etc/containers/systemd /usr/share/containers/systemd /run/containers/systemd; do
+    [ -d "$folder" ] || continue
+    for file in "$base.container" "$base.kube" "${base%-*}.${base##*-}"; do
+      for path in "$folder/$file" "$folder"/*/"$file"; do [ ! -e "$path" ] || return 0; done
+    done
+    ! grep -rqsxF "ServiceName=$base" "$folder" || return 0
+  done
+  return 1
+}
+# Whether the unit is the quadlet of a container that no other unit starts at boot.
+suil_is_unwanted() {
+  for link in /run/systemd/generator/*.wants/"$1" /run/systemd/generator/*.requires/"$1"; do
+    [ ! -L "$link" ] || return 1
+  done
+  grep -qsE '^\[X-(Container|Kube)\]' "/run/systemd/generator/$1"
+}
 units=$(systemctl show --no-pager -p LoadState,ActiveState,SubState,UnitFileState -- "$@") || exit 1
 printf '%s\n\n' "$units" | while IFS= read -r line; do
   case $line in
     '') shift;;
-    UnitFileState=generated) line=UnitFileState=$(systemctl is-enabled -- "$1" 2>/dev/null) || :;;
+    LoadState=not-found) ! suil_has_source "$1" || line=LoadState=to-generate;;
+    UnitFileState=generated)
+      line=UnitFileState=$(systemctl is-enabled -- "$1" 2>/dev/null) || :
+      ! suil_is_unwanted "$1" || line=UnitFileState=generated-unwanted;;
     UnitFileState=indirect) line=UnitFileState=$(suil_also "$1");;
   esac
   printf '%s\n' "$line"

@@ -95,9 +95,19 @@ suil_other_reloaded() {
     suil_said
   esac
 }
+suil_quadlet_errors() {
+  generator=/usr/lib/systemd/system-generators/podman-system-generator
+  [ -x "$generator" ] && [ "$(suil_property LoadState "$unit")" = not-found ] || return 0
+  "$generator" --dryrun 2>&1 >/dev/null | grep -v 'Loading source' >&2 || :
+}
 suil_unit() {
-  known=$(systemctl show -p NeedDaemonReload,ActiveState,ControlGroup,TriggeredBy -- "$unit") || :
-  case $known in *NeedDaemonReload=yes*) systemctl daemon-reload ;; esac
+  known=$(systemctl show -p NeedDaemonReload,LoadState,UnitFileState,ActiveState,ControlGroup,TriggeredBy -- "$unit") || :
+  # systemd does not notice a new file for a generator, such as a quadlet of podman or one of its drop-ins.
+  case $1:$known in *NeedDaemonReload=yes* | *start:*=generated*) systemctl daemon-reload ;; *mask:*) ;;
+    *=not-found*) systemctl daemon-reload; suil_quadlet_errors ;;
+  esac
+  # A generator decides if its unit starts at boot.
+  [ "$1" != enable ] || [ "$(systemctl is-enabled -- "$unit" 2>/dev/null)" != generated ] || return 0
   case $1:$known in
     *=active*) ;;
     *start:*ControlGroup=/*) suil_end_orphans "$unit" ;;
