@@ -1,5 +1,5 @@
 description: A firewall that drops everything except the ports in the data
-supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
+supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora], others: warning}
 facts:
   ssh: {command: '{% include "ssh-ports.sh" %}', output: lines}
 resources:

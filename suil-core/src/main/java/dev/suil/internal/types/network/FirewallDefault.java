@@ -49,6 +49,7 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
 
     static final String TABLE = "/etc/suil/firewall.nft";
 
+    private static final String LOADER = "/etc/suil/firewall-load";
     private static final String UNIT = "suil-firewall.service";
     private static final String UNIT_FILE = "/etc/systemd/system/" + UNIT;
     private static final String DROP_IN_FOLDER = "/etc/systemd/system/nftables.service.d";
@@ -79,14 +80,16 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
                 meta l4proto { icmp, ipv6-icmp } accept
                 # Answers of DHCP servers.
                 udp dport { 68, 546 } accept
+                # Podman's containers ask the host for each other's addresses.
+                iifname "podman*" meta l4proto { tcp, udp } th dport 53 accept
+                iifname "cni-podman*" meta l4proto { tcp, udp } th dport 53 accept
                 include "%1$s/*.nft"
                 %2$s
               }
             }
             """;
 
-    private static final String LOAD =
-            "nft -f " + TABLE + " && nft -s list table inet suil | sha256sum >/run/suil-firewall";
+    private static final String LOAD = "/bin/sh " + LOADER;
 
     private static final String SERVICE = """
             [Unit]
@@ -106,7 +109,7 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
 
             [Install]
             WantedBy=sysinit.target
-            """.formatted(TABLE, "/bin/sh -c '" + LOAD + "'");
+            """.formatted(TABLE, LOAD);
 
     /** Dependencies between the units are not enough: none reloads an active unit when another one starts. */
     private static final String DROP_IN =
@@ -129,7 +132,8 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
 
     @Override
     public Set<Fact<?, ?>> reads() {
-        Set<Fact<?, ?>> reads = Parts.reads(List.of(folder(), table(), unit(), dropInFolder(), dropIn(), service()));
+        Set<Fact<?, ?>> reads =
+                Parts.reads(List.of(folder(), table(), loader(), unit(), dropInFolder(), dropIn(), service()));
         reads.add(LOADED);
         reads.add(FirewallPorts.ALL);
         return reads;
@@ -139,6 +143,7 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
     public Footprint footprint() {
         return rules().and(
                         Claim.path(TABLE),
+                        Claim.path(LOADER),
                         Claim.path(UNIT_FILE),
                         Claim.path(DROP_IN_FOLDER).shared(),
                         Claim.path(DROP_IN_FILE),
@@ -175,10 +180,12 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
                     .add("service", unit())
                     .add("nftables", dropIn())
                     .add("rules", table())
+                    .add("loader", loader())
                     .plan();
         }
         parts.add("", makeFolder(facts))
                 .add("rules", table())
+                .add("", withoutDetails(loader().plan(facts, force)))
                 .add("service", unit())
                 .add("", make(dropInFolder(), facts))
                 .add("nftables", dropIn())
@@ -194,10 +201,7 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
             Change unload = new Change.Attribute("items", String.join(", ", purged.keySet()), null);
             Map<String, String> rest = new TreeMap<>(ports.rules());
             rest.keySet().removeAll(purged.keySet());
-            parts.add(
-                    "",
-                    new Plan(
-                            List.of(unload), List.of(), Map.of(FirewallPorts.ALL, new Ports(ports.listening(), rest))));
+            parts.add("", new Plan(List.of(unload), List.of(), Map.of(FirewallPorts.ALL, ports.with(rest))));
         }
         if (!loaded || !purged.isEmpty() || !parts.plan().operations().isEmpty()) {
             parts.add("", load(loaded));
@@ -206,9 +210,19 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
         Plan plan = AllOrNothing.of(
                 Messages.text("FirewallDefault.enable"),
                 parts.plan(),
-                List.of(TABLE, UNIT_FILE, DROP_IN_FILE, enabled),
+                List.of(TABLE, LOADER, UNIT_FILE, DROP_IN_FILE, enabled),
                 READ_UNITS);
         return items.withClosing(plan, loaded ? purged.values() : List.of(DeclaredRules.EVERYTHING), facts);
+    }
+
+    @Override
+    public List<String> warnings(Facts facts) {
+        return policy == null || !facts.has(FirewallPorts.ALL) ? List.of() : items.warnings(facts);
+    }
+
+    private static Plan withoutDetails(Plan loader) {
+        List<Change> changes = List.of(new Change.Attribute("loader", null, LOADER));
+        return loader.changes().isEmpty() ? loader : new Plan(changes, loader.operations(), loader.predicted());
     }
 
     static DirectoryResource folder() {
@@ -239,6 +253,13 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
         return policy == null
                 ? FileResource.absent(TABLE)
                 : FileResource.of(TABLE, Bytes.of(RULES.formatted(FOLDER, policy)), Attributes.ANY);
+    }
+
+    private FileResource loader() {
+        String script = "# Managed by suil. Loads the rules, and repeats those with 'from' for the ports of containers.\n"
+                + "table=" + TABLE + " folder=" + FOLDER + "\n"
+                + Bundled.script(FirewallDefault.class, "firewall-load.sh");
+        return policy == null ? FileResource.absent(LOADER) : FileResource.of(LOADER, Bytes.of(script), Attributes.ANY);
     }
 
     private FileResource unit() {

@@ -22,10 +22,21 @@ public final class FirewallPorts implements FactSource<String, FirewallPorts.Por
     /**
      * @param listening such as {@code 8080/tcp}
      * @param rules the lines of each rule file, by the name of its item
+     * @param published the ports of containers that other hosts can reach, such as {@code 8000-8010/udp}
+     * @param bridges the bridges with containers whose names the forwarding rules do not know
      */
-    public record Ports(Set<String> listening, Map<String, String> rules) {
+    public record Ports(Set<String> listening, Map<String, String> rules, Set<String> published, Set<String> bridges) {
 
         public static final Ports NONE = new Ports(Set.of(), Map.of());
+
+        /** A host without containers. */
+        public Ports(Set<String> listening, Map<String, String> rules) {
+            this(listening, rules, Set.of(), Set.of());
+        }
+
+        Ports with(Map<String, String> otherRules) {
+            return new Ports(listening, otherRules, published, bridges);
+        }
     }
 
     @Override
@@ -43,18 +54,24 @@ public final class FirewallPorts implements FactSource<String, FirewallPorts.Por
         AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Set<String> listening = new TreeSet<>();
         Map<String, String> rules = new TreeMap<>();
+        Set<String> published = new TreeSet<>();
+        Set<String> bridges = new TreeSet<>();
         for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
             String[] part = line.split("/", 3);
             if (line.matches("[0-9]{1,5}/(tcp|udp)")) {
                 listening.add(line);
             } else if (part.length == 3 && part[0].equals("rule")) {
                 rules.merge(part[1], part[2] + "\n", String::concat);
+            } else if (line.matches("published/[0-9]{1,5}(-[0-9]{1,5})?/(tcp|udp)")) {
+                published.add(part[1] + "/" + part[2]);
+            } else if (part.length == 2 && part[0].equals("bridge")) {
+                bridges.add(part[1]);
             } else {
                 throw answer.wrong();
             }
         }
         answer.end();
-        return Map.of("all", new Ports(listening, rules));
+        return Map.of("all", new Ports(listening, rules, published, bridges));
     }
 
     @Override

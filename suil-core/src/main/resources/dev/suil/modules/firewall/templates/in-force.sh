@@ -110,7 +110,7 @@ nft -s -t list ruleset 2>/dev/null | awk -v from="$from" '
     if (/^(ip6? saddr [^ ]+ )?(tcp|udp) dport [{][0-9, -]+[}] accept$/) check($0, item)
     next
   }
-  $1 == "table" { table = $2 " " $3; dormant = 0; next }
+  $1 == "table" { table = $2 " " $3; dormant = 0; if ($3 == "firewalld") owner[table] = $3; next }
   /^\tflags .*dormant/ { dormant = 1 }
   /^\tchain / { chain = $2; if (chain ~ /^ufw/) owner[table] = "ufw"; next }
   /^\t}/ { chain = "" }

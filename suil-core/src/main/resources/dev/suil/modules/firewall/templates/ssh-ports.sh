@@ -2,10 +2,14 @@
 # shellcheck shell=sh
 # shellcheck disable=SC1091 # a file of the host
 [ ! -e /etc/default/ssh ] || . /etc/default/ssh
+# shellcheck disable=SC1091 # a file of the host
+[ ! -e /etc/sysconfig/sshd ] || . /etc/sysconfig/sshd
 {
   # shellcheck disable=SC2086 # a list of options
-  sshd -T ${SSHD_OPTS:-}
-  [ ! -L /etc/systemd/system/sockets.target.wants/ssh.socket ] || systemctl show -p Listen ssh.socket
+  sshd -T ${SSHD_OPTS:-${OPTIONS:-}}
+  for socket in ssh.socket sshd.socket; do
+    [ ! -L "/etc/systemd/system/sockets.target.wants/$socket" ] || systemctl show -p Listen "$socket"
+  done
 } | awk '
   $1 == "port" || $1 == "listenaddress" { port = $2 }
   /^Listen=/ { port = $1 }

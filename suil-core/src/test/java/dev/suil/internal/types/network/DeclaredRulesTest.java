@@ -39,6 +39,45 @@ final class DeclaredRulesTest {
         assertThat(closing(true, "tcp dport { 22 } accept\n")).isEmpty();
     }
 
+    @Test
+    void publishedPortsThatNoItemNamesAreReported() {
+        Facts facts = containers(Map.of(), Set.of()).with(Map.of(PlannedPorts.of("53/udp"), true));
+
+        assertThat(new DeclaredRules(RULES).warnings(facts))
+                .singleElement()
+                .asString()
+                .contains("everyone can use them: 53/udp, 8009-8011/tcp.");
+    }
+
+    @Test
+    void bridgeThatTheRulesDoNotKnowIsReported() {
+        assertThat(new DeclaredRules(RULES).warnings(containers(Map.of(), Set.of("shop0"))))
+                .anyMatch(warning -> warning.contains("bridge shop0"));
+    }
+
+    @Test
+    void firewallClosesOnlyThePublishedPortsThatItLimits() {
+        Plan plan = new DeclaredRules(RULES)
+                .withClosing(Plan.nothing(), List.of(DeclaredRules.EVERYTHING), containers(Map.of(), Set.of()));
+
+        assertThat(plan.risks()).singleElement().asString().endsWith(": 5432/tcp (except for the senders in 'from')");
+    }
+
+    @Test
+    void removingTheOnlyLimitOfAPublishedPortIsARisk() {
+        Facts facts = containers(RULES, Set.of());
+        Plan plan = new DeclaredRules(Map.of("db", "")).withClosing(Plan.nothing(), RULES.values(), facts);
+
+        assertThat(plan.risks()).singleElement().asString().contains("everyone can then use", "5432/tcp");
+        assertThat(DeclaredRules.guardsContainer("db", facts)).isTrue();
+        assertThat(DeclaredRules.guardsContainer("web", facts)).isFalse();
+    }
+
+    private static Facts containers(Map<String, String> files, Set<String> bridges) {
+        Set<String> published = Set.of("5432/tcp", "8009-8011/tcp");
+        return Facts.of(Map.of(FirewallPorts.ALL, new Ports(Set.of("8011/tcp"), files, published, bridges)));
+    }
+
     private static List<String> closing(boolean purged, String before) {
         Trees.Entries left = new Trees.Entries(purged ? List.of() : List.of("/etc/suil/firewall/old.nft"), true);
         Facts facts = Facts.of(Map.of(FirewallPorts.ALL, PORTS, DeclaredRules.ENTRIES, left));

@@ -109,8 +109,14 @@ final class FirewallCases implements TypeCases {
         return List.of(new Sample<>(
                 FirewallPorts.ALL.source(),
                 List.of("all"),
-                "22/tcp\n22/tcp\nrule/db/ip saddr 192.0.2.0/24 accept\nend\n",
-                Map.of("all", new Ports(Set.of("22/tcp"), Map.of("db", "ip saddr 192.0.2.0/24 accept\n")))));
+                "22/tcp\n22/tcp\nrule/db/ip saddr 192.0.2.0/24 accept\npublished/80-81/udp\nbridge/shop0\nend\n",
+                Map.of(
+                        "all",
+                        new Ports(
+                                Set.of("22/tcp"),
+                                Map.of("db", "ip saddr 192.0.2.0/24 accept\n"),
+                                Set.of("80-81/udp"),
+                                Set.of("shop0")))));
     }
 
     @Override
