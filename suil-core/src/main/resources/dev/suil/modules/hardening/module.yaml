@@ -1,5 +1,5 @@
 description: Kernel settings, logins and files that make a host harder to attack, as the dev-sec baseline requires
-supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
+supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora]
 facts:
   container: {command: systemd-detect-virt --container}
   # A host that gets its IPv6 address from a router must keep listening to it. The list then has the word `router`.
@@ -37,8 +37,12 @@ resources:
   - file: /etc/hosts.equiv
     absent: yes
   - package: [inetutils-inetd, inetutils-telnetd, nis, openbsd-inetd, prelink, rsh-server, telnetd, tftpd, tftpd-hpa, xinetd, ypserv]
+    when: os.family != "redhat"
     absent: yes
     purge: yes
+  - package: [rsh-server, telnet-server, tftp-server, xinetd, ypbind, ypserv]
+    when: os.family == "redhat"
+    absent: yes
 
   # ---- kernel
   - each: sysctl
@@ -73,7 +77,7 @@ resources:
         # A size that the host has already stays.
         options: "{{ item }}{% for line in facts.sizes | default([]) %}{% if line | split | first == key and 'size=' not in item %},{{ line | split | last }}{% endif %}{% endfor %}"
         mounted: yes
-      - package: auditd
+      - package: '{{ os.family == "redhat" ? "audit" : "auditd" }}'
       - service: auditd
         running: yes
         enabled: yes
@@ -97,8 +101,8 @@ resources:
     mode: "0644"
   - file: [/etc/shadow, /etc/gshadow]
     owner: root
-    group: shadow
-    mode: "0640"
+    group: '{{ os.family == "redhat" ? "root" : "shadow" }}'
+    mode: '{{ os.family == "redhat" ? "0000" : "0640" }}'
   - each: facts.private_folders
     directory: "{{ item }}"
     mode: "0700"
@@ -106,41 +110,56 @@ resources:
     mode: "0600"
     follow: yes
     when: facts.crontab
-  # dpkg keeps this when it updates the program.
+  # dpkg keeps this when it updates the program. After an update with rpm, the next apply repeats it.
   - each: no_setuid
-    command: "dpkg-statoverride --force-statoverride-add --update --add root root 0755 {{ item | sh }}"
+    command: '{{ os.family == "redhat" ? "chmod ug-s" : "dpkg-statoverride --force-statoverride-add --update --add root root 0755" }} {{ item | sh }}'
     name: no setuid for {{ item }}
     only_if: "test -u {{ item | sh }} || test -g {{ item | sh }}"
 
   # ---- logins and passwords
   - each: login_defs
+    # There, an expired password also ends logins with a key.
+    when: not (os.family == "redhat" and key == "PASS_MAX_DAYS" and item == 60)
     line: /etc/login.defs
     match: "^#?{{ key }}[[:space:]]"
     text: "{{ key }} {{ item }}"
-  - package: libpam-pwquality
+  - package: '{{ os.family == "redhat" ? "libpwquality" : "libpam-pwquality" }}'
   - file: /etc/security/pwquality.conf
     content: |
       {{ pwquality | lines("{key} = {value}") }}
   - file: /etc/security/faillock.conf
     content: |
       {{ faillock | lines("{key} = {value}") }}
-  - file: /usr/share/pam-configs/faillock
-    source: faillock
-    notify: update PAM
-  - file: /usr/share/pam-configs/faillock-count
-    source: faillock-count
-    notify: update PAM
-  - run_handlers: yes
-  # Users whose password has expired can still log in with a key, and their cron jobs run.
-  - replace: /etc/pam.d/common-account
-    match: (pam_unix\.so).*
-    text: \1 no_pass_expiry
-  - assert: PAM counts wrong passwords
-    when: '"deny" not in faillock or faillock.deny != 0'
-    command: grep -q '^[^#]*pam_faillock' /etc/pam.d/common-auth
-    message: >-
-      /etc/pam.d/common-auth was edited by hand, so pam-auth-update leaves it alone: add pam_faillock there, or run
-      pam-auth-update --force, or set faillock.deny to 0
+  - when: os.family != "redhat"
+    resources:
+      - file: /usr/share/pam-configs/faillock
+        source: faillock
+        notify: update PAM
+      - file: /usr/share/pam-configs/faillock-count
+        source: faillock-count
+        notify: update PAM
+      - run_handlers: yes
+      # Users whose password has expired can still log in with a key, and their cron jobs run.
+      - replace: /etc/pam.d/common-account
+        match: (pam_unix\.so).*
+        text: \1 no_pass_expiry
+      - assert: PAM counts wrong passwords
+        when: '"deny" not in faillock or faillock.deny != 0'
+        command: grep -q '^[^#]*pam_faillock' /etc/pam.d/common-auth
+        message: >-
+          /etc/pam.d/common-auth was edited by hand, so pam-auth-update leaves it alone: add pam_faillock there, or run
+          pam-auth-update --force, or set faillock.deny to 0
+  - when: os.family == "redhat" and ("deny" not in faillock or faillock.deny != 0)
+    resources:
+      - command: [authselect, enable-feature, with-faillock]
+        name: count wrong passwords
+        only_if: authselect check && ! grep -q '^[^#]*pam_faillock' /etc/pam.d/password-auth
+      - assert: PAM counts wrong passwords
+        command: grep -q '^[^#]*pam_faillock' /etc/pam.d/password-auth
+        message: >-
+          authselect does not manage /etc/pam.d: add pam_faillock there, or choose a profile with authselect select, or
+          set faillock.deny to 0
+        optional: yes
 
 handlers:
   # systemd-sysctl spares the interfaces that have their own setting.

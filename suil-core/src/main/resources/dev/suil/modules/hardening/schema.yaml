@@ -19,7 +19,7 @@ properties:
   login_defs:
     description: >-
       Settings for logins and new users, as in login.defs(5). The days after which a password expires do not affect logins
-      with a key.
+      with a key, except on the Red Hat family: there, the default `PASS_MAX_DAYS: 60` is left out.
     $ref: "#/$defs/settings"
   pwquality: {description: "What a new password must have, as in pwquality.conf(5).", $ref: "#/$defs/settings"}
   faillock:

@@ -38,3 +38,18 @@ a module that is to be loaded or not:
   config: {kernel_modules: {squashfs: perhaps}}
   want:
     problems: [hardening.kernel_modules.squashfs]
+
+the Red Hat family:
+  os: redhat/9
+  config:
+    sysctl: !replace {}
+    kernel_modules: !replace {}
+    login_defs: !replace {UMASK: "027", PASS_MAX_DAYS: 60}
+    no_setuid: !replace []
+  facts: *machine
+  state:
+    file:
+      /etc/login.defs: {content: "UMASK\t\t022\n"}
+    sysctl:
+      kernel/core_pattern: {value: core, writable: yes}
+    outputs: {mount: "- - yes\n"}
