@@ -11,6 +11,7 @@ import dev.suil.internal.types.account.UserFieldRemoval;
 import dev.suil.internal.types.account.UserPasswordRemoval;
 import dev.suil.internal.types.account.UserRemoval;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.compose.ComposeRemoval;
 import dev.suil.internal.types.database.DatabaseServer;
 import dev.suil.internal.types.database.KeptDatabase;
 import dev.suil.internal.types.database.MariadbGrantsRemoval;
@@ -73,6 +74,7 @@ public final class Removables {
             case "mount" -> new MountRemoval(arguments.get(0), arguments.get(1));
             case "hostname", "timezone", "alternative", "locale" -> SettingRemoval.of(kind, arguments);
             case "selinux" -> new SelinuxRemoval(arguments);
+            case "compose" -> ComposeRemoval.of(arguments);
             case "firewall" -> new FirewallRemoval(arguments.get(0));
             case "unit" -> UnitRemoval.of(arguments, host);
             case "package" -> PackageRemoval.of(arguments.get(0), host);

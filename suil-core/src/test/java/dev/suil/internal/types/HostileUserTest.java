@@ -106,6 +106,7 @@ class HostileUserTest {
         NO_FILES.put("selinux_boolean", "only runs `setsebool`");
         NO_FILES.put("selinux_fcontext", "only runs `semanage`, and `chcon` inside each folder");
         NO_FILES.put("selinux_port", "only runs `semanage`");
+        NO_FILES.put("compose", "refuses a folder that users other than root can change");
         NO_FILES.put("risk", "changes nothing");
         NO_FILES.put("nixos", "only runs Nix and the activation of the system");
     }

@@ -1,0 +1,51 @@
+before_example: &engine |
+  apt-get install -y -q --no-install-recommends podman podman-compose crun netavark aardvark-dns busybox-static >/dev/null
+  mkdir -p /etc/containers/containers.conf.d /tmp/image/bin
+  printf '%s\n' '[storage]' 'driver = "vfs"' 'runroot = "/run/containers/storage"' \
+    'graphroot = "/var/lib/containers/storage"' >/etc/containers/storage.conf
+  printf '%s\n' '[containers]' 'keyring = false' 'pids_limit = 0' 'default_ulimits = []' 'cgroups = "disabled"' \
+    >/etc/containers/containers.conf.d/nested.conf
+  cp /bin/busybox /tmp/image/bin/
+  for image in shop:1.4 database:17; do
+    tar -C /tmp/image -c . | podman import -q -c 'CMD ["busybox", "httpd", "-f"]' - "registry.example.com/$image"
+  done
+steps:
+  - before: *engine
+    resources:
+      - compose: types
+        folder: /srv/types/compose
+        engine: podman
+        secrets: {key: one}
+        jobs: setup
+        healthy_within: 60
+        irreversible: no
+        content: |
+          services:
+            setup: {image: registry.example.com/shop:1.4, command: [busybox, "true"], network_mode: none}
+            web: {image: registry.example.com/shop:1.4, secrets: [key], network_mode: none, stop_signal: KILL}
+          secrets: {key: {file: secrets/key}}
+    state: &state |
+      podman ps -a --format '{{.Names}} {{.Status}}' | sort | cut -d ' ' -f 1,2 | tr A-Z a-z
+      podman exec types_web_1 busybox cat /run/secrets/key
+    expected: |
+      types_setup_1 exited
+      types_web_1 up
+      one
+  - resources:
+      - compose: types
+        folder: /srv/types/compose
+        source: compose.yaml
+    state: *state
+    expected: types_file_1 up
+  - resources:
+      - compose: types
+        folder: /srv/types/compose
+        template: compose.yaml
+    state: *state
+    expected: types_template_1 up
+  - resources:
+      - compose: types
+        folder: /srv/types/compose
+        absent: yes
+    state: podman ps -aq; ls /etc/systemd/system | grep suil-compose; ls /srv/types/compose; echo none
+    expected: none

@@ -1,0 +1,81 @@
+package dev.suil.internal.types.compose;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Removes the containers of an application. It stays listed as long as its volumes exist. */
+public final class ComposeRemoval implements Removable {
+
+    private final ComposeProject project;
+
+    private ComposeRemoval(ComposeProject project) {
+        this.project = project;
+    }
+
+    /** @param arguments the name, the folder and the engine */
+    public static ComposeRemoval of(List<String> arguments) {
+        if (!ComposeProject.NAME.matcher(arguments.get(0)).matches()
+                || !arguments.get(2).matches("docker|podman|")) {
+            throw new IllegalArgumentException(arguments.get(0));
+        }
+        return new ComposeRemoval(
+                new ComposeProject(arguments.get(0), Check.pathBelowRoot(arguments.get(1)), arguments.get(2)));
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        return Set.of(project.state());
+    }
+
+    /** Containers that a failed apply has left are suil's own. */
+    @Override
+    public Optional<String> note(Facts facts) {
+        ComposeState state = facts.get(project.state());
+        boolean found = !state.engine().own() && !state.present().isEmpty();
+        return found ? Optional.of("found") : Optional.empty();
+    }
+
+    @Override
+    public boolean exists(Facts facts) {
+        ComposeState state = facts.get(project.state());
+        return !state.present().isEmpty()
+                || !state.applied().settings().isEmpty()
+                || !state.data().isEmpty()
+                || !state.secrets().isEmpty();
+    }
+
+    @Override
+    public Verdict prune(Past past, Facts facts) {
+        if (!past.created()) {
+            return Verdict.keep(Messages.text("ComposeRemoval.found"));
+        }
+        List<String> data = facts.get(project.state()).data();
+        return new Verdict(
+                new ComposeAbsent(project).withoutContainers(facts, false),
+                data.isEmpty() ? null : Messages.text("ComposeRemoval.data", String.join(", ", data)));
+    }
+
+    @Override
+    public Footprint footprint() {
+        return new ComposeAbsent(project).containers();
+    }
+
+    @Override
+    public boolean staysListed() {
+        return true;
+    }
+
+    @Override
+    public boolean goesFirst() {
+        return true;
+    }
+}

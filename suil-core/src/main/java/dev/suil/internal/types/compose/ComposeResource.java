@@ -1,0 +1,268 @@
+package dev.suil.internal.types.compose;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.CommandCheck;
+import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.GoesBack;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.compose.ComposeState.Applied;
+import dev.suil.internal.types.compose.ComposeState.Engine;
+import dev.suil.internal.types.compose.ComposeState.Service;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.network.PlannedPorts;
+import dev.suil.internal.types.service.SystemdServiceResource;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.Removal;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * An application of containers: its compose file, the containers that the host's compose program makes of it, and a
+ * unit that starts them once at boot. Restarting a container is left to the engine.
+ *
+ * @param secret whether the compose file holds a secret
+ */
+record ComposeResource(
+        ComposeProject project, ComposeFile file, ComposeSettings settings, boolean systemd, boolean secret)
+        implements BuiltInResource, GoesBack {
+
+    /** Podman restarts only some containers at boot, and Docker only those with a restart policy. */
+    private static final String UNIT = """
+            # Managed by suil.
+            [Unit]
+            Description=Containers of %1$s
+            Wants=network-online.target
+            After=network-online.target docker.service podman.socket podman.service podman-restart.service
+
+            [Service]
+            Type=oneshot
+            RemainAfterExit=yes
+            KillMode=process
+            ExecStart=/bin/sh -e %2$s start
+            ExecReload=/bin/sh -e %2$s reload
+            ExecStop=/bin/sh -e %2$s stop
+
+            [Install]
+            WantedBy=multi-user.target
+            """;
+
+    /** Docker's program is often a plugin, outside the search path. */
+    private static final Fact<CommandCheck, Boolean> PROGRAM = CommandChecks.holds(
+            Messages.text("ComposeResource.hasProgram"),
+            "command -v podman-compose || command -v docker-compose"
+                    + " || [ -e /usr/libexec/docker/cli-plugins/docker-compose ]"
+                    + " || docker compose version || podman compose version");
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("compose", project.name());
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = Parts.reads(List.of(project.directory(), composeFile()));
+        reads.addAll(systemd ? Parts.reads(List.of(control(), unit(), service())) : Set.of());
+        reads.add(project.state());
+        file.ports().forEach(port -> reads.add(PlannedPorts.of(port)));
+        return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        Removal removal = Removal.of("compose", project.name(), project.folder(), project.engine());
+        Footprint own = project.directory()
+                .footprint()
+                .shared()
+                .and(composeFile().footprint())
+                .and(project.containers(), Claim.thing("compose", project.name(), removal));
+        Footprint boot =
+                Footprint.of(Claim.path(project.control()), Claim.path(project.unitFile()), Claim.unit(project.unit()));
+        return systemd ? own.and(boot.removed(Removal.NONE)) : own;
+    }
+
+    @Override
+    public List<Need> needs() {
+        List<Need> needs = new ArrayList<>(project.needs());
+        needs.add(Need.of(PROGRAM, there -> there, Messages.text("ComposeResource.noProgram"))
+                .orBroughtBy(Needs.program("docker-compose", "podman-compose").mayBring()));
+        return needs;
+    }
+
+    @Override
+    public Resource confidential() {
+        return new ComposeResource(project, file, settings, systemd, true);
+    }
+
+    @Override
+    public Operation goingBack() {
+        return project.goingBack();
+    }
+
+    @Override
+    public List<String> warnings(Facts facts) {
+        Set<String> stopping = new TreeSet<>(file.unsupervised());
+        settings.jobs().forEach(stopping::remove);
+        return systemd || stopping.isEmpty()
+                ? List.of()
+                : List.of(Messages.text("ComposeResource.notAtBoot", String.join(", ", stopping)));
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        ComposeState state = facts.get(project.state());
+        Engine engine = state.engine();
+        if (engine.own() && !project.engine().isEmpty() && !project.engine().equals(engine.name())) {
+            throw new PlanException(Messages.text("ComposeResource.otherEngine", engine.name(), project.engine()));
+        }
+        Plan files = new Parts(facts, force)
+                .add("folder", project.directory())
+                .add("", composeFile())
+                .plan();
+        List<Change> changes = differences(state, !files.changes().isEmpty());
+        Parts parts = new Parts(facts, force);
+        if (!changes.isEmpty() || !files.operations().isEmpty()) {
+            parts.add("", new Plan(List.of(), List.of(prepare()), Map.of()))
+                    .add("", files)
+                    .add("", new Plan(changes, List.of(up()), Map.of(project.state(), after(state))));
+        }
+        Plan plan = parts.add("", systemd ? boot(facts, force) : Plan.nothing()).plan();
+        return plan.operations().isEmpty()
+                ? plan
+                : new Plan(plan.changes(), plan.operations(), plan.predicted(), true, risks(state, plan));
+    }
+
+    private List<Change> differences(ComposeState state, boolean newFile) {
+        List<Change> changes = new ArrayList<>();
+        Set<String> names = new TreeSet<>(state.services().keySet());
+        names.addAll(file.services().keySet());
+        for (String name : names) {
+            Service is = state.services().get(name);
+            String status = is == null ? state.engine().own() && !state.engine().runs() ? "stopped" : "missing" : is.status();
+            boolean declared = file.services().containsKey(name);
+            if (is != null && newFile && hasOtherImage(name, is)) {
+                changes.add(new Change.Attribute(
+                        name + " image", is.image(), file.services().get(name)));
+            } else if (!declared && status.equals("undeclared")) {
+                changes.add(new Change.Attribute(name, "undeclared", "absent"));
+            } else if (!status.matches("running|starting") && !status.equals(goal(name))) {
+                String shown = status.equals("ended") ? "stopped" : status.replace('-', ' ');
+                changes.add(new Change.Attribute(name, shown, goal(name)));
+            }
+        }
+        Applied applied = state.applied();
+        boolean current = applied.inForce() && applied.settings().equals(settings.line(project.folder()));
+        if (!current && !newFile && changes.isEmpty()) {
+            changes.add(new Change.Attribute("containers", "outdated", "current"));
+        }
+        return changes;
+    }
+
+    private String goal(String service) {
+        return settings.jobs().contains(service) ? "ended" : "running";
+    }
+
+    /** Podman completes short names. */
+    private boolean hasOtherImage(String name, Service is) {
+        String image = file.services().getOrDefault(name, "");
+        String found = "/" + is.image();
+        return !image.isEmpty()
+                && !found.endsWith("/" + image)
+                && !found.endsWith("/" + image + ":latest")
+                && !found.endsWith("/library/" + image.replaceFirst("^docker\\.io/", ""));
+    }
+
+    private List<String> risks(ComposeState state, Plan plan) {
+        List<String> risks = new ArrayList<>(plan.risks());
+        Boolean irreversible = settings.irreversible();
+        state.services().forEach((name, is) -> {
+            if ((hasOtherImage(name, is) || is.status().equals("other-image"))
+                    && (irreversible == null ? is.writes() : irreversible)) {
+                risks.add(Messages.text("ComposeResource.irreversible", project.name(), name));
+            }
+            if (is.unnamed() && state.engine().name().equals("podman")) {
+                risks.add(Messages.text("ComposeResource.unnamedVolume", project.name(), name));
+            }
+        });
+        String before = state.applied().folder();
+        if (!before.isEmpty() && !before.equals(project.folder()) && !state.data().isEmpty()) {
+            risks.add(Messages.text("ComposeResource.otherFolder", project.name(), before));
+        }
+        return risks;
+    }
+
+    private ComposeState after(ComposeState before) {
+        Map<String, Service> services = new HashMap<>();
+        file.services().forEach((name, image) -> services.put(name, new Service(goal(name), image, false, false)));
+        return new ComposeState(
+                new Engine(project.engine().isEmpty() ? before.engine().name() : project.engine(), true, true),
+                new Applied(project.folder(), settings.line(project.folder()), true),
+                services,
+                before.data(),
+                before.secrets());
+    }
+
+    private Operation prepare() {
+        List<String> images = file.services().values().stream()
+                .filter(image -> !image.isEmpty())
+                .distinct()
+                .toList();
+        return project.operation(
+                Messages.text("ComposeResource.pull", project.name()),
+                settings,
+                "images=" + ComposeSettings.words(images) + "\n" + ComposeProject.script("compose-prepare.sh"));
+    }
+
+    private Operation up() {
+        return project.operation(
+                Messages.text("ComposeResource.up", project.name()),
+                settings,
+                "suil_find_program\nsuil_up\n");
+    }
+
+    private Plan boot(Facts facts, boolean force) {
+        Plan plan = new Parts(facts, force)
+                .add("", control())
+                .add("", unit())
+                .add("", service())
+                .plan();
+        Change change = new Change.Attribute("unit", null, project.unit());
+        return plan.changes().isEmpty() ? plan : new Plan(List.of(change), plan.operations(), plan.predicted());
+    }
+
+    private FileResource composeFile() {
+        return FileResource.of(project.file(), file.content(), new Attributes(null, null, secret ? "0600" : null));
+    }
+
+    private FileResource control() {
+        ComposeProject any = new ComposeProject(project.name(), project.folder(), "");
+        String script = any.functions() + ComposeProject.script("compose-control.sh");
+        return FileResource.of(project.control(), Bytes.of(script), Attributes.ANY);
+    }
+
+    private FileResource unit() {
+        return FileResource.of(
+                project.unitFile(), Bytes.of(UNIT.formatted(project.name(), project.control())), Attributes.ANY);
+    }
+
+    private SystemdServiceResource service() {
+        return new SystemdServiceResource(project.unit(), true, true, null);
+    }
+}

@@ -1,0 +1,110 @@
+package dev.suil.internal.types.compose;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.GoesBack;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.Need;
+import dev.suil.resource.Operation;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Removal;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The secrets of an application. They are a resource of their own, so that a plan can show the diff of the compose
+ * file. Only root can enter their folder. All can read the files, because a container mounts them with their mode.
+ */
+record ComposeSecrets(ComposeProject project, ComposeSettings settings, Map<String, Bytes> values)
+        implements BuiltInResource, GoesBack {
+
+    @Override
+    public ResourceId id() {
+        return new ResourceId("compose", project.name() + "/secrets");
+    }
+
+    @Override
+    public Set<Fact<?, ?>> reads() {
+        List<Resource> parts = new ArrayList<>(List.of(project.directory(), directory()));
+        values.forEach((name, value) -> parts.add(file(name, value)));
+        Set<Fact<?, ?>> reads = Parts.reads(parts);
+        reads.add(project.state());
+        return reads;
+    }
+
+    @Override
+    public Footprint footprint() {
+        Footprint all = Footprint.of(Claim.path(project.folder()).shared(), Claim.path(path("")).shared());
+        for (String name : values.keySet()) {
+            all = all.and(Claim.path(path(name)));
+        }
+        return all.removed(Removal.NONE).and(project.containers());
+    }
+
+    @Override
+    public List<Need> needs() {
+        return project.needs();
+    }
+
+    @Override
+    public Operation goingBack() {
+        return project.goingBack();
+    }
+
+    @Override
+    public Plan plan(Facts facts, boolean force) {
+        Parts parts = new Parts(facts, force)
+                .add("", ComposeProject.silently(project.directory().plan(facts, false)))
+                .add("folder", directory());
+        values.forEach((name, value) -> parts.add(name, hidden(file(name, value).plan(facts, force))));
+        Plan plan = parts.plan();
+        if (plan.operations().isEmpty()) {
+            return plan;
+        }
+        Operation begin = project.operation(
+                Messages.text("ComposeSecrets.begin", project.name()),
+                settings,
+                ComposeProject.script("compose-secrets.sh"));
+        ComposeState outdated = facts.get(project.state()).outdated();
+        return new Parts(facts, force)
+                .add("", new Plan(List.of(), List.of(begin), Map.of(project.state(), outdated)))
+                .add("", plan)
+                .plan();
+    }
+
+    /** A value is a secret here even if the data has it in plain text. */
+    private static Plan hidden(Plan plan) {
+        List<Change> changes = plan.changes().stream()
+                .filter(change -> !(change instanceof Change.Attribute is && is.from() == null))
+                .map(change -> change.what().equals("content")
+                        ? new Change.Attribute("content", null, Messages.text("ComposeSecrets.hidden"))
+                        : change)
+                .toList();
+        return new Plan(changes, plan.operations(), plan.predicted());
+    }
+
+    private DirectoryResource directory() {
+        return DirectoryResource.of(path(""), new Attributes("root", null, "0700"));
+    }
+
+    private FileResource file(String name, Bytes value) {
+        return FileResource.of(path(name), value, new Attributes(null, null, "0644"));
+    }
+
+    private String path(String name) {
+        return project.folder() + "/secrets" + (name.isEmpty() ? "" : "/" + name);
+    }
+}
