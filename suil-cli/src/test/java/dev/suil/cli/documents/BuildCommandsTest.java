@@ -91,11 +91,13 @@ final class BuildCommandsTest {
                 .map(CodeBlock::code)
                 .collect(Collectors.joining())
                 .replaceAll(" +# .*| -(bm|wi|i|f) \\w+| -p nodes=\\d+", "")
+                // The copy has no history, so the rows about releases are left out.
+                .replace("bench/table", "bench/table --quick small real mitogen validate first large many")
                 .replace("Benchmark", "Benchmark -foe true -bm ss -wi 0 -i 1 -f 1 -p nodes=10")
                 .replaceAll("(pair|nix-copy \\S+) \\d+", "$1 1")
                 .replaceAll("(Fleet \\w+|nodes up|with-suil) \\d\\d+", "$1 2");
 
-        assertThat(run("B=suil\n" + script).lines())
+        assertThat(run(script).lines())
                 .filteredOn(line -> line.startsWith("A/B wall"))
                 .hasSameSizeAs(
                         script.lines().filter(line -> line.startsWith("pair ")).toList());
