@@ -58,6 +58,13 @@ record Task(
 
     private Request request(Request.Kind kind, Collection<String> saves) {
         return new Request(
-                number, kind, request.operation(), request.limit(), request.notified(), request.completed(), saves);
+                number,
+                kind,
+                request.operation(),
+                request.limit(),
+                request.notified(),
+                request.completed(),
+                saves,
+                request.labels());
     }
 }

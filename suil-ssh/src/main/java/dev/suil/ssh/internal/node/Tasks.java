@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.node;
 
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.types.selinux.Labels;
 import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
@@ -58,10 +59,13 @@ final class Tasks {
                     .orElseThrow();
             String name = resource.id().toString();
             int last = resource.operations().size() - 1;
+            Set<String> labels = new LinkedHashSet<>();
+            together.forEach(other ->
+                    labels.addAll(Labels.watching(other.declared().resource().footprint())));
             for (int i = 0; i <= last; i++) {
                 Request request = i == 0
-                        ? request(kind, resource.operations().get(i), notified, List.of(), saving(together))
-                        : request(kind, resource.operations().get(i), List.of(), List.of(), Set.of());
+                        ? request(kind, resource.operations().get(i), notified, List.of(), saving(together), labels)
+                        : request(kind, resource.operations().get(i), List.of(), List.of(), Set.of(), labels);
                 tasks.add(new Task(request.number(), module, name, all, i == last, resource.place(), request, retries));
             }
         }
@@ -96,7 +100,7 @@ final class Tasks {
                 .distinct()
                 .toList();
         Set<String> saves = saving(handler.handler());
-        Request request = request(Request.Kind.HANDLER, handler.operation(), List.of(), completed, saves);
+        Request request = request(Request.Kind.HANDLER, handler.operation(), List.of(), completed, saves, Set.of());
         return new Task(request.number(), module.module(), "handler " + name, List.of(), true, null, request);
     }
 
@@ -110,7 +114,12 @@ final class Tasks {
     }
 
     private Request request(
-            Request.Kind kind, Operation operation, List<String> notified, List<String> completed, Set<String> saves) {
-        return new Request(number++, kind, operation, timeout, notified, completed, saves);
+            Request.Kind kind,
+            Operation operation,
+            List<String> notified,
+            List<String> completed,
+            Set<String> saves,
+            Set<String> labels) {
+        return new Request(number++, kind, operation, timeout, notified, completed, saves, labels);
     }
 }
