@@ -14,10 +14,10 @@ suil_local() {
     *) file=/etc/selinux/$policy/contexts/files/file_contexts.local ;;
   esac
   case $3 in all) flag= ;; f) flag=-- ;; *) flag=-$3 ;; esac
-  [ ! -e "$file" ] || while read -r a b c d; do
+  [ ! -e "$file" ] || while read -r a b c d e f; do
     case $1 in
       boolean) case $a in "$2=1") echo on ;; "$2=0") echo off ;; esac ;;
-      port) [ "$a $b $c" != "portcon $3 $2" ] || suil_type "$d" ;;
+      port) [ "$a $b $c${f:+-$e}" != "portcon $3 $2" ] || suil_type "${f:-$d}" ;; # a range is LOW - HIGH
       *) [ "$a ${c:+$b}" != "$2 $flag" ] || suil_type "${c:-$b}" ;;
     esac
   done <"$file"
