@@ -1,13 +1,7 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.internal.types.base.CommandOutput;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Command;
-import dev.suil.resource.Fact;
-import dev.suil.resource.Facts;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Knows the files that decide who gets in. Pruning never makes them admit more. */
@@ -31,10 +25,6 @@ public final class AccessFiles {
     /** Lines of sudoers that give no right: settings, and rules that only forbid. */
     private static final Pattern NO_GRANT = Pattern.compile("(?s)(Defaults|[@#]include|\\w+_Alias).*"
             + "|[^=]*=([\\s\\\\]*(\\([^)]*\\))?([\\s\\\\]*[A-Z_]+:)*[\\s\\\\]*![^,]*(,|$))+");
-
-    private static final Fact<Command, CommandOutput.Output> OWN_LOGIN = CommandOutput.of(new Command(
-            List.of("[ -z \"${SUDO_USER:-}\" ] || { echo \"$SUDO_USER\"; printf '%%%s\\n' $(id -Gn \"$SUDO_USER\"); }"),
-            true));
 
     private AccessFiles() {}
 
@@ -67,25 +57,6 @@ public final class AccessFiles {
         String text = line.strip();
         boolean comment = text.isEmpty() || text.startsWith("#") && !text.startsWith("#include");
         return !comment && !isGrant(path, line) && (grants(path) || limits(path, line));
-    }
-
-    /** The fact for the user that suil logs in as, and its groups. A file of sudo rules needs it. */
-    public static Set<Fact<?, ?>> ownLogin(String path) {
-        return path.startsWith("/etc/sudoers") ? Set.of(OWN_LOGIN) : Set.of();
-    }
-
-    /** Whether a line of sudo rules may be the one that lets suil work. */
-    public static boolean isOwnRule(String path, String line, Facts facts) {
-        if (ownLogin(path).isEmpty()) {
-            return false;
-        }
-        List<String> users = List.of(line.strip()
-                .replaceAll("\\s*,\\s*", ",")
-                .replaceFirst("(?s)\\s.*", "")
-                .split(","));
-        return Objects.requireNonNullElse(facts.get(OWN_LOGIN).text(), "")
-                .lines()
-                .anyMatch(users::contains);
     }
 
     /** The lines of a file. A line that ends in a backslash includes the next. */
