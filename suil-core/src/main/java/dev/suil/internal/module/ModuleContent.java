@@ -61,14 +61,17 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
         }
     }
 
-    /** Warnings about templates that were written for an older suil or for Jinja. */
+    /** Warnings about templates that are too large, or were written for an older suil or for Jinja. */
     public static List<Problem> warnings(ModuleFolder folder, Templates templates) {
-        if (templates.isJinja()) {
-            return List.of();
-        }
-        List<Problem> found = joinedLines(folder);
+        List<Problem> found = templates.isJinja() ? new ArrayList<>() : joinedLines(folder);
         try {
-            found.addAll(templates.differences(folder.names("templates")));
+            for (String name : folder.names("templates")) {
+                unusableTemplate(folder, name)
+                        .ifPresent(problem -> found.add(problem.withPlace(folder.place("templates/" + name))));
+            }
+            if (!templates.isJinja()) {
+                found.addAll(templates.differences(folder.names("templates")));
+            }
         } catch (IOException e) {
             // Loading the module has read the same files, and reports the error.
         }
@@ -174,15 +177,14 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
         try {
             return content(kind, name).toArray();
         } catch (UncheckedIOException e) {
-            throw unreadable(kind, name, e.getCause());
+            throw new BadResource(unreadable(kind, name, e.getCause()));
         }
     }
 
-    private static BadResource unreadable(String kind, String name, @Nullable IOException cause) {
-        return new BadResource(
-                cause instanceof FileSystemException file && file.getReason() != null
-                        ? kind + "/" + name + ": " + file.getReason()
-                        : Messages.text("ModuleContent.cannotRead", kind, name));
+    private static String unreadable(String kind, String name, @Nullable IOException cause) {
+        return cause instanceof FileSystemException file && file.getReason() != null
+                ? kind + "/" + name + ": " + file.getReason()
+                : Messages.text("ModuleContent.cannotRead", kind, name);
     }
 
     private Bytes content(String kind, String name) {
@@ -197,18 +199,29 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
             Problem missing = missing(folder, kind, name, shown(name));
             throw new BadResource(missing.message(), List.of(missing));
         } catch (IOException e) {
-            throw unreadable(kind, name, e);
+            throw new BadResource(unreadable(kind, name, e));
         }
     }
 
     /**
-     * Returns a problem if the file is missing. Returns empty for an invalid name, which is reported when the file is
-     * read.
+     * Returns a problem if the file is missing, or is a template that cannot be read. Returns empty for an invalid
+     * name, which is reported when the file is read.
      */
     public static Optional<Problem> missing(ModuleFolder folder, String kind, String name) throws IOException {
-        return !Names.isFilePath(name) || folder.content(kind, name).isPresent()
-                ? Optional.empty()
-                : Optional.of(missing(folder, kind, name, "'" + name + "'"));
+        if (Names.isFilePath(name) && folder.content(kind, name).isEmpty()) {
+            return Optional.of(missing(folder, kind, name, "'" + name + "'"));
+        }
+        return kind.equals("templates") ? unusableTemplate(folder, name) : Optional.empty();
+    }
+
+    /** A template is needed whole, so it can be too large. */
+    private static Optional<Problem> unusableTemplate(ModuleFolder folder, String name) {
+        try {
+            folder.read("templates", name);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(Problem.of(ProblemCode.MODULE_RESOURCE, null, unreadable("templates", name, e)));
+        }
     }
 
     private static Problem missing(ModuleFolder folder, String kind, String name, String shown) throws IOException {

@@ -1,6 +1,7 @@
 package dev.suil.internal.module;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
@@ -11,6 +12,8 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.workspace.ReadOnce;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.NodeContext;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,6 +55,23 @@ class ReadOnceTest {
         assertThat(load(workspace).digest()).isEqualTo(before.digest());
         assertThat(declare(load(workspace))).isEqualTo(declared);
         assertThat(declare(load(Suil.open(folder)))).contains("/etc/new");
+    }
+
+    @Test
+    void largeFileIsDigestedOnceAndItsChangeIsNoticed() throws IOException {
+        Path file = Files.write(folder.resolve("large"), new byte[100]);
+        ReadOnce files = new ReadOnce();
+        Bytes content = files.content(file, 10).orElseThrow();
+
+        assertThat(content.isInMemory()).isFalse();
+        assertThat(content).isEqualTo(Bytes.of(new byte[100])).hasSameHashCodeAs(Bytes.of(new byte[100]));
+        assertThat(files.isOutdated()).isFalse();
+
+        Files.writeString(file, "x".repeat(100));
+
+        assertThat(files.content(file, 10)).containsSame(content);
+        assertThat(files.isOutdated()).isTrue();
+        assertThatThrownBy(() -> files.read(file)).hasMessageContaining("large: the file changed during this run");
     }
 
     private static LoadedModule load(OpenWorkspace workspace) {
