@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node;
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.GoesBack;
 import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.PlannedHandler;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -118,11 +120,17 @@ final class GoingBack {
 
     /** A check speaks for the services that its module notified, and those of the modules that it requires. */
     NodeFailure afterChecks(Set<String> modules, NodeFailure cause, ApplyChannel channel) {
-        return back(
-                handler -> !Collections.disjoint(NodeApply.requiring(state.node, Set.of(handler.module())), modules),
-                true,
-                cause,
-                channel);
+        Predicate<String> checked = module -> !Collections.disjoint(NodeApply.requiring(state.node, Set.of(module)), modules);
+        NodeFailure failure = back(handler -> checked.test(handler.module()), true, cause, channel);
+        for (Desired module : state.desired) {
+            for (Desired.Item item : module.resources()) {
+                PlannedResource resource = sent.get(item.id());
+                if (resource != null && done.contains(item.id()) && checked.test(module.module())) {
+                    failure = application(module.module(), resource, failure, channel);
+                }
+            }
+        }
+        return failure;
     }
 
     /** A resource without a footprint is a check. Any other speaks only for the units that it claims. */
@@ -132,7 +140,49 @@ final class GoingBack {
             return afterChecks(Set.of(module), cause, channel);
         }
         List<String> units = units(claims.stream()).toList();
-        return back(handler -> units(handler).anyMatch(units::contains), true, cause, channel);
+        NodeFailure failure = back(handler -> units(handler).anyMatch(units::contains), true, cause, channel);
+        return application(module, resource, failure, channel);
+    }
+
+    /** Goes back on a resource that has its own way to do so, such as an application of containers. */
+    private NodeFailure application(String module, PlannedResource resource, NodeFailure cause, ApplyChannel channel) {
+        Optional<Operation> back = ownWayBack(resource);
+        if (!enabled || back.isEmpty() || !sent.containsKey(resource.id())) {
+            return cause;
+        }
+        List<PlannedResource> parts = sent.values().stream()
+                .filter(other -> ownWayBack(other).equals(back))
+                .toList();
+        List<String> units = parts.stream().flatMap(GoingBack::claimedUnits).toList();
+        parts.forEach(part -> sent.remove(part.id()));
+        for (StepItem step : steps.open()) {
+            if (step.affects().isEmpty()
+                    ? NodeApply.requiring(state.node, Set.of(step.module())).contains(module)
+                    : !Collections.disjoint(step.affects(), units)) {
+                return cause.and(irreversible(step));
+            }
+        }
+        WentBack report = new WentBack(false);
+        Consumer<String> ended = output -> {
+            if (report.application(parts.get(parts.size() - 1).id(), output)) {
+                parts.forEach(part -> done.remove(part.id()));
+            }
+        };
+        try {
+            run(new HandlerRef(module, back.get().summary()), back.get(), List.of(), ended, report, channel);
+        } catch (TransportException e) {
+            report.failed(String.valueOf(NodeFailure.of(e).getMessage()));
+        }
+        return report.isEmpty() ? cause : cause.and(report.failure(List.copyOf(done), cause.hint()));
+    }
+
+    private static Optional<Operation> ownWayBack(PlannedResource resource) {
+        return resource.declared().resource() instanceof GoesBack own ? Optional.of(own.goingBack()) : Optional.empty();
+    }
+
+    private static NodeFailure irreversible(StepItem step) {
+        return new NodeFailure(
+                Messages.text("GoingBack.irreversible", step.id()), Messages.text("GoingBack.irreversibleHint"));
     }
 
     private NodeFailure back(Predicate<HandlerRef> blamed, boolean withLog, NodeFailure cause, ApplyChannel channel) {
@@ -145,9 +195,7 @@ final class GoingBack {
         }
         for (StepItem step : steps.open()) {
             if (rejected.stream().anyMatch(resource -> dependsOn(resource, step))) {
-                return cause.and(new NodeFailure(
-                        Messages.text("GoingBack.irreversible", step.id()),
-                        Messages.text("GoingBack.irreversibleHint")));
+                return cause.and(irreversible(step));
             }
         }
         WentBack report = new WentBack(withLog);

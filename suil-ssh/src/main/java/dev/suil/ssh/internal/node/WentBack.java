@@ -46,6 +46,31 @@ final class WentBack {
         }
     }
 
+    /** Reads the output of a resource's own way back. Returns whether its change is gone. */
+    boolean application(ResourceId id, String output) {
+        boolean gone = false;
+        for (String line : output.lines().toList()) {
+            gone |= line.matches("restored|removed");
+            switch (line) {
+                case "restored" -> lines.add(Messages.text("WentBack.containers", id));
+                case "removed" -> lines.add(Messages.text("WentBack.containersRemoved", id));
+                case "unknown" -> lines.add(Messages.text("WentBack.containersUnknown", id));
+                default -> {
+                    if (line.startsWith("final ")) {
+                        lines.add(Messages.text("WentBack.containersFinal", line.substring("final ".length())));
+                    } else if (line.startsWith("kept ")) {
+                        restored(line);
+                    }
+                }
+            }
+        }
+        return gone;
+    }
+
+    boolean isEmpty() {
+        return lines.isEmpty();
+    }
+
     boolean isStopped(String service) {
         return stopped.contains(service);
     }
