@@ -28,11 +28,21 @@ import java.util.Locale;
  */
 public final class Identities {
 
-    private static final Identities NONE = new Identities(List.of());
+    private static final Identities NONE = new Identities(List.of(), 0);
+
+    /** A private key in PEM form, such as an SSH key, which {@code age} accepts too. */
+    private static final String PEM = "(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?-----END [A-Z ]*PRIVATE KEY-----";
+
+    /** The word that stands for such a key. */
+    private static final String SSH_KEY = "ssh-private-key";
 
     private final List<RecipientStanzaReader> readers;
 
-    private Identities(List<RecipientStanzaReader> readers) {
+    /** How many keys were left out because of their type. */
+    private final int unsupported;
+
+    private Identities(List<RecipientStanzaReader> readers, int unsupported) {
+        this.unsupported = unsupported;
         this.readers = List.copyOf(readers);
     }
 
@@ -43,20 +53,40 @@ public final class Identities {
 
     /**
      * Reads keys that are separated by spaces, commas or line endings. {@code #} starts a comment, as in age's files.
+     * Post-quantum, plugin and SSH keys are left out.
      *
-     * @throws SecretException {@link Kind#BAD_KEY} if a key is invalid
+     * @throws SecretException {@link Kind#BAD_KEY} if a key is invalid, or if all keys are left out
      */
     public static Identities parse(String text) {
         List<RecipientStanzaReader> readers = new ArrayList<>();
-        List<String> words = List.copyOf(new LinkedHashSet<>(Recipients.words(text)));
+        String keys = text.contains("-----BEGIN") ? text.replaceAll(PEM, " " + SSH_KEY + " ") : text;
+        List<String> words = List.copyOf(new LinkedHashSet<>(Recipients.words(keys)));
         for (int i = 0; i < words.size(); i++) {
+            if (isUnsupported(words.get(i))) {
+                continue;
+            }
             try {
                 readers.add(X25519RecipientStanzaReaderFactory.newRecipientStanzaReader(words.get(i)));
             } catch (GeneralSecurityException | RuntimeException e) {
                 throw new SecretException(Kind.BAD_KEY, wrong(words.get(i), i + 1));
             }
         }
-        return new Identities(readers);
+        if (readers.isEmpty() && !words.isEmpty()) {
+            throw new SecretException(Kind.BAD_KEY, Messages.text("Identities.unsupportedKeyType", 1));
+        }
+        return new Identities(readers, words.size() - readers.size());
+    }
+
+    private static boolean isUnsupported(String word) {
+        String lower = word.toLowerCase(Locale.ROOT);
+        return lower.equals(SSH_KEY) || lower.startsWith("age-plugin-") || lower.matches("age-secret-key-[a-z]+-.*");
+    }
+
+    /** The message for a secret that none of the keys can decrypt. */
+    String noMatch() {
+        return unsupported == 0
+                ? Messages.text("Identities.noMatchingKey")
+                : Messages.text("Identities.noMatchingSupportedKey");
     }
 
     /**
@@ -78,7 +108,7 @@ public final class Identities {
     public Identities and(Identities others) {
         List<RecipientStanzaReader> both = new ArrayList<>(readers);
         both.addAll(others.readers);
-        return new Identities(both);
+        return new Identities(both, unsupported + others.unsupported);
     }
 
     public boolean isEmpty() {
@@ -146,7 +176,7 @@ public final class Identities {
         try {
             return opening.run();
         } catch (UnsupportedRecipientStanzaException e) {
-            throw new SecretException(Kind.WRONG_KEY, Messages.text("Identities.noMatchingKey"));
+            throw new SecretException(Kind.WRONG_KEY, noMatch());
         } catch (GeneralSecurityException | IOException | RuntimeException e) {
             throw new SecretException(Kind.MALFORMED, Messages.text("Identities.invalidSecret"));
         }
@@ -158,8 +188,6 @@ public final class Identities {
             return Messages.text("Identities.isPublicKey", position);
         } else if (lower.startsWith("age-secret-key-1")) {
             return Messages.text("Identities.invalidKey", position);
-        } else if (lower.startsWith("age-secret-key-") || lower.startsWith("age-plugin-")) {
-            return Messages.text("Identities.unsupportedKeyType", position);
         }
         return Messages.text("Identities.notPrivateKey", position);
     }

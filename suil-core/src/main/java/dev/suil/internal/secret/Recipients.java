@@ -25,6 +25,8 @@ public final class Recipients {
     /** The file with the recipients of a workspace, one per line, in the format of {@code age -R}. */
     public static final String FILE = "data/recipients.txt";
 
+    private static final int X25519_LENGTH = 62;
+
     private final List<String> texts;
     private final List<RecipientStanzaWriter> writers;
 
@@ -127,8 +129,15 @@ public final class Recipients {
     /** The message for an invalid recipient. Omits the input if it could be a private key pasted by mistake. */
     private static String wrong(String word, String subject) {
         String lower = word.toLowerCase(Locale.ROOT);
-        if (lower.startsWith("age-secret-key-")) {
+        if (lower.startsWith("age-secret-key-") || lower.startsWith("age-plugin-")) {
             return Messages.text("Recipients.isPrivateKey", subject);
+        } else if (lower.startsWith("age1pq1")) {
+            return Messages.text("Recipients.postQuantum", subject);
+        } else if (lower.matches("age1[a-z][a-z0-9.+_-]*1[a-z0-9]{6,}") && lower.length() != X25519_LENGTH) {
+            // a plugin puts its name before a second 1, which the data of a key never contains
+            return Messages.text("Recipients.plugin", subject);
+        } else if (lower.matches("(sk-)?(ssh|ecdsa)-.*")) {
+            return Messages.text("Recipients.ssh", subject);
         } else if (lower.startsWith("age1")) {
             return Messages.text("Recipients.invalidKey", word);
         }

@@ -85,7 +85,7 @@ public final class Secrets {
                 ciphertexts(use.secret())
                         .flatMap(part -> flaws.getOrDefault(part, Optional.empty()).stream())
                         .findFirst()
-                        .ifPresent(kind -> problems.add(problem(use, kind)));
+                        .ifPresent(kind -> problems.add(problem(use, kind, identities)));
             }
         }
         return List.copyOf(problems);
@@ -112,13 +112,13 @@ public final class Secrets {
         }
     }
 
-    private static Problem problem(Use use, Kind kind) {
+    private static Problem problem(Use use, Kind kind, Identities identities) {
         return switch (kind) {
             case NO_KEY ->
                 problem(use, ProblemCode.SECRET_NO_KEY, Messages.text("Identities.noKey"))
                         .withHint(Messages.text("Secrets.noKeyHint"));
             case WRONG_KEY ->
-                problem(use, ProblemCode.SECRET_WRONG_KEY, Messages.text("Identities.noMatchingKey"))
+                problem(use, ProblemCode.SECRET_WRONG_KEY, identities.noMatch())
                         .withHint(Messages.text("Secrets.wrongKeyHint"));
             default ->
                 problem(use, ProblemCode.SECRET_MALFORMED, Messages.text("Identities.invalidSecret"))

@@ -109,7 +109,6 @@ class IdentitiesTest {
                 key.identity().substring(0, 60),
                 key.identity() + "Q",
                 half,
-                "AGE-SECRET-KEY-PQ-" + half,
                 "\"" + key.identity() + "\"",
                 "age1" + half)) {
             assertThatThrownBy(() -> Identities.parse(other.identity() + "\n" + wrong))
@@ -119,6 +118,27 @@ class IdentitiesTest {
                     .startsWith("key 2 ")
                     .doesNotContain(half.substring(0, 10));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "# public key: age1pq1qqqq\nAGE-SECRET-KEY-PQ-1HIDDEN",
+                "AGE-PLUGIN-YUBIKEY-1HIDDEN",
+                "-----BEGIN OPENSSH PRIVATE KEY-----\nHIDDEN\nHIDDEN\n-----END OPENSSH PRIVATE KEY-----"
+            })
+    void unsupportedKeyDoesNotHideTheOthersAndIsNamedIfNoneFits(String unsupported) {
+        assertThat(Identities.parse(unsupported + "\n" + key.identity()).opens(file))
+                .isTrue();
+        assertThat(Identities.parse(key.identity() + "\n" + unsupported).opens(file))
+                .isTrue();
+        assertThatThrownBy(() ->
+                        Identities.parse(unsupported + "\n" + other.identity()).decrypt(file))
+                .hasMessageContaining("post-quantum, plugin and SSH keys were not tried")
+                .hasMessageNotContaining("HIDDEN");
+        assertThatThrownBy(() -> Identities.parse(unsupported))
+                .hasMessageStartingWith("key 1 has an unsupported type")
+                .hasMessageNotContaining("HIDDEN");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RecipientsTest {
@@ -45,5 +46,18 @@ class RecipientsTest {
         assertThatThrownBy(() -> Recipients.parse(first.identity().substring(20)))
                 .message()
                 .doesNotContain(first.identity().substring(20));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "age1pq1qqqqqqqq, is a post-quantum key",
+        "age1yubikey1qqqqqqqq, is the key of an age plugin",
+        "ssh-ed25519 AAAA, is an SSH key",
+        "ssh-rsa AAAA, is an SSH key",
+        "AGE-PLUGIN-YUBIKEY-1QQQQ, is a private key"
+    })
+    void unsupportedRecipientIsRefusedWithItsKind(String recipient, String message) {
+        assertThatThrownBy(() -> Recipients.parse(Age.newKey().recipient() + "\n" + recipient))
+                .hasMessageStartingWith("recipient 2 " + message);
     }
 }
