@@ -41,6 +41,9 @@ final class Refusal {
         }
         String lower = output.toLowerCase(Locale.ROOT);
         if (lower.contains("password is required")
+                // the words of sudo-rs
+                || lower.contains("interactive authentication is required")
+                || lower.contains("incorrect authentication attempt")
                 || lower.contains("no password was provided")
                 || lower.contains("incorrect password")) {
             return elevation.password() == null

@@ -117,6 +117,13 @@ final class RootShellTest {
     }
 
     @Test
+    void sudoRsThatNeedsAPasswordGetsTheHintForIt() throws Exception {
+        fakeSudo("echo 'sudo-rs: interactive authentication is required' >&2; exit 1");
+
+        assertThat(refused(sudoConnection(), NO_PASSWORD).hint()).contains("SUIL_SUDO_PASSWORD");
+    }
+
+    @Test
     void sudoGetsATerminalIfItRequiresOne() throws Exception {
         sudoThatAsks("right");
         Path asks = Files.move(bin.resolve("sudo"), bin.resolve("asks"));
