@@ -1,5 +1,6 @@
 package dev.suil.testkit.ssh;
 
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.workspace.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.session.SessionListener;
 import org.apache.sshd.server.SshServer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
 
 /**
  * An in-process node: an SSH server on a free port of 127.0.0.1. It runs each command with the real {@code /bin/sh}, as
@@ -129,7 +131,14 @@ public final class EmbeddedNode implements AutoCloseable {
         return deployment;
     }
 
+    /**
+     * The port on 127.0.0.1. Skips the calling test if this machine cannot be a host, as on macOS. That happens here
+     * and not at the start, so that the test's cleanup still finds a node to close.
+     */
     public int port() {
+        if (!LinuxTools.canApply()) {
+            Assumptions.abort("needs Linux with flock");
+        }
         return server.getPort();
     }
 

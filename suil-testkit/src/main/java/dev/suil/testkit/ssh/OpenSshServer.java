@@ -1,5 +1,6 @@
 package dev.suil.testkit.ssh;
 
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.workspace.FileTrees;
 import java.io.File;
 import java.io.IOException;
@@ -43,9 +44,11 @@ public final class OpenSshServer implements AutoCloseable {
         this.process = run();
     }
 
-    /** Whether {@code sshd} and {@code ssh-keygen} are installed. */
+    /** Whether {@code sshd} and {@code ssh-keygen} are installed, and this machine can be a host. */
     public static boolean isAvailable() {
-        return program().isPresent() && find("ssh-keygen").isPresent();
+        return LinuxTools.canApply()
+                && program().isPresent()
+                && find("ssh-keygen").isPresent();
     }
 
     /** The path of this machine's {@code sshd}, which must be started with its full path. */

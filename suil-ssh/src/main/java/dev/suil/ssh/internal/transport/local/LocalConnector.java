@@ -1,7 +1,10 @@
 package dev.suil.ssh.internal.transport.local;
 
+import dev.suil.internal.host.LinuxTools;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
+import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.Transport;
 import java.util.function.Function;
 
@@ -9,7 +12,15 @@ import java.util.function.Function;
 public final class LocalConnector implements Transport {
 
     @Override
-    public Connection connect(Deployment deployment, Function<Deployment.Credential, String> reveal) {
+    public Connection connect(Deployment deployment, Function<Deployment.Credential, String> reveal)
+            throws TransportException {
+        if (!LinuxTools.canRead()) {
+            throw new TransportException(
+                    TransportException.Kind.UNREACHABLE,
+                    Messages.text("LocalConnector.needsLinux", System.getProperty("os.name")),
+                    Messages.text("LocalConnector.needsLinuxHint"),
+                    null);
+        }
         return new LocalConnection();
     }
 
