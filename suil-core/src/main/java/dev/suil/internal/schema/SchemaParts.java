@@ -181,7 +181,7 @@ final class SchemaParts {
             case COUNT -> number("integer", 0, 9999, "[0-9]{1,4}");
             case SECONDS -> seconds();
             case WAIT -> Json.object("anyOf", Json.array(yesOrNo(), seconds()));
-            case CONNECTOR -> oneOf(List.of("ssh", "local", "none"));
+            case CONNECTOR -> oneOf(List.of("ssh", "openssh", "local", "none"));
             case LOGIN ->
                 settings(Arrays.stream(DeploymentKey.values())
                         .filter(DeploymentKey::isLogin)

@@ -3,6 +3,7 @@ package dev.suil.internal.workspace;
 import dev.suil.data.Secret;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,12 +50,34 @@ public record Deployment(
         boolean goesBack,
         @Nullable Deployment bootstrap) {
 
+    /**
+     * The delay before the next attempt to connect. It doubles each time, within the limits. Up to half of it is
+     * random, so that many nodes do not retry at the same moment.
+     *
+     * @param failed the number of earlier retries
+     */
+    public Duration retryDelay(int failed) {
+        long min = connectRetryMinDelay.toMillis();
+        long max = Math.max(min, connectRetryMaxDelay.toMillis());
+        long delay = Math.min(max, min << Math.min(failed, 20));
+        return Duration.ofMillis(
+                Math.max(min, delay - ThreadLocalRandom.current().nextLong(delay / 2 + 1)));
+    }
+
     /** How commands reach a node. */
     public enum Connector {
+        /** The SSH client that is built into suil. */
         SSH,
+        /** The user's {@code ssh} program. */
+        OPENSSH,
         LOCAL,
         /** The node exists only as data, such as a microVM that its host deploys. */
-        NONE
+        NONE;
+
+        /** Whether the {@code ssh_} settings apply. */
+        public boolean isSsh() {
+            return this == SSH || this == OPENSSH;
+        }
     }
 
     /** Whether commands run through sudo. */

@@ -102,7 +102,7 @@ public final class DeploymentReader {
             case COUNT -> text.matches("[0-9]{1,4}");
             case SECONDS -> isSeconds(text);
             case WAIT -> Truth.ofWord(text) != null || isSeconds(text);
-            case CONNECTOR -> word.equals("ssh") || word.equals("local") || word.equals("none");
+            case CONNECTOR -> List.of("ssh", "openssh", "local", "none").contains(word);
             case LOGIN -> false;
             case FAILURE -> word.equals("restore") || word.equals("keep");
             case SUDO -> word.equals("auto") || Truth.ofWord(text) != null;
@@ -298,8 +298,11 @@ public final class DeploymentReader {
 
     private static Connector connector(Mapping deployment) {
         String word = deployment.entries().get("connector") instanceof Scalar scalar ? scalar.text() : "";
-        return word.equalsIgnoreCase("none")
-                ? Connector.NONE
-                : word.equalsIgnoreCase("local") ? Connector.LOCAL : Connector.SSH;
+        return switch (word.toLowerCase(Locale.ROOT)) {
+            case "none" -> Connector.NONE;
+            case "local" -> Connector.LOCAL;
+            case "openssh" -> Connector.OPENSSH;
+            default -> Connector.SSH;
+        };
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class AgentTest {
 
-    private final Transport connector = new MinaConnector();
+    private final Transport connector = newConnector();
 
     @TempDir
     Path folder = Path.of("");
@@ -37,6 +37,11 @@ class AgentTest {
     private Process agent;
 
     private Path socket = Path.of("");
+
+    /** The connector under test. */
+    Transport newConnector() {
+        return new MinaConnector();
+    }
 
     @BeforeEach
     void start() throws IOException {

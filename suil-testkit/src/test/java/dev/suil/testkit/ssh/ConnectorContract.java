@@ -37,7 +37,7 @@ abstract class ConnectorContract {
 
     private static final int LARGE = 20 * 1024 * 1024;
 
-    private final Transport connector = new MinaConnector();
+    private final Transport connector = newConnector();
 
     @TempDir
     Path folder = Path.of("");
@@ -55,6 +55,11 @@ abstract class ConnectorContract {
 
     /** Authorizes a key. */
     abstract void authorize(Path publicKey) throws IOException;
+
+    /** The connector under test. */
+    Transport newConnector() {
+        return new MinaConnector();
+    }
 
     @AfterEach
     void closeConnector() {

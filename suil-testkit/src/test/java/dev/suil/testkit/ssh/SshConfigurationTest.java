@@ -27,13 +27,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SshConfigurationTest {
 
-    private final Transport connector = new MinaConnector();
+    private final Transport connector = newConnector();
 
     @TempDir
     Path folder = Path.of("");
 
     @SuppressWarnings("NullAway.Init")
     private EmbeddedNode node;
+
+    /** The connector under test. */
+    Transport newConnector() {
+        return new MinaConnector();
+    }
 
     @BeforeEach
     void start() throws IOException {

@@ -29,7 +29,12 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 class UnreachableTest {
 
-    private final Transport connector = new MinaConnector();
+    private final Transport connector = newConnector();
+
+    /** The connector under test. */
+    Transport newConnector() {
+        return new MinaConnector();
+    }
 
     @AfterEach
     void closeConnector() {
@@ -65,9 +70,9 @@ class UnreachableTest {
     void silentHostIsUnreachableAfterTheTimeout() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             TransportException refused = refused(
-                    TestSettings.to("127.0.0.1", server.getLocalPort(), "u").timeout(Duration.ofMillis(300)));
+                    TestSettings.to("127.0.0.1", server.getLocalPort(), "u").timeout(Duration.ofSeconds(1)));
             assertThat(refused.kind()).isEqualTo(Kind.UNREACHABLE);
-            assertThat(refused).hasMessageContaining("within 300 ms");
+            assertThat(refused).hasMessageContaining("within 1 s");
         }
     }
 

@@ -11,6 +11,7 @@ import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.remote.Elevation;
 import dev.suil.ssh.internal.remote.Reading;
+import dev.suil.ssh.internal.transport.Penalties;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.Transport.SshLogin;
@@ -39,6 +40,9 @@ public final class NodeLink implements AutoCloseable {
 
     /** Null unless the connection is that of the bootstrap login. */
     private @Nullable Bootstrap bootstrap;
+
+    /** Null until a login has failed. */
+    private volatile @Nullable Penalties penalties;
 
     /** Whether the ordinary login has worked. From then on, no other one is tried. */
     private boolean proven;
@@ -71,7 +75,7 @@ public final class NodeLink implements AutoCloseable {
         close();
         bootstrap = null;
         try {
-            connection = interruption.open(() -> transport.connect(to, this::reveal));
+            connection = interruption.open(paced(to, () -> transport.connect(to, this::reveal)));
         } catch (TransportException e) {
             bootstrap(to, e);
         }
@@ -87,7 +91,8 @@ public final class NodeLink implements AutoCloseable {
         SshLogin used = transport.login(fresh).orElseThrow(() -> refusal);
         close();
         try {
-            connection = interruption.open(() -> transport.connect(fresh, new SameHost.AsIn(to), this::reveal));
+            connection = interruption.open(
+                    paced(fresh, () -> transport.connect(fresh, new SameHost.AsIn(to), this::reveal)));
         } catch (TransportException e) {
             boolean notIn = NOT_IN.contains(e.kind());
             throw new TransportException(
@@ -132,8 +137,8 @@ public final class NodeLink implements AutoCloseable {
     }
 
     /**
-     * Logs in again and reads a section with root privileges, as the next run would: never with the bootstrap login.
-     * Also works after {@link Interruption#stop}.
+     * Logs in again and reads a section with root privileges, as the next run would: never with the bootstrap login,
+     * and never on a shared connection. Also works after {@link Interruption#stop}.
      *
      * @param limit the time limit for reading
      */
@@ -154,8 +159,11 @@ public final class NodeLink implements AutoCloseable {
 
     private Answer readOnce(Deployment to, @Nullable SameHost same, Section section, Duration limit)
             throws TransportException {
-        Connection fresh = interruption.openLast(
-                () -> same == null ? transport.connect(to, this::reveal) : transport.connect(to, same, this::reveal));
+        Connection fresh = interruption.openLast(paced(
+                to,
+                () -> same == null
+                        ? transport.connectAnew(to, this::reveal)
+                        : transport.connect(to, same, this::reveal)));
         try {
             return Reading.read(fresh, elevation(to, fresh), List.of(section), limit)
                     .get(0);
@@ -163,6 +171,30 @@ public final class NodeLink implements AutoCloseable {
             interruption.closed(fresh);
             fresh.close();
         }
+    }
+
+    /** Makes a login wait if sshd would otherwise block this machine for the failed ones before it. */
+    private Interruption.Opening paced(Deployment to, Interruption.Opening opening) {
+        return () -> {
+            Penalties counted = penalties;
+            try {
+                if (counted != null) {
+                    Thread.sleep(counted.delay().toMillis());
+                }
+                return opening.open();
+            } catch (TransportException e) {
+                if (to.connector().isSsh()) {
+                    counted = counted == null ? new Penalties(System::nanoTime) : counted;
+                    counted.count(e);
+                    penalties = counted;
+                }
+                throw e;
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new TransportException(
+                        Kind.UNREACHABLE, Messages.text("Interruption.interruptedBeforeConnected"), "", e);
+            }
+        };
     }
 
     /** The revealer that decrypted the credentials. */

@@ -4,7 +4,6 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.workspace.Deployment;
-import dev.suil.internal.workspace.Deployment.Connector;
 import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.internal.workspace.Deployment.Sudo;
 import java.util.ArrayList;
@@ -21,14 +20,14 @@ final class ConnectionSecrets {
         List<Secrets.Use> uses = new ArrayList<>();
         add(deployment, KeyPath.of("deployment"), uses);
         @Nullable Deployment bootstrap = deployment.bootstrap();
-        if (bootstrap != null && deployment.connector() == Connector.SSH) {
+        if (bootstrap != null && deployment.connector().isSsh()) {
             add(bootstrap, KeyPath.of("deployment", "bootstrap"), uses);
         }
         return uses;
     }
 
     private static void add(Deployment deployment, KeyPath path, List<Secrets.Use> uses) {
-        if (deployment.connector() == Connector.SSH) {
+        if (deployment.connector().isSsh()) {
             add(deployment, path.child("ssh_password"), deployment.password(), uses);
             add(deployment, path.child("ssh_key_password"), deployment.keyPassword(), uses);
         }

@@ -10,6 +10,7 @@ import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.local.LocalConnector;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
+import dev.suil.ssh.internal.transport.openssh.OpenSshConnector;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +18,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Connects to a run's hosts. Uses the caller's connector if there is one, and otherwise SSH or a local shell, depending
  * on the deployment settings. Nothing starts until it is prepared or connects. Close it at the end of the run.
- *
- * @param own the caller's connector; null for none
  */
-record Connectors(@Nullable Connector own, Transport ssh, Transport local) implements Transport {
+final class Connectors implements Transport {
+
+    /** The caller's connector; null for none. */
+    private final @Nullable Connector own;
+
+    private final Transport ssh = new MinaConnector();
+    private final Transport local = new LocalConnector();
+    private @Nullable Transport openSsh;
+    private boolean closed;
+
+    private Connectors(@Nullable Connector own) {
+        this.own = own;
+    }
 
     static Transport of(RunSettings settings) {
-        return new Connectors(settings.connector(), new MinaConnector(), new LocalConnector());
+        return new Connectors(settings.connector());
     }
 
     @Override
@@ -33,7 +44,7 @@ record Connectors(@Nullable Connector own, Transport ssh, Transport local) imple
             return own.connect(deployment.node(), deployment.host());
         }
         return switch (deployment.connector()) {
-            case SSH -> ssh.connect(deployment, reveal);
+            case SSH, OPENSSH -> ssh(deployment).connect(deployment, reveal);
             case LOCAL -> local.connect(deployment, reveal);
             case NONE ->
                 throw new TransportException(
@@ -47,27 +58,49 @@ record Connectors(@Nullable Connector own, Transport ssh, Transport local) imple
     @Override
     public Connection connect(Deployment deployment, SameHost same, Function<Deployment.Credential, String> reveal)
             throws TransportException {
-        return usesSsh(deployment) ? ssh.connect(deployment, same, reveal) : connect(deployment, reveal);
+        return usesSsh(deployment) ? ssh(deployment).connect(deployment, same, reveal) : connect(deployment, reveal);
+    }
+
+    @Override
+    public Connection connectAnew(Deployment deployment, Function<Deployment.Credential, String> reveal)
+            throws TransportException {
+        return usesSsh(deployment) ? ssh(deployment).connectAnew(deployment, reveal) : connect(deployment, reveal);
     }
 
     @Override
     public Optional<SshLogin> login(Deployment deployment) throws TransportException {
-        return usesSsh(deployment) ? ssh.login(deployment) : Optional.empty();
+        return usesSsh(deployment) ? ssh(deployment).login(deployment) : Optional.empty();
     }
 
     @Override
     public void prepare(Deployment deployment) {
         if (usesSsh(deployment)) {
-            ssh.prepare(deployment);
+            ssh(deployment).prepare(deployment);
         }
     }
 
     private boolean usesSsh(Deployment deployment) {
-        return own == null && deployment.connector() == Deployment.Connector.SSH;
+        return own == null && deployment.connector().isSsh();
+    }
+
+    private synchronized Transport ssh(Deployment deployment) {
+        if (deployment.connector() != Deployment.Connector.OPENSSH) {
+            return ssh;
+        } else if (openSsh == null) {
+            openSsh = new OpenSshConnector();
+            if (closed) {
+                openSsh.close();
+            }
+        }
+        return openSsh;
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        closed = true;
+        if (openSsh != null) {
+            openSsh.close();
+        }
         ssh.close();
         local.close();
     }

@@ -20,8 +20,17 @@ public interface Transport extends AutoCloseable {
     /** Starts in the background what a connection to this node will need. Calling it is optional. */
     default void prepare(Deployment deployment) {}
 
-    /** Like {@link #connect(Deployment, Function)}, for a host that suil also knows by another login. */
+    /**
+     * Like {@link #connect(Deployment, Function)}, for a host that suil also knows by another login. It
+     * never uses a shared connection.
+     */
     default Connection connect(Deployment deployment, SameHost same, Function<Deployment.Credential, String> reveal)
+            throws TransportException {
+        return connect(deployment, reveal);
+    }
+
+    /** Like {@link #connect(Deployment, Function)}, but always logs in, even if a shared connection is open. */
+    default Connection connectAnew(Deployment deployment, Function<Deployment.Credential, String> reveal)
             throws TransportException {
         return connect(deployment, reveal);
     }

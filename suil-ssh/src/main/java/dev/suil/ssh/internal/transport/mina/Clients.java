@@ -94,7 +94,7 @@ final class Clients {
             return false;
         }
         try {
-            attempt.check.verify(key);
+            attempt.check.verify(key, attempt.address);
             return true;
         } catch (TransportException e) {
             attempt.refusal = e;

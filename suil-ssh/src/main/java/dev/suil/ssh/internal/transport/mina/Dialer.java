@@ -5,11 +5,16 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.SameHost;
+import dev.suil.ssh.internal.transport.config.SshAddress;
+import dev.suil.ssh.internal.transport.config.SshConfig;
+import dev.suil.ssh.internal.transport.config.SshConfigReader;
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Dialer {
 
-    private static final int MAX_JUMPS = 10;
     /** A host may take several seconds to reject a password. */
     private static final Duration MIN_AUTHENTICATION = Duration.ofSeconds(30);
 
@@ -47,7 +51,7 @@ final class Dialer {
         Target target = target(deployment, same);
         SshConfig config = target.config();
         String jumps = deployment.proxyJump() != null ? deployment.proxyJump() : config.proxyJump();
-        return open(target, ProxyJump.parse(jumps), password, passphrase, 0);
+        return open(target, SshAddress.jumps(jumps), password, passphrase, 0);
     }
 
     /** The node of {@code deployment}, with its ssh configuration. */
@@ -56,7 +60,7 @@ final class Dialer {
         return new Target(
                 deployment.node(),
                 deployment,
-                config(deployment, name, deployment.user(), deployment.port()),
+                configs.read(deployment, new SshAddress(deployment.user(), name, deployment.port())),
                 false,
                 same instanceof SameHost.AsIn in ? target(in.ordinary(), null) : null,
                 same instanceof SameHost.AsOn on && on.accepted() instanceof MinaConnection open
@@ -65,12 +69,10 @@ final class Dialer {
     }
 
     private ClientSession open(
-            Target target, List<ProxyJump.Address> jumps, LazyPassword password, LazyPassword passphrase, int depth)
+            Target target, List<SshAddress> jumps, LazyPassword password, LazyPassword passphrase, int depth)
             throws TransportException {
-        if (depth > MAX_JUMPS) {
-            throw Failures.unreachable(
-                    Messages.text("Dialer.tooManyJumps", MAX_JUMPS), Messages.text("Dialer.jumpLoopHint"), null);
-        }
+        SshAddress.checkJumps(depth);
+        target.requireSupport();
         Proxy proxy = jumps.isEmpty() ? command(target) : jump(target, jumps, password, passphrase, depth);
         try {
             // a ProxyCommand accepts one connection only, so there is no second attempt
@@ -106,14 +108,14 @@ final class Dialer {
     }
 
     private Proxy jump(
-            Target target, List<ProxyJump.Address> jumps, LazyPassword password, LazyPassword passphrase, int depth)
+            Target target, List<SshAddress> jumps, LazyPassword password, LazyPassword passphrase, int depth)
             throws TransportException {
         Deployment deployment = target.deployment();
-        ProxyJump.Address last = jumps.get(jumps.size() - 1);
-        SshConfig config = config(deployment, last.host(), last.user(), last.port());
-        List<ProxyJump.Address> before = jumps.subList(0, jumps.size() - 1);
+        SshAddress last = jumps.get(jumps.size() - 1);
+        SshConfig config = configs.read(deployment, last);
+        List<SshAddress> before = jumps.subList(0, jumps.size() - 1);
         if (before.isEmpty()) {
-            before = ProxyJump.parse(config.proxyJump());
+            before = SshAddress.jumps(config.proxyJump());
         }
         String label = Messages.text("Dialer.jumpHost", last.host(), deployment.node());
         Target host = new Target(label, deployment, config, true, null, null);
@@ -125,10 +127,11 @@ final class Dialer {
         // start the client before reading any key, because MINA supports JDK keys only after startup
         SshClient started = client.get();
         try (OfferedKeys keys = new OfferedKeys(target, passphrase)) {
-            Attempt attempt = new Attempt(target, new HostKeyCheck(target), keys);
+            boolean withPassword = password.isSet() && !target.jump();
+            Attempt attempt = new Attempt(target, new HostKeyCheck(target), keys, withPassword);
             ClientSession session = connect(started, attempt, proxy);
             try {
-                authenticate(attempt, session, password.isSet() && !target.jump() ? password : null);
+                authenticate(attempt, session, withPassword ? password : null);
                 return session;
             } catch (TransportException | RuntimeException e) {
                 session.close(true);
@@ -142,7 +145,7 @@ final class Dialer {
         SshConfig config = attempt.target.config();
         if (proxy != null) {
             try {
-                return connect(started, attempt, proxy.forward(config.host(), config.port()));
+                return connect(started, attempt, proxy.forward(config.host(), config.port()), null);
             } catch (TransportException e) {
                 throw e.kind() == Kind.UNREACHABLE ? proxy.explain(attempt.target, e) : e;
             } catch (IOException e) {
@@ -152,7 +155,13 @@ final class Dialer {
         TransportException failure = null;
         for (InetAddress address : resolve(attempt.target)) {
             try {
-                return connect(started, attempt, new InetSocketAddress(address, config.port()));
+                boolean binds = config.text("bindaddress") != null || config.text("bindinterface") != null;
+                attempt.address = address;
+                return connect(
+                        started,
+                        attempt,
+                        new InetSocketAddress(address, config.port()),
+                        binds ? SourceAddress.of(attempt.target, address) : null);
             } catch (TransportException e) {
                 if (e.kind() != Kind.UNREACHABLE) {
                     throw e;
@@ -163,14 +172,15 @@ final class Dialer {
         throw Objects.requireNonNull(failure, "a name has at least one address");
     }
 
-    private static ClientSession connect(SshClient started, Attempt attempt, InetSocketAddress address)
+    private static ClientSession connect(
+            SshClient started, Attempt attempt, InetSocketAddress address, @Nullable InetSocketAddress source)
             throws TransportException {
         Target target = attempt.target;
         Duration timeout = target.deployment().connectTimeout();
         String host = address.getAddress().getHostAddress();
         ClientSession session;
         try {
-            session = started.connect(target.config().user(), host, address.getPort(), attempt.context(), null)
+            session = started.connect(target.config().user(), host, address.getPort(), attempt.context(), source)
                     .verify(timeout)
                     .getClientSession();
         } catch (IOException | RuntimeException e) {
@@ -187,9 +197,7 @@ final class Dialer {
 
     private static void authenticate(Attempt attempt, ClientSession session, @Nullable LazyPassword password)
             throws TransportException {
-        if (password == null) {
-            session.setUserAuthFactories(List.of(new OfferedKeys.Factory()));
-        } else {
+        if (password != null) {
             session.setPasswordIdentityProvider(password);
             session.setUserInteraction(password);
         }
@@ -198,31 +206,29 @@ final class Dialer {
         try {
             session.auth().verify(limit);
         } catch (IOException | RuntimeException e) {
-            throw Failures.authentication(attempt, session, password != null, e, limit);
+            throw Failures.authentication(attempt, session, attempt.methods.size() > 1, e, limit);
         }
     }
 
     private static List<InetAddress> resolve(Target target) throws TransportException {
         String host = target.config().host();
+        String family = target.config().text("addressfamily");
         try {
-            return List.of(InetAddress.getAllByName(host));
+            List<InetAddress> addresses = new ArrayList<>(List.of(InetAddress.getAllByName(host)));
+            if (family != null && !family.equalsIgnoreCase("any")) {
+                addresses.removeIf(address -> (address instanceof Inet4Address) != family.equalsIgnoreCase("inet"));
+            }
+            if (addresses.isEmpty()) {
+                throw Failures.unreachable(
+                        Messages.text("Dialer.otherFamily", host, target.label(), family),
+                        Messages.text("Failures.optionHint", "AddressFamily"),
+                        null);
+            }
+            return addresses;
         } catch (UnknownHostException e) {
             throw Failures.unreachable(
                     Messages.text("Dialer.unresolvedHost", host, target.label()),
                     Messages.text("Dialer.unresolvedHostHint"),
-                    e);
-        }
-    }
-
-    private SshConfig config(Deployment deployment, String name, @Nullable String user, @Nullable Integer port)
-            throws TransportException {
-        String file = deployment.configFile();
-        try {
-            return configs.read(name, user, port, file == null ? null : Target.path(file));
-        } catch (IOException e) {
-            throw Failures.unreachable(
-                    Messages.text("Dialer.unreadableConfig", name, e.getMessage()),
-                    Messages.text("Dialer.configHint"),
                     e);
         }
     }

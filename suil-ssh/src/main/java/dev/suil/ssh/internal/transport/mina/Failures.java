@@ -9,12 +9,14 @@ import java.net.NoRouteToHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import org.apache.sshd.client.session.ClientSession;
+import org.apache.sshd.common.NamedResource;
 import org.jspecify.annotations.Nullable;
 
 /** Explains why a connection failed and what to do. MINA reports little more than that it failed. */
-final class Failures {
+public final class Failures {
 
     private Failures() {}
 
@@ -43,7 +45,7 @@ final class Failures {
         // the host may close the connection while MINA is still setting up the session; MINA then fails with
         // IllegalStateException
         if ((root instanceof IOException && isReset(root)) || root instanceof IllegalStateException) {
-            return hungUp(target, cause);
+            return hungUp(target.label(), cause);
         }
         return unreachable(
                 Messages.text("Failures.unreachable", where, text), Messages.text("Failures.addressHint"), cause);
@@ -73,12 +75,44 @@ final class Failures {
         }
         Throwable trouble = attempt.trouble;
         if (trouble == null || (root(trouble) instanceof IOException && isReset(root(trouble)))) {
-            return hungUp(target, trouble);
+            return hungUp(target.label(), trouble);
         }
+        String why = String.valueOf(root(trouble).getMessage());
+        return unreachable(Messages.text("Failures.negotiationFailed", who, why), algorithmsHint(attempt, why), trouble);
+    }
+
+    /** @param why MINA's message, which ends with the host's algorithms of the kind that failed */
+    private static String algorithmsHint(Attempt attempt, String why) {
+        String offer = why.substring(Math.max(0, why.indexOf("server: ")));
+        List<String> theirs = List.of(offer.split("[ ,)]", -1));
+        Map<String, List<? extends NamedResource>> ours = Map.of(
+                "KexAlgorithms", Algorithms.keyExchanges(),
+                "HostKeyAlgorithms", attempt.check.algorithms(),
+                "Ciphers", Algorithms.ciphers(),
+                "MACs", Algorithms.macs());
+        for (Map.Entry<String, List<? extends NamedResource>> option : ours.entrySet()) {
+            if (option.getValue().stream().anyMatch(algorithm -> theirs.contains(algorithm.getName()))) {
+                return Messages.text("Failures.orOpenSsh", Messages.text("Failures.optionHint", option.getKey()));
+            }
+        }
+        return offer.contains("mlkem") || offer.contains("sntrup")
+                ? Messages.text("Failures.postQuantumHint")
+                : Messages.text("Failures.orOpenSsh", Messages.text("Failures.algorithmsHint"));
+    }
+
+    /** An option of the ssh configuration that restricts the connection, and that only {@code ssh} can follow. */
+    static TransportException unsupported(Target target, String option) {
         return unreachable(
-                Messages.text("Failures.negotiationFailed", who, root(trouble).getMessage()),
-                Messages.text("Failures.algorithmsHint"),
-                trouble);
+                Messages.text("Failures.unsupportedOption", target.label(), option),
+                Messages.text("Failures.openSshHint"),
+                null);
+    }
+
+    static TransportException noAlgorithm(Target target, String option) {
+        return unreachable(
+                Messages.text("Failures.noAlgorithm", target.label(), option),
+                Messages.text("Failures.openSshHint"),
+                null);
     }
 
     /** Explains why no authentication method was accepted, or why the session ended during authentication. */
@@ -128,11 +162,11 @@ final class Failures {
         if (attempt.keys.agentIsEmpty()) {
             hint = Messages.text("Failures.emptyAgentHint", hint);
         }
-        return new TransportException(Kind.AUTHENTICATION, message, hint, cause);
+        return new TransportException(Kind.AUTHENTICATION, message, Messages.text("Failures.orOpenSsh", hint), cause);
     }
 
     /** Whether the host closed the connection immediately, as sshd does if it has too many connections. */
-    static boolean isHungUp(TransportException failure) {
+    public static boolean isHungUp(TransportException failure) {
         return failure.getCause() instanceof HungUp;
     }
 
@@ -144,9 +178,10 @@ final class Failures {
         }
     }
 
-    private static TransportException hungUp(Target target, @Nullable Throwable cause) {
+    /** The failure that {@link #isHungUp} recognises. */
+    public static TransportException hungUp(String label, @Nullable Throwable cause) {
         return unreachable(
-                Messages.text("Failures.closedImmediately", target.label()),
+                Messages.text("Failures.closedImmediately", label),
                 Messages.text("Failures.closedHint"),
                 new HungUp(cause));
     }

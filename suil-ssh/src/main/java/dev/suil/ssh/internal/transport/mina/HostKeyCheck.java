@@ -3,9 +3,12 @@ package dev.suil.ssh.internal.transport.mina;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.PublicKey;
+import java.security.interfaces.RSAPublicKey;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.sshd.common.NamedFactory;
@@ -36,8 +39,17 @@ final class HostKeyCheck {
         this.pin = target.jump() ? null : target.deployment().hostKey();
         Target other = target.ordinary();
         this.ordinary = other == null ? null : new HostKeyCheck(other);
+        KnownHosts listed = read(config.host(), config.hostKeyAlias());
+        this.known = hasCommand() ? KnownHostsCommand.add(listed, target, null) : listed;
+    }
+
+    private boolean hasCommand() {
+        return pin == null && target.config().text("knownhostscommand") != null;
+    }
+
+    private KnownHosts read(String host, @Nullable String alias) throws TransportException {
         try {
-            this.known = KnownHosts.read(files, config.host(), config.port(), config.hostKeyAlias());
+            return KnownHosts.read(files, host, target.config().port(), alias);
         } catch (IOException e) {
             throw new TransportException(
                     Kind.HOST_KEY_UNKNOWN,
@@ -49,8 +61,9 @@ final class HostKeyCheck {
 
     /** The host key algorithms to offer, best first. */
     List<NamedFactory<Signature>> algorithms() {
+        boolean revocable = target.config().text("revokedhostkeys") != null;
         if (pin != null && pin.contains(" ")) {
-            return Algorithms.hostKeys(List.of(pin.substring(0, pin.indexOf(' '))), false);
+            return Algorithms.hostKeys(List.of(pin.substring(0, pin.indexOf(' '))), false, revocable);
         }
         List<String> types = known.keyTypes();
         PublicKeyEntry seen = target.seen();
@@ -64,25 +77,106 @@ final class HostKeyCheck {
             types = seen == null ? known.onAnyPort().keyTypes() : List.of(seen.getKeyType());
         }
         boolean certified = known.hasAuthority() || (ordinary != null && ordinary.known.hasAuthority());
-        return Algorithms.hostKeys(types, pin == null && certified);
+        return Algorithms.hostKeys(types, pin == null && certified, revocable);
     }
 
-    /** Throws if the key is not the host's. Saves the key of a new host if the settings allow that. */
-    void verify(PublicKey shown) throws TransportException {
-        PublicKeyEntry authority =
-                shown instanceof OpenSshCertificate certificate ? entry(certificate.getCaPubKey()) : null;
+    /**
+     * Throws if the key is not the host's. Saves the key of a new host if the settings allow that.
+     *
+     * @param address the host's address; null if it is reached through a proxy
+     */
+    void verify(PublicKey shown, @Nullable InetAddress address) throws TransportException {
+        SshConfig config = target.config();
+        if (config.text("revokedhostkeys") != null) {
+            RevokedKeys.check(target, shown);
+        }
         PublicKeyEntry key = plain(shown);
+        if (isTooShort(shown, config)) {
+            throw restricted(key, "RequiredRSASize");
+        }
+        KnownHosts all = hasCommand() ? KnownHostsCommand.add(known, target, key) : known;
+        PublicKeyEntry authority = authority(shown, all);
+        boolean certified = authority != null
+                && (all.trusts(authority) || (ordinary != null && ordinary.known.trusts(authority)));
+        if (!certified) {
+            checkWithoutCertificate(key, address);
+        }
         boolean trusted = ordinary != null && ordinary.vouchesFor(key, authority);
         if (pin != null) {
             verifyPin(pin, key);
             return;
         }
-        if (isKnown(known, key, authority) || trusted) {
+        if (isKnown(all, key, authority) || trusted) {
             return;
         }
-        if (ordinary == null || !isKnown(known.onAnyPort(), key, authority)) {
+        if (ordinary == null || !isKnown(all.onAnyPort(), key, authority)) {
             acceptNew(key);
         }
+    }
+
+    /** The key that signed the certificate; null if there is none, or if its algorithm is not allowed. */
+    private @Nullable PublicKeyEntry authority(PublicKey shown, KnownHosts all) throws TransportException {
+        if (!(shown instanceof OpenSshCertificate certificate)) {
+            return null;
+        }
+        PublicKeyEntry authority = entry(certificate.getCaPubKey());
+        if (target.config().allows("casignaturealgorithms", certificate.getSignatureAlgorithm())) {
+            return authority;
+        }
+        PublicKeyEntry key = plain(shown);
+        // the first check throws if the authority is revoked
+        if (pin == null && isKnown(all, key, authority) && !isKnown(all, key, null)) {
+            throw restricted(key, "CASignatureAlgorithms");
+        }
+        return null;
+    }
+
+    /** Applies the options that a host with a trusted certificate is free of. */
+    private void checkWithoutCertificate(PublicKeyEntry key, @Nullable InetAddress address) throws TransportException {
+        SshConfig config = target.config();
+        List<NamedFactory<Signature>> plain = Algorithms.allowed(target, "HostKeyAlgorithms", Algorithms.signatures());
+        if (!Algorithms.signs(plain, key.getKeyType())) {
+            throw restricted(key, "HostKeyAlgorithms");
+        }
+        if (pin == null && config.isOn("checkhostip") && address != null && !address.isLoopbackAddress()) {
+            KnownHosts ofAddress = read(address.getHostAddress(), null);
+            KnownHosts.Verdict verdict = ofAddress.judge(key, null);
+            if (verdict instanceof KnownHosts.Changed changed && !config.isOff("stricthostkeychecking")) {
+                KnownHosts.Line line = changed.known();
+                throw new TransportException(
+                        Kind.HOST_KEY_CHANGED,
+                        Messages.text(
+                                "HostKeyCheck.otherAddress",
+                                target.label(),
+                                describe(key),
+                                line.place(),
+                                ofAddress.name()),
+                        Messages.text("HostKeyCheck.changedHint", line.number(), line.file(), ofAddress.name()),
+                        null);
+            }
+        }
+    }
+
+    /** Whether this is an RSA key, or its certificate, below {@code RequiredRSASize}. */
+    static boolean isTooShort(PublicKey key, SshConfig config) {
+        PublicKey plain = key instanceof OpenSshCertificate certificate ? certificate.getCertPubKey() : key;
+        return plain instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() < config.requiredRsaSize();
+    }
+
+    private TransportException restricted(PublicKeyEntry key, String option) {
+        return new TransportException(
+                Kind.HOST_KEY_UNKNOWN,
+                Messages.text("HostKeyCheck.restricted", target.label(), describe(key), option),
+                Messages.text("HostKeyCheck.restrictedHint", option),
+                null);
+    }
+
+    static TransportException revoked(Target target, PublicKeyEntry key, String place) {
+        return new TransportException(
+                Kind.HOST_KEY_CHANGED,
+                Messages.text("HostKeyCheck.revoked", target.label(), describe(key), place),
+                Messages.text("HostKeyCheck.revokedHint"),
+                null);
     }
 
     /** Whether the key is pinned or known for this login, on any port. Throws if only other keys are. */
@@ -101,15 +195,7 @@ final class HostKeyCheck {
         if (verdict instanceof KnownHosts.Changed changed) {
             throw changed(key, changed.known());
         } else if (verdict instanceof KnownHosts.Revoked revoked) {
-            throw new TransportException(
-                    Kind.HOST_KEY_CHANGED,
-                    Messages.text(
-                            "HostKeyCheck.revoked",
-                            target.label(),
-                            describe(key),
-                            revoked.by().place()),
-                    Messages.text("HostKeyCheck.revokedHint"),
-                    null);
+            throw revoked(target, key, revoked.by().place());
         }
         return verdict instanceof KnownHosts.Known;
     }
@@ -182,9 +268,7 @@ final class HostKeyCheck {
         } else if (ordinary.known.lines().contains(line)) {
             return ordinary.known.name();
         }
-        return line.entry().getHashedEntry() != null
-                ? target.config().host()
-                : line.entry().getConfigLine().strip().split("[\\s,]", 2)[0];
+        return line.name(target.config().host());
     }
 
     /** The key itself, without a certificate. */

@@ -69,6 +69,13 @@ final class KnownHosts {
         String place() {
             return file + ":" + number;
         }
+
+        /** The first name on the line; {@code host} if it is hashed. */
+        String name(String host) {
+            return entry.getHashedEntry() != null
+                    ? host
+                    : entry.getConfigLine().strip().split("[\\s,]", 2)[0];
+        }
     }
 
     /** The result of a host key check. */
@@ -150,6 +157,18 @@ final class KnownHosts {
                         .anyMatch(name -> name.getPort() > 0 && entry.isHostMatch(host, name.getPort()));
     }
 
+    /** Returns these entries, and those of {@code more} that match the host. */
+    KnownHosts with(Path source, List<String> more) {
+        List<Line> all = new ArrayList<>(lines);
+        for (int i = 0; i < more.size(); i++) {
+            Optional<KnownHostEntry> entry = parse(more.get(i));
+            if (entry.isPresent() && isAbout(entry.get(), name)) {
+                all.add(new Line(source, i + 1, entry.get()));
+            }
+        }
+        return new KnownHosts(name, all, withoutPort, otherPorts);
+    }
+
     /** Returns the entries as if those of all ports were for this one. */
     KnownHosts onAnyPort() {
         List<Line> all =
@@ -179,6 +198,12 @@ final class KnownHosts {
     /** Whether there is a certificate authority for the host. */
     boolean hasAuthority() {
         return Stream.concat(lines.stream(), withoutPort.stream()).anyMatch(line -> line.isMarked(AUTHORITY));
+    }
+
+    /** Whether this key is a certificate authority for the host. */
+    boolean trusts(PublicKeyEntry authority) {
+        return Stream.concat(lines.stream(), withoutPort.stream())
+                .anyMatch(line -> line.isMarked(AUTHORITY) && line.key().equals(authority));
     }
 
     /**
@@ -240,15 +265,7 @@ final class KnownHosts {
      * same time, it can interleave their lines.
      */
     static synchronized void append(Path file, String host, PublicKeyEntry key) throws IOException {
-        Path folder = file.toAbsolutePath().getParent();
-        if (folder != null && !Files.isDirectory(folder)) {
-            Files.createDirectories(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        }
-        try (FileChannel channel = FileChannel.open(
-                        file,
-                        Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        try (FileChannel channel = open(file);
                 var exclusive = channel.lock()) {
             long end = channel.size();
             ByteBuffer last = ByteBuffer.allocate(1);
@@ -260,5 +277,18 @@ final class KnownHosts {
                 channel.write(bytes);
             }
         }
+    }
+
+    /** Opens a file for writing. If it is new, only the user can read it and a new folder for it. */
+    static FileChannel open(Path file) throws IOException {
+        Path folder = file.toAbsolutePath().getParent();
+        if (folder != null && !Files.isDirectory(folder)) {
+            Files.createDirectories(
+                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
+        return FileChannel.open(
+                file,
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 }

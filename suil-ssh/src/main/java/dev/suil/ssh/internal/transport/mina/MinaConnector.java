@@ -6,13 +6,13 @@ import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.sshd.client.SshClient;
@@ -81,7 +81,7 @@ public final class MinaConnector implements Transport {
                 if (e.kind() != Kind.UNREACHABLE || failed >= deployment.connectRetries()) {
                     throw e;
                 }
-                pause(backoff(deployment, failed), e);
+                pause(deployment.retryDelay(failed), e);
             }
         }
     }
@@ -130,18 +130,6 @@ public final class MinaConnector implements Transport {
             return;
         }
         Clients.loadCiphers();
-    }
-
-    /**
-     * The delay before the next attempt. It doubles each time, within the limits. Up to half of it is random, so that
-     * many nodes do not retry at the same moment.
-     */
-    private static Duration backoff(Deployment deployment, int failed) {
-        long min = deployment.connectRetryMinDelay().toMillis();
-        long max = Math.max(min, deployment.connectRetryMaxDelay().toMillis());
-        long delay = Math.min(max, min << Math.min(failed, 20));
-        return Duration.ofMillis(
-                Math.max(min, delay - ThreadLocalRandom.current().nextLong(delay / 2 + 1)));
     }
 
     private void pause(Duration delay, TransportException why) throws TransportException {

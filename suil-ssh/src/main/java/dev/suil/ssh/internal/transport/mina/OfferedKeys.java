@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,8 +44,6 @@ import org.jspecify.annotations.Nullable;
  * would offer all agent keys first.
  */
 final class OfferedKeys implements AutoCloseable {
-
-    private static final String CERTIFIED = "-cert-v01@openssh.com";
 
     private final Target target;
     private final Supplier<@Nullable String> passphrase;
@@ -84,7 +84,7 @@ final class OfferedKeys implements AutoCloseable {
                 protected Iterator<PublicKeyIdentity> createPublicKeyIterator(
                         ClientSession session, SignatureFactoriesManager signatures) {
                     Attempt attempt = Attempt.of(session);
-                    return attempt == null ? Collections.emptyIterator() : attempt.keys.offer(session, signatures);
+                    return attempt == null ? Collections.emptyIterator() : attempt.keys.offer(session);
                 }
 
                 @Override
@@ -116,6 +116,27 @@ final class OfferedKeys implements AutoCloseable {
         return skipped;
     }
 
+    /**
+     * Whether the ssh configuration allows an authentication method. If not, the reason is added to {@link #skipped}.
+     *
+     * @param option the option that turns the method off
+     */
+    boolean mayUse(String method, String option) {
+        SshConfig config = target.config();
+        String forbidding;
+        if (config.isOff(option.toLowerCase(Locale.ROOT))) {
+            forbidding = option;
+        } else if (!config.allows("preferredauthentications", method)) {
+            forbidding = "PreferredAuthentications";
+        } else if (!method.equals(Factory.NAME) && "0".equals(config.text("numberofpasswordprompts"))) {
+            forbidding = "NumberOfPasswordPrompts";
+        } else {
+            return true;
+        }
+        skipped.add(Messages.text("OfferedKeys.forbidden", method, forbidding));
+        return false;
+    }
+
     @Override
     public void close() {
         if (agent != null) {
@@ -127,18 +148,30 @@ final class OfferedKeys implements AutoCloseable {
         }
     }
 
-    private record Offer(String label, PublicKeyIdentity identity) {}
+    private record Offer(String label, PublicKeyIdentity identity, PublicKey shown) {
 
-    private Iterator<PublicKeyIdentity> offer(ClientSession session, SignatureFactoriesManager signatures) {
+        Offer(String label, PublicKeyIdentity identity) {
+            this(label, identity, identity.getKeyIdentity().getPublic());
+        }
+    }
+
+    private Iterator<PublicKeyIdentity> offer(ClientSession session) {
+        if (!mayUse(Factory.NAME, "PubkeyAuthentication")) {
+            return Collections.emptyIterator();
+        }
+        // before OpenSSH 8.5, the option had another name
+        String option = target.config().text("pubkeyacceptedkeytypes") == null
+                ? "PubkeyAcceptedAlgorithms"
+                : "PubkeyAcceptedKeyTypes";
+        List<NamedFactory<Signature>> allowed = Algorithms.allowed(target, option, session.getSignatureFactories());
         Set<String> seen = new HashSet<>();
         Stream<Offer> ofFiles = Stream.concat(Stream.ofNullable(target.key()), target.identityFiles().stream())
-                .flatMap(file -> fromFile(file, session, signatures));
+                .flatMap(file -> fromFile(file, session));
         Stream<Offer> ofAgent = target.config().identitiesOnly()
                 ? Stream.empty()
                 : agentKeys.values().stream().map(OfferedKeys::fromAgent);
         Iterator<Offer> offers = Stream.concat(ofFiles, ofAgent)
-                .filter(offer ->
-                        seen.add(fingerprint(offer.identity().getKeyIdentity().getPublic())))
+                .filter(offer -> seen.add(fingerprint(offer.shown())) && isUsable(offer, allowed, option))
                 .iterator();
         return new Iterator<>() {
             @Override
@@ -150,18 +183,32 @@ final class OfferedKeys implements AutoCloseable {
             public PublicKeyIdentity next() {
                 Offer offer = offers.next();
                 tried.add(offer.label());
-                return offer.identity();
+                return new Signer(offer.identity(), offer.shown(), allowed);
             }
         };
     }
 
+    private boolean isUsable(Offer offer, List<NamedFactory<Signature>> allowed, String option) {
+        String type = KeyUtils.getKeyType(offer.shown());
+        if (HostKeyCheck.isTooShort(offer.shown(), target.config())) {
+            skipped.add(Messages.text("OfferedKeys.forbidden", offer.label(), "RequiredRSASize"));
+        } else if (Algorithms.signs(allowed, type)) {
+            return true;
+        } else if (Algorithms.signs(Algorithms.allSignatures(), type)) {
+            skipped.add(Messages.text("OfferedKeys.forbidden", offer.label(), option));
+        } else {
+            skipped.add(Messages.text("OfferedKeys.unsupportedType", offer.label(), type));
+        }
+        return false;
+    }
+
     /** Offers the key with each of its certificates, then the key alone. */
-    private Stream<Offer> fromFile(Path file, ClientSession session, SignatureFactoriesManager signatures) {
+    private Stream<Offer> fromFile(Path file, ClientSession session) {
         // try the agent first, because it needs no passphrase
         Optional<Offer> key = inAgent(file)
                 .map(OfferedKeys::fromAgent)
                 .or(() -> read(file)
-                        .map(pair -> new Offer(file.toString(), new KeyPairIdentity(signatures, session, pair))));
+                        .map(pair -> new Offer(file.toString(), new KeyPairIdentity(session, session, pair))));
         return key.stream()
                 .flatMap(plain -> Stream.concat(
                         Stream.concat(Stream.of(beside(file, "-cert.pub")), target.config().certificateFiles().stream())
@@ -190,34 +237,34 @@ final class OfferedKeys implements AutoCloseable {
                 .filter(found -> found instanceof OpenSshCertificate certificate
                         && KeyUtils.compareKeys(certificate.getCertPubKey(), key))
                 .map(found -> new Offer(
-                        Messages.text("OfferedKeys.withCertificate", plain.label()),
-                        new CertifiedKey(plain.identity(), (OpenSshCertificate) found)))
+                        Messages.text("OfferedKeys.withCertificate", plain.label()), plain.identity(), found))
                 .stream();
     }
 
     /**
-     * A key from a file or an agent with its certificate, for hosts that trust the certificate authority instead of the
-     * key.
+     * A key from a file or an agent, limited to the allowed algorithms.
+     *
+     * @param shown the public key, or a certificate for hosts that trust its authority instead of the key
      */
-    private record CertifiedKey(PublicKeyIdentity key, OpenSshCertificate certificate)
+    private record Signer(PublicKeyIdentity key, PublicKey shown, List<NamedFactory<Signature>> algorithms)
             implements PublicKeyIdentity, SignatureFactoriesHolder {
 
         @Override
         public KeyPair getKeyIdentity() {
-            return new KeyPair(certificate, null);
+            return new KeyPair(shown, null);
         }
 
-        /** The session's own list has no algorithms for certificates. */
         @Override
         public List<NamedFactory<Signature>> getSignatureFactories() {
-            return Algorithms.certificates();
+            return algorithms;
         }
 
         @Override
         public Map.Entry<String, byte[]> sign(SessionContext session, String algorithm, byte[] data) throws Exception {
-            return Map.entry(
-                    algorithm,
-                    key.sign(session, algorithm.replace(CERTIFIED, ""), data).getValue());
+            // an agent can hold the certificate itself
+            boolean whole = key.getKeyIdentity().getPublic() instanceof OpenSshCertificate;
+            String own = whole ? algorithm : algorithm.replace(Algorithms.CERTIFIED, "");
+            return Map.entry(algorithm, key.sign(session, own, data).getValue());
         }
     }
 

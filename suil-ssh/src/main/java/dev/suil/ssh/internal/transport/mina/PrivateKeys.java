@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PrivateKeys {
 
+    private static final String OPENSSH = "-----BEGIN OPENSSH PRIVATE KEY-----";
     private static final String BEGIN = "-----BEGIN ENCRYPTED PRIVATE KEY-----";
     private static final String END = "-----END ENCRYPTED PRIVATE KEY-----";
 
@@ -58,6 +59,9 @@ final class PrivateKeys {
                     Messages.text("PrivateKeys.unreadable", file, e.getMessage()),
                     Messages.text("SecretFiles.checkPermissions"),
                     e);
+        }
+        if (isFido(text)) {
+            throw bad(Messages.text("PrivateKeys.fido", file), Messages.text("PrivateKeys.fidoHint", file), null);
         }
         AtomicBoolean encrypted = new AtomicBoolean();
         AtomicBoolean given = new AtomicBoolean();
@@ -88,6 +92,24 @@ final class PrivateKeys {
                         Messages.text("PrivateKeys.missingPassphrase", file),
                         Messages.text("PrivateKeys.passphraseOrAgentHint"),
                         failure);
+    }
+
+    /** Whether the file only refers to a key on a FIDO device. Its type is readable even if the file is encrypted. */
+    private static boolean isFido(String text) {
+        int begin = text.indexOf(OPENSSH);
+        int end = text.indexOf("-----END");
+        if (begin < 0 || end < begin + OPENSSH.length()) {
+            return false;
+        }
+        try {
+            String content = new String(
+                    Base64.getMimeDecoder().decode(text.substring(begin + OPENSSH.length(), end)),
+                    StandardCharsets.ISO_8859_1);
+            return content.contains("sk-ssh-ed25519@openssh.com")
+                    || content.contains("sk-ecdsa-sha2-nistp256@openssh.com");
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     private static @Nullable KeyPair parse(Path file, String text, Supplier<@Nullable String> passphrase)

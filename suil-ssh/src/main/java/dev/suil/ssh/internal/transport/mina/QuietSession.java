@@ -5,12 +5,16 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.apache.sshd.client.ClientFactoryManager;
+import org.apache.sshd.client.auth.UserAuthFactory;
 import org.apache.sshd.client.channel.ChannelExec;
 import org.apache.sshd.client.session.ClientConnectionServiceFactory;
 import org.apache.sshd.client.session.ClientSessionImpl;
 import org.apache.sshd.client.session.SessionFactory;
+import org.apache.sshd.common.FactoryManager;
 import org.apache.sshd.common.Service;
 import org.apache.sshd.common.ServiceFactory;
 import org.apache.sshd.common.channel.PtyChannelConfigurationHolder;
@@ -50,8 +54,41 @@ final class QuietSession extends ClientSessionImpl {
         super(client, connection);
         attempt = Attempt.of(this);
         if (attempt != null) {
-            setSignatureFactories(attempt.check.algorithms());
+            setKeyExchangeFactories(attempt.keyExchanges);
+            setCipherFactories(attempt.ciphers);
+            setMacFactories(attempt.macs);
+            setSignatureFactories(Algorithms.allSignatures());
+            String rekey = attempt.target.config().text("rekeylimit");
+            if (rekey != null && attempt.target.config().fromClient()) {
+                limitKeys(rekey.split(" ", 2));
+            }
         }
+    }
+
+    /** @param limits after how many bytes and seconds to exchange new keys; 0 for the default */
+    private void limitKeys(String[] limits) {
+        long bytes = Long.parseLong(limits[0]);
+        long seconds = Long.parseLong(limits[1]);
+        if (bytes > 0) {
+            CoreModuleProperties.REKEY_BYTES_LIMIT.set(this, bytes);
+        }
+        if (seconds > 0) {
+            CoreModuleProperties.REKEY_TIME_LIMIT.set(this, Duration.ofSeconds(seconds));
+        }
+        refreshConfiguration();
+    }
+
+    /** MINA asks for these before the session is fully initialized. */
+    @Override
+    public List<UserAuthFactory> getUserAuthFactories() {
+        Attempt own = Attempt.of(this);
+        return own == null ? super.getUserAuthFactories() : own.methods;
+    }
+
+    /** The host key algorithms. MINA would offer all signature algorithms of the session. */
+    @Override
+    protected String resolveAvailableSignaturesProposal(FactoryManager manager) {
+        return attempt == null ? super.resolveAvailableSignaturesProposal(manager) : attempt.hostKeyAlgorithms;
     }
 
     /** Returns a session factory for the client. */

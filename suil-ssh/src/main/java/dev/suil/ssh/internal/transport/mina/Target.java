@@ -1,8 +1,10 @@
 package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.workspace.Deployment;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.config.ConfigFile;
+import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.jspecify.annotations.Nullable;
@@ -29,17 +31,7 @@ record Target(
 
     /** The {@code known_hosts} files. A new key is added to the first one. */
     List<Path> knownHosts() {
-        List<Path> files = new ArrayList<>();
-        for (String file : deployment.knownHostsFiles()) {
-            files.add(path(file));
-        }
-        for (Path file : config.knownHosts()) {
-            // files set in the node's data replace the user's files, but not the system-wide ones
-            if (deployment.knownHostsFiles().isEmpty() || !file.startsWith(home())) {
-                files.add(file);
-            }
-        }
-        return files;
+        return config.knownHosts(deployment);
     }
 
     /** The name that the host certificate must contain. */
@@ -57,7 +49,7 @@ record Target(
     @Nullable
     Path key() {
         String key = deployment.key();
-        return key == null ? null : path(key);
+        return key == null ? null : SshConfig.path(key);
     }
 
     /** The other keys to try, from the ssh configuration. */
@@ -83,8 +75,34 @@ record Target(
         return forward && !jump ? config.agent() : null;
     }
 
-    static Path path(String text) {
-        return text.startsWith("~/") ? home().resolve(text.substring(2)) : Path.of(text);
+    /** Throws if the ssh configuration restricts the connection in a way that only {@code ssh} can follow. */
+    void requireSupport() throws TransportException {
+        if (config.isOn("proxyusefdpass") && proxyCommand() != null) {
+            throw Failures.unsupported(this, "ProxyUseFdpass");
+        }
+        String timeouts = config.text("channeltimeout");
+        if (timeouts != null && ConfigFile.words(timeouts).stream().anyMatch(Target::endsCommands)) {
+            throw Failures.unsupported(this, "ChannelTimeout");
+        }
+        // an installed ssh has already applied these, or converted their units
+        if (!config.fromClient() && config.text("refuseconnection") != null) {
+            throw Failures.unsupported(this, "RefuseConnection");
+        }
+        if (!config.fromClient() && config.isOff("canonicalizefallbacklocal")) {
+            throw Failures.unsupported(this, "CanonicalizeFallbackLocal");
+        }
+        String rekey = config.text("rekeylimit");
+        if (!config.fromClient() && rekey != null && !rekey.matches("default( none)?")) {
+            throw Failures.unsupported(this, "RekeyLimit");
+        }
+    }
+
+    /** @param timeout as {@code type=interval} */
+    private static boolean endsCommands(String timeout) {
+        String[] parts = timeout.split("=", 2);
+        return parts.length == 2
+                && !parts[1].matches("0|none")
+                && (parts[0].equals("global") || ConfigFile.matches(List.of(parts[0]), "session"));
     }
 
     private static Path home() {

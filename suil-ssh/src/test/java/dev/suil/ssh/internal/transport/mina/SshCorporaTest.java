@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.ssh.internal.transport.config.ConfigFile;
+import dev.suil.ssh.internal.transport.config.SshConfig;
+import dev.suil.ssh.internal.transport.config.SshConfigReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

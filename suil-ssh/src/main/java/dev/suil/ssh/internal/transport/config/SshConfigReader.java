@@ -1,6 +1,9 @@
-package dev.suil.ssh.internal.transport.mina;
+package dev.suil.ssh.internal.transport.config;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.workspace.Deployment;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the ssh configuration for a host with {@code ssh -G}: only {@code ssh} itself handles {@code Match},
  * {@code Include} and the other rules exactly. If {@code ssh} is not installed, {@link ConfigFile} reads the file.
  */
-final class SshConfigReader {
+public final class SshConfigReader {
 
     /** Long enough for the programs that {@code Match exec} runs. */
     private static final int SECONDS = 20;
@@ -28,13 +31,27 @@ final class SshConfigReader {
     private final Map<String, String> environment;
 
     /** Uses {@code ssh} from the {@code PATH} and this process's environment. */
-    SshConfigReader() {
+    public SshConfigReader() {
         this("ssh", System.getenv());
     }
 
-    SshConfigReader(String program, Map<String, String> environment) {
+    public SshConfigReader(String program, Map<String, String> environment) {
         this.program = program;
         this.environment = Map.copyOf(environment);
+    }
+
+    /** Reads the configuration for a node or one of its jump hosts, from the file that the node's data names. */
+    public SshConfig read(Deployment deployment, SshAddress address) throws TransportException {
+        String file = deployment.configFile();
+        try {
+            return read(address.host(), address.user(), address.port(), file == null ? null : SshConfig.path(file));
+        } catch (IOException e) {
+            throw new TransportException(
+                    Kind.UNREACHABLE,
+                    Messages.text("Dialer.unreadableConfig", address.host(), e.getMessage()),
+                    Messages.text("Dialer.configHint"),
+                    e);
+        }
     }
 
     /**
@@ -46,7 +63,8 @@ final class SshConfigReader {
      * @param file the file to read instead of {@code ~/.ssh/config}; null for the default
      * @throws IOException if the configuration is not valid; the message names the problem
      */
-    SshConfig read(String name, @Nullable String user, @Nullable Integer port, @Nullable Path file) throws IOException {
+    public SshConfig read(String name, @Nullable String user, @Nullable Integer port, @Nullable Path file)
+            throws IOException {
         List<String> command = new ArrayList<>(List.of(program, "-G"));
         if (file != null) {
             command.addAll(List.of("-F", file.toString()));
@@ -60,6 +78,7 @@ final class SshConfigReader {
         // a host name that begins with a dash must not become an option
         command.addAll(List.of("--", name));
         Map<String, List<String>> options = ask(command);
+        boolean fromClient = options != null;
         if (options == null) {
             options = withoutClient(name, file);
             if (user != null) {
@@ -69,7 +88,7 @@ final class SshConfigReader {
                 options.put("port", List.of(port.toString()));
             }
         }
-        return SshConfig.of(name, options, environment);
+        return SshConfig.of(name, options, environment, fromClient);
     }
 
     /** Runs {@code ssh -G} and returns the options; null if {@code ssh} cannot be started. */

@@ -1,4 +1,4 @@
-package dev.suil.ssh.internal.transport.mina;
+package dev.suil.ssh.internal.transport.config;
 
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.TextFiles;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * values, truncates values at {@code #}, and ignores {@code Include}. This reader rejects {@code Include} and
  * {@code Match}.
  */
-final class ConfigFile {
+public final class ConfigFile {
 
     private static final Pattern LINE = Pattern.compile("([^\\s=#][^\\s=]*)(?:\\s*=\\s*|\\s+|$)(.*)");
     private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*(?:\"|$)|'[^']*(?:'|$)|[^\\s\"'])+");
@@ -54,7 +54,8 @@ final class ConfigFile {
             if (!line.matches()) {
                 continue;
             }
-            String keyword = line.group(1).toLowerCase(Locale.ROOT);
+            String written = line.group(1).toLowerCase(Locale.ROOT);
+            String keyword = written.equals("challengeresponseauthentication") ? "kbdinteractiveauthentication" : written;
             List<String> values = values(keyword, line.group(2));
             String problem = problem(keyword, values);
             if (problem != null) {
@@ -79,19 +80,21 @@ final class ConfigFile {
             case "match", "include" -> Messages.text("ConfigFile.needsSshClient");
             case "port" ->
                 values.get(0).matches("[0-9]{1,5}") ? null : Messages.text("ConfigFile.invalidPort", values.get(0));
+            case "requiredrsasize", "rsaminsize" ->
+                values.get(0).matches("[0-9]{1,5}") ? null : Messages.text("ConfigFile.needsSshClient");
             default -> null;
         };
+    }
+
+    private static List<String> values(String keyword, String text) {
+        return COMMANDS.contains(keyword) && !text.isEmpty() ? List.of(text) : words(text);
     }
 
     /**
      * Splits a value into words. Quotes keep words together. A {@code #} at the beginning of a word starts a comment.
      */
-    private static List<String> values(String keyword, String text) {
+    public static List<String> words(String text) {
         List<String> values = new ArrayList<>();
-        if (COMMANDS.contains(keyword) && !text.isEmpty()) {
-            values.add(text);
-            return values;
-        }
         Matcher word = WORD.matcher(text);
         while (word.find() && !word.group().startsWith("#")) {
             values.add(QUOTED.matcher(word.group()).replaceAll("$1$2"));
@@ -100,7 +103,7 @@ final class ConfigFile {
     }
 
     /** Whether one of the patterns matches the host, and no pattern with {@code !} does. */
-    static boolean matches(List<String> patterns, String host) {
+    public static boolean matches(List<String> patterns, String host) {
         boolean found = false;
         for (String pattern : patterns) {
             boolean negated = pattern.startsWith("!");

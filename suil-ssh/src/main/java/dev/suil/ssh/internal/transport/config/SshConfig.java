@@ -1,5 +1,6 @@
-package dev.suil.ssh.internal.transport.mina;
+package dev.suil.ssh.internal.transport.config;
 
+import dev.suil.internal.workspace.Deployment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +24,10 @@ import org.jspecify.annotations.Nullable;
  * @param hostKeyAlias the name to look for in {@code known_hosts} instead of the host's name; null for none
  * @param proxyJump jump hosts, separated by commas; null for none
  * @param proxyCommand a shell command whose input and output are the connection; null for none
+ * @param options maps lower-case keywords to their values, in order
+ * @param fromClient whether {@code ssh} has read the configuration; false if it is not installed
  */
-record SshConfig(
+public record SshConfig(
         String host,
         int port,
         String user,
@@ -37,9 +40,13 @@ record SshConfig(
         @Nullable String hostKeyAlias,
         @Nullable String proxyJump,
         @Nullable String proxyCommand,
-        boolean forwardAgent) {
+        boolean forwardAgent,
+        Map<String, List<String>> options,
+        Tokens tokens,
+        boolean fromClient) {
 
-    SshConfig {
+    public SshConfig {
+        options = Map.copyOf(options);
         identityFiles = List.copyOf(identityFiles);
         certificateFiles = List.copyOf(certificateFiles);
         knownHosts = List.copyOf(knownHosts);
@@ -51,7 +58,8 @@ record SshConfig(
      * @param options maps lower-case keywords to their values, in order
      * @param environment used for {@code SSH_AUTH_SOCK} and <code>${NAME}</code> in paths
      */
-    static SshConfig of(String name, Map<String, List<String>> options, Map<String, String> environment) {
+    static SshConfig of(
+            String name, Map<String, List<String>> options, Map<String, String> environment, boolean fromClient) {
         Options is = new Options(options);
         String host = strip(is.text("hostname") == null ? name : is.text("hostname"));
         String port = is.text("port");
@@ -79,7 +87,78 @@ record SshConfig(
                 alias == null ? null : tokens.expand(alias).toLowerCase(Locale.ROOT),
                 is.text("proxyjump"),
                 command == null ? null : tokens.fill(command),
-                is.yes("forwardagent"));
+                is.yes("forwardagent"),
+                options,
+                tokens,
+                fromClient);
+    }
+
+    /** A path from a node's data, which may start with {@code ~/}. */
+    public static Path path(String text) {
+        return text.startsWith("~/") ? Path.of(Tokens.home(), text.substring(2)) : Path.of(text);
+    }
+
+    /** The {@code known_hosts} files for a node with these settings. A new key is added to the first one. */
+    public List<Path> knownHosts(Deployment deployment) {
+        List<Path> files = new ArrayList<>();
+        for (String file : deployment.knownHostsFiles()) {
+            files.add(path(file));
+        }
+        for (Path file : knownHosts) {
+            // files set in the node's data replace the user's files, but not the system-wide ones
+            if (deployment.knownHostsFiles().isEmpty() || !file.startsWith(Tokens.home())) {
+                files.add(file);
+            }
+        }
+        return files;
+    }
+
+    /** The files of {@code RevokedHostKeys}. */
+    public List<Path> revokedHostKeys() {
+        String files = text("revokedhostkeys");
+        return files == null
+                ? List.of()
+                : split(files).stream().map(file -> path(tokens.expand(file))).toList();
+    }
+
+    public List<String> values(String keyword) {
+        return options.getOrDefault(keyword, List.of());
+    }
+
+    /** The first value; null if there is none or if it is {@code none}. */
+    public @Nullable String text(String keyword) {
+        return new Options(options).text(keyword);
+    }
+
+    /** Whether the option is set to {@code yes}. */
+    public boolean isOn(String keyword) {
+        return new Options(options).yes(keyword);
+    }
+
+    /** Whether the option is set to {@code no}. */
+    public boolean isOff(String keyword) {
+        String text = text(keyword);
+        return "no".equalsIgnoreCase(text) || "false".equalsIgnoreCase(text);
+    }
+
+    /**
+     * Whether an option that lists algorithms or methods allows one that ssh uses by default. {@code ssh -G} prints the
+     * resulting list. A file can have patterns, and can start the list with {@code +}, {@code ^} or {@code -}.
+     */
+    public boolean allows(String keyword, String name) {
+        String list = text(keyword);
+        if (list == null || list.startsWith("+") || list.startsWith("^")) {
+            return true;
+        }
+        boolean removes = list.startsWith("-");
+        List<String> names = List.of(list.substring(removes ? 1 : 0).split(",", -1));
+        return removes != (fromClient ? names.contains(name) : ConfigFile.matches(names, name));
+    }
+
+    /** The smallest size of an RSA key, in bits. Red Hat's ssh had its own name for the option. */
+    public int requiredRsaSize() {
+        String size = text(options.containsKey("rsaminsize") ? "rsaminsize" : "requiredrsasize");
+        return size == null ? 0 : Integer.parseInt(size);
     }
 
     /** Removes the brackets that users write around an IPv6 address. */
@@ -135,12 +214,12 @@ record SshConfig(
 
         boolean yes(String keyword) {
             String text = text(keyword);
-            return "yes".equals(text) || "true".equals(text);
+            return "yes".equalsIgnoreCase(text) || "true".equalsIgnoreCase(text);
         }
     }
 
     /** Replaces the tokens and variables in a value. MINA supports fewer tokens and rejects the others. */
-    private record Tokens(String name, String host, String port, String user, Map<String, String> environment) {
+    public record Tokens(String name, String host, String port, String user, Map<String, String> environment) {
 
         private static final Pattern TOKEN = Pattern.compile("%(.)");
         private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)}");
@@ -155,12 +234,21 @@ record SshConfig(
 
         /** Replaces tokens and environment variables. */
         String expand(String text) {
-            return VARIABLE.matcher(fill(text))
+            return expand(text, Map.of());
+        }
+
+        /** @param more the values of further tokens, by their letter */
+        public String expand(String text, Map<String, String> more) {
+            return VARIABLE.matcher(fill(text, more))
                     .replaceAll(found -> Matcher.quoteReplacement(environment.getOrDefault(found.group(1), "")));
         }
 
         /** Replaces tokens only: the shell replaces the variables. */
         String fill(String text) {
+            return fill(text, Map.of());
+        }
+
+        private String fill(String text, Map<String, String> more) {
             return TOKEN.matcher(text)
                     .replaceAll(found -> Matcher.quoteReplacement(
                             switch (found.group(1)) {
@@ -171,8 +259,14 @@ record SshConfig(
                                 case "p" -> port;
                                 case "r" -> user;
                                 case "u" -> System.getProperty("user.name");
-                                default -> found.group();
+                                default -> more.getOrDefault(found.group(1), found.group());
                             }));
+        }
+
+        /** Leaves out the environment, which can hold secrets. */
+        @Override
+        public String toString() {
+            return name;
         }
 
         private static String home() {

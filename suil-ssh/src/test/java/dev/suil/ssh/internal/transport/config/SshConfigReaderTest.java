@@ -1,4 +1,4 @@
-package dev.suil.ssh.internal.transport.mina;
+package dev.suil.ssh.internal.transport.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -126,6 +126,23 @@ class SshConfigReaderTest {
             // newer clients refuse such a name outright
         }
         assertThat(made).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            +ssh-rsa                    | true  | true
+            ^rsa-sha2-512               | true  | true
+            -ssh-ed*,rsa-sha2-256       | false | true
+            rsa-sha2-???                | false | true
+            ssh-ed25519,ecdsa-*         | true  | false
+            """)
+    void listOfAlgorithmsMeansTheSameWithAndWithoutSsh(String list, boolean ed25519, boolean rsa) throws IOException {
+        assumePresent("ssh");
+        for (String program : new String[] {"ssh", NO_CLIENT}) {
+            SshConfig config = read(program, "web", "HostKeyAlgorithms " + list + "\n");
+            assertThat(config.allows("hostkeyalgorithms", "ssh-ed25519")).isEqualTo(ed25519);
+            assertThat(config.allows("hostkeyalgorithms", "rsa-sha2-512")).isEqualTo(rsa);
+        }
     }
 
     private SshConfig read(String program, String host, String text) throws IOException {

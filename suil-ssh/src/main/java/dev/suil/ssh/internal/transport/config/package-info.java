@@ -1,0 +1,5 @@
+/** Reads the user's ssh configuration, for both SSH connectors. */
+@NullMarked
+package dev.suil.ssh.internal.transport.config;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,318 @@
+package dev.suil.ssh.internal.transport.openssh;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.workspace.Deployment;
+import dev.suil.internal.workspace.Deployment.Credential;
+import dev.suil.internal.workspace.FileTrees;
+import dev.suil.resource.Sh;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.ChildEnvironment;
+import dev.suil.ssh.internal.transport.config.SshConfig;
+import dev.suil.ssh.internal.transport.mina.Failures;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt to log in with {@code ssh}, which then stays in the background as a master. Each jump host gets an ssh of
+ * its own, because {@code ssh -J} would not pass the node's settings on. The files of the attempt are in a private
+ * folder until it is closed.
+ */
+final class MasterLogin implements AutoCloseable {
+
+    /** A host may take several seconds to reject a password. */
+    private static final Duration AUTHENTICATION = Duration.ofSeconds(30);
+
+    /** How long a hop may take if the user may have to answer a question for the one before it. */
+    private static final Duration WITH_USER = Duration.ofMinutes(2);
+
+    private static final long POLL_MILLIS = 25;
+
+    /** The jump hosts in the order in which they are reached, and then the node. */
+    private final List<Hop> route;
+
+    private final Hop node;
+    private final Map<String, String> environment;
+    private final UserTerminal user;
+    private final Path folder;
+    private final List<HostTrust> trusts = new ArrayList<>();
+    private @Nullable Process process;
+    private boolean closed;
+    private boolean keySufficed;
+
+    MasterLogin(List<Hop> route, Map<String, String> environment, UserTerminal user) throws IOException {
+        this.route = route;
+        this.node = route.get(route.size() - 1);
+        this.environment = environment;
+        this.user = user;
+        // the path of a socket is limited to about 100 bytes, and ssh splits and expands the other paths
+        String temporary = environment.getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir"));
+        boolean fits = temporary.matches("/[\\w./-]{0,50}") && Files.isWritable(Path.of(temporary));
+        this.folder = Files.createTempDirectory(Path.of(fits ? temporary : "/tmp"), "suil-");
+    }
+
+    /**
+     * Logs in.
+     *
+     * @param ordinary the node with its ordinary settings, if these are its bootstrap settings; otherwise null
+     * @param seen the key that the host has shown on another connection; null for none
+     * @param keyOnly whether a key is known to be enough, so that the user is not asked for a password
+     */
+    MuxConnection run(
+            @Nullable Hop ordinary, SshLog.@Nullable Key seen, boolean keyOnly, Function<Credential, String> reveal)
+            throws IOException, TransportException {
+        for (Hop hop : route) {
+            trusts.add(new HostTrust(hop, hop.jump() ? null : ordinary, hop.jump() ? null : seen, folder));
+        }
+        ProcessBuilder builder = new ProcessBuilder()
+                .redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true)
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(folder.resolve("output").toFile()));
+        builder.environment().putAll(environment);
+        ChildEnvironment.clean(builder.environment());
+        try (Prompts prompts = new Prompts(node, folder, user, reveal)) {
+            boolean asks = prompts.install(builder.environment());
+            if (!asks && hasCredential()) {
+                throw new IOException(Messages.text("MasterLogin.cannotRunFrom", folder.getParent()));
+            }
+            if (asks && route.get(0).config().proxyCommand() != null) {
+                keepProxyErrors(builder.environment());
+            }
+            Process started = start(builder.command(command(asks, keyOnly)));
+            if (!await(started, prompts) || started.exitValue() != 0) {
+                throw failure(prompts, started.isAlive());
+            }
+        }
+        int last = route.size() - 1;
+        SshLog log = log(last);
+        keySufficed = log.keySufficed();
+        MuxConnection connection = MuxConnection.own(node, folder.resolve("s"), log.hostKey());
+        try {
+            trusts.get(last).accepted();
+            return connection;
+        } catch (TransportException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    /** Whether the login has worked, and needed nothing but a key. */
+    boolean keySufficed() {
+        return keySufficed;
+    }
+
+    private boolean hasCredential() {
+        return node.deployment().password() != null || node.deployment().keyPassword() != null;
+    }
+
+    /** A master can discard the errors of a ProxyCommand, so the shell that runs the command redirects them again. */
+    private void keepProxyErrors(Map<String, String> variables) throws IOException {
+        String shell = variables.getOrDefault("SHELL", "");
+        String text = "#!/bin/sh\nexport SHELL=%s\nexec \"$SHELL\" \"$@\" 2>>%s\n"
+                .formatted(Sh.quote(shell.isEmpty() ? "/bin/sh" : shell), folder.resolve("output"));
+        Path script = Files.writeString(folder.resolve("shell"), text);
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        variables.put("SHELL", script.toString());
+    }
+
+    private List<String> command(boolean asks, boolean keyOnly) throws IOException {
+        List<String> ssh = List.of();
+        for (int i = 0; i < route.size(); i++) {
+            Hop hop = route.get(i);
+            List<String> options = new ArrayList<>(hop.options());
+            options.addAll(trusts.get(i).options());
+            options.addAll(sharing(hop));
+            options.addAll(questions(hop, asks, keyOnly));
+            options.add("ConnectTimeout=" + Hop.seconds(connectLimit(i)));
+            if (i > 0) {
+                String script = "export " + Prompts.JUMP + "=" + (i - 1) + "\nexec " + Sh.words(ssh) + "\n";
+                options.add("ProxyCommand=/bin/sh " + Files.writeString(folder.resolve("jump" + i), script));
+                options.add("ProxyUseFdpass=no");
+            } else if (!hop.jump() && hop.deployment().proxyJump() != null) {
+                options.add("ProxyCommand=none");
+            }
+            ssh = new ArrayList<>(List.of("ssh", "-v", "-T", "-E", logFile(i).toString()));
+            for (String option : options) {
+                ssh.addAll(List.of("-o", option));
+            }
+            if (hop.jump()) {
+                SshConfig next = route.get(i + 1).config();
+                ssh.addAll(List.of("-W", "[" + next.host() + "]:" + next.port()));
+            } else {
+                ssh.add("-N");
+            }
+            ssh.addAll(hop.destination());
+        }
+        List<String> command =
+                new ArrayList<>(List.of("/bin/sh", "-c", Bundled.script(MasterLogin.class, "login.sh"), "suil"));
+        command.addAll(ssh);
+        return command;
+    }
+
+    private List<String> sharing(Hop hop) {
+        if (!hop.jump()) {
+            return List.of("ControlMaster=yes", "ControlPath=" + folder.resolve("s"), "ControlPersist=30");
+        }
+        // a master that does not persist would end with this node, and take the connections of other nodes with it
+        return hop.config().isOff("controlpersist") ? List.of("ControlMaster=no") : List.of();
+    }
+
+    private List<String> questions(Hop hop, boolean asks, boolean keyOnly) {
+        Deployment deployment = hop.deployment();
+        List<String> options = new ArrayList<>();
+        if (hasCredential()) {
+            options.add("BatchMode=no");
+        } else if (!asks && !user.isPresent()) {
+            options.add("BatchMode=yes");
+        }
+        if (hop.jump() || deployment.password() == null) {
+            // after a lock-out, or on a fresh host, the key is rejected, and nobody should be asked for a password
+            boolean expected = !hop.jump() && (keyOnly || deployment.bootstrap() != null);
+            if (expected || !user.isPresent()) {
+                options.add("PasswordAuthentication=no");
+            }
+            if (!hop.jump() && keyOnly) {
+                options.add("KbdInteractiveAuthentication=no");
+            }
+        }
+        return options;
+    }
+
+    /** How long a hop may wait for its host. That includes the logins to the jump hosts before it. */
+    private Duration connectLimit(int hop) {
+        Duration limit = node.deployment().connectTimeout().multipliedBy(hop + 1L);
+        return hop > 0 && user.isPresent() ? limit.plus(WITH_USER) : limit;
+    }
+
+    private synchronized Process start(ProcessBuilder builder) throws IOException {
+        if (closed) {
+            throw new IOException(Messages.text("ControlSocket.ended"));
+        }
+        process = builder.start();
+        return process;
+    }
+
+    /** Waits until ssh has gone to the background or has failed. Returns false if suil gives up on it. */
+    private boolean await(Process started, Prompts prompts) throws IOException {
+        long since = System.nanoTime();
+        try {
+            while (!started.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                if (prompts.serve()) {
+                    since = System.nanoTime();
+                }
+                if (prompts.stuck() != null || System.nanoTime() - since > loginLimit().toNanos()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private Duration loginLimit() {
+        return connectLimit(route.size() - 1).plus(AUTHENTICATION);
+    }
+
+    /** Blames the first hop that has failed. */
+    private TransportException failure(Prompts prompts, boolean running) throws IOException {
+        String stuck = prompts.stuck();
+        int last = route.size() - 1;
+        if (stuck != null) {
+            int asker = stuck.isEmpty() ? last : Integer.parseInt(stuck);
+            return log(asker).rejected(route.get(asker), prompts);
+        } else if (running) {
+            // a banner may say what the host is waiting for
+            String output = new SshLog(folder.resolve("output")).errors();
+            return new TransportException(
+                    Kind.LOST,
+                    Messages.text(
+                                    "Failures.loginTimedOut",
+                                    node.config().user() + "@" + node.label(),
+                                    loginLimit().toSeconds() + " s")
+                            + (output.isEmpty() ? "" : Messages.text("SshLog.reports", output)),
+                    Messages.text("SshLog.failedHint"),
+                    null);
+        }
+        for (int i = 0; i < last; i++) {
+            SshLog log = log(i);
+            String refusal = log.find("(?:open failed|forwarding request failed): (.*)");
+            if (refusal != null) {
+                Hop next = route.get(i + 1);
+                return new TransportException(
+                        Kind.UNREACHABLE,
+                        Messages.text(
+                                "ProxyJump.cannotReachPort",
+                                route.get(i).label(),
+                                next.label(),
+                                next.config().host(),
+                                next.config().port(),
+                                refusal),
+                        Messages.text("ProxyJump.unreachableHint"),
+                        null);
+            } else if (!log.loggedIn() && !log.errors().isEmpty()) {
+                return failure(i, prompts);
+            }
+        }
+        return failure(last, prompts);
+    }
+
+    private TransportException failure(int index, Prompts prompts) throws IOException {
+        Hop hop = route.get(index);
+        SshLog log = log(index);
+        // an error in the options comes before the log is opened, and those of a ProxyCommand never go there
+        SshLog output = new SshLog(folder.resolve("output"));
+        TransportException failure = (log.errors().isEmpty() ? output : log).failure(hop, trusts.get(index), prompts);
+        String proxy = hop.config().proxyCommand();
+        if (index > 0 || proxy == null || !Failures.isHungUp(failure)) {
+            return failure;
+        }
+        String why = output.errors().isEmpty() ? "" : " (" + output.errors() + ")";
+        return new TransportException(
+                Kind.UNREACHABLE,
+                Messages.text("ProxyCommand.cannotConnect", hop.label(), proxy, why),
+                Messages.text("Dialer.proxyCommandHint"),
+                null);
+    }
+
+    private Path logFile(int hop) {
+        return folder.resolve("log" + hop);
+    }
+
+    private SshLog log(int hop) throws IOException {
+        return new SshLog(logFile(hop));
+    }
+
+    /** Ends the login if it is still running, and deletes its files. Another thread may call this. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (process != null && process.isAlive()) {
+            List<ProcessHandle> helpers = process.descendants().toList();
+            process.destroy();
+            helpers.forEach(ProcessHandle::destroy);
+        }
+        // the helpers may still be deleting their own files
+        for (int tries = 0; tries < 3 && Files.exists(folder); tries++) {
+            try {
+                FileTrees.delete(folder);
+            } catch (IOException | UncheckedIOException e) {
+                // the folder is private, and holds no secret
+            }
+        }
+    }
+}

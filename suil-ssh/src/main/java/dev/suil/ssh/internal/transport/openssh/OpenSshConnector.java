@@ -1,0 +1,213 @@
+package dev.suil.ssh.internal.transport.openssh;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.workspace.Deployment;
+import dev.suil.internal.workspace.Deployment.Credential;
+import dev.suil.ssh.Connection;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.SameHost;
+import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.config.SshAddress;
+import dev.suil.ssh.internal.transport.config.SshConfig;
+import dev.suil.ssh.internal.transport.config.SshConfigReader;
+import dev.suil.ssh.internal.transport.mina.ConnectionLimiter;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Connects with the {@code ssh} program on the {@code PATH}. One instance serves a whole run. */
+public final class OpenSshConnector implements Transport {
+
+    private final Map<String, String> environment;
+    private final UserTerminal user;
+    private final SshConfigReader configs;
+    private final Map<String, ConnectionLimiter> limiters = new ConcurrentHashMap<>();
+    private final Set<MasterLogin> logins = ConcurrentHashMap.newKeySet();
+    private final Set<MuxConnection> connections = ConcurrentHashMap.newKeySet();
+
+    /** The logins that have got in with nothing but a key. */
+    private final Set<String> byKey = ConcurrentHashMap.newKeySet();
+
+    private final CountDownLatch closed = new CountDownLatch(1);
+
+    public OpenSshConnector() {
+        this(System.getenv(), true);
+    }
+
+    /**
+     * @param environment the variables that ssh gets in addition to those of this process
+     * @param terminal whether ssh may ask questions on the terminal, if there is one
+     */
+    public OpenSshConnector(Map<String, String> environment, boolean terminal) {
+        this.environment = Map.copyOf(environment);
+        this.user = UserTerminal.of(environment, terminal);
+        this.configs = new SshConfigReader("ssh", environment);
+    }
+
+    /** Uses the user's shared connection to the node if one is open, unless the host key is pinned. */
+    @Override
+    public Connection connect(Deployment deployment, Function<Credential, String> reveal) throws TransportException {
+        Hop node = node(deployment);
+        String socket = node.config().text("controlpath");
+        Optional<MuxConnection> shared = socket == null || deployment.hostKey() != null
+                ? Optional.empty()
+                : MuxConnection.shared(node, Path.of(socket));
+        return shared.isPresent() ? keep(shared.get()) : logIn(node, null, reveal);
+    }
+
+    @Override
+    public Connection connect(Deployment deployment, SameHost same, Function<Credential, String> reveal)
+            throws TransportException {
+        return logIn(node(deployment), same, reveal);
+    }
+
+    @Override
+    public Connection connectAnew(Deployment deployment, Function<Credential, String> reveal)
+            throws TransportException {
+        return logIn(node(deployment), null, reveal);
+    }
+
+    @Override
+    public Optional<SshLogin> login(Deployment deployment) throws TransportException {
+        SshConfig config = node(deployment).config();
+        return Optional.of(new SshLogin(config.user(), config.port()));
+    }
+
+    private Hop node(Deployment deployment) throws TransportException {
+        SshAddress address = new SshAddress(deployment.user(), deployment.host(), deployment.port());
+        SshConfig config = configs.read(deployment, address);
+        if (!config.fromClient()) {
+            throw new TransportException(
+                    Kind.UNREACHABLE,
+                    Messages.text("OpenSshConnector.noProgram", deployment.node()),
+                    Messages.text("OpenSshConnector.noProgramHint"),
+                    null);
+        }
+        return new Hop(deployment.node(), address, deployment, config, false);
+    }
+
+    /** The jump hosts in the order in which they are reached, and then the node. */
+    private List<Hop> route(Hop node) throws TransportException {
+        Deployment deployment = node.deployment();
+        List<Hop> route = new ArrayList<>(List.of(node));
+        List<SshAddress> jumps = SshAddress.jumps(
+                deployment.proxyJump() != null
+                        ? deployment.proxyJump()
+                        : node.config().proxyJump());
+        while (!jumps.isEmpty()) {
+            SshAddress.checkJumps(route.size());
+            SshAddress last = jumps.get(jumps.size() - 1);
+            SshConfig config = configs.read(deployment, last);
+            String label = Messages.text("Dialer.jumpHost", last.host(), deployment.node());
+            route.add(0, new Hop(label, last, deployment, config, true));
+            jumps = jumps.size() > 1 ? jumps.subList(0, jumps.size() - 1) : SshAddress.jumps(config.proxyJump());
+        }
+        return route;
+    }
+
+    private Connection logIn(Hop node, @Nullable SameHost same, Function<Credential, String> reveal)
+            throws TransportException {
+        requireKey(node);
+        List<Hop> route = route(node);
+        Hop ordinary = same instanceof SameHost.AsIn in ? node(in.ordinary()) : null;
+        SshLog.Key seen =
+                same instanceof SameHost.AsOn on && on.accepted() instanceof MuxConnection open ? open.hostKey() : null;
+        SshConfig first = route.get(0).config();
+        ConnectionLimiter limiter =
+                limiters.computeIfAbsent(first.host() + " " + first.port(), address -> new ConnectionLimiter());
+        for (int failed = 0; ; failed++) {
+            try {
+                return keep(limiter.connect(() -> attempt(route, ordinary, seen, reveal)));
+            } catch (TransportException e) {
+                // retrying cannot fix a wrong key, and may lock the account
+                if (e.kind() != Kind.UNREACHABLE
+                        || failed >= node.deployment().connectRetries()
+                        || closesWithin(node.deployment().retryDelay(failed))) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** ssh would skip a missing key, and the host would be blamed. The public key is enough if an agent has the rest. */
+    private static void requireKey(Hop node) throws TransportException {
+        Path key = node.key();
+        if (key != null && !Files.exists(key) && !Files.exists(Path.of(key + ".pub"))) {
+            throw new TransportException(
+                    Kind.KEY,
+                    Messages.text("PrivateKeys.missing", key),
+                    key.toString().contains("$")
+                            ? Messages.text("PrivateKeys.noVariables")
+                            : Messages.text("PrivateKeys.keyFileHint"),
+                    null);
+        }
+    }
+
+    private MuxConnection attempt(
+            List<Hop> route, @Nullable Hop ordinary, SshLog.@Nullable Key seen, Function<Credential, String> reveal)
+            throws TransportException {
+        Hop node = route.get(route.size() - 1);
+        String who = node.label() + " " + node.config().user() + " " + node.config().port();
+        try (MasterLogin login = new MasterLogin(route, environment, user)) {
+            logins.add(login);
+            try {
+                if (closed.getCount() == 0) {
+                    throw new IOException(Messages.text("LocalConnection.connectionClosed"));
+                }
+                MuxConnection connection = login.run(ordinary, seen, byKey.contains(who), reveal);
+                if (login.keySufficed()) {
+                    byKey.add(who);
+                }
+                return connection;
+            } finally {
+                logins.remove(login);
+            }
+        } catch (IOException e) {
+            throw new TransportException(
+                    Kind.UNREACHABLE,
+                    Messages.text("SshLog.failed", node.label(), e instanceof FileSystemException ? e : e.getMessage()),
+                    Messages.text("SshLog.failedHint"),
+                    e);
+        }
+    }
+
+    private Connection keep(MuxConnection connection) {
+        connections.removeIf(other -> !other.isOpen());
+        connections.add(connection);
+        if (closed.getCount() == 0) {
+            connection.close();
+        }
+        return connection;
+    }
+
+    /** Also returns true if the thread is interrupted. */
+    private boolean closesWithin(Duration delay) {
+        try {
+            return closed.await(delay.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
+    }
+
+    /** Closes all connections, and ends the logins that are still running. */
+    @Override
+    public void close() {
+        closed.countDown();
+        logins.forEach(MasterLogin::close);
+        connections.forEach(MuxConnection::close);
+    }
+}

@@ -1,0 +1,49 @@
+package dev.suil.testkit.ssh;
+
+import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.openssh.OpenSshConnector;
+import java.util.Map;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.condition.EnabledIf;
+
+/** Holds {@code connector: openssh} to the tests of the built-in client. */
+@EnabledIf("dev.suil.testkit.ssh.OpenSshServer#isAvailable")
+class OpenSshConnectorTest {
+
+    /** A connector that never asks the person who runs the tests. */
+    static Transport unattended() {
+        return new OpenSshConnector(Map.of(), false);
+    }
+
+    @Nested
+    class Contract extends OpenSshServerTest {
+        @Override
+        Transport newConnector() {
+            return unattended();
+        }
+    }
+
+    @Nested
+    class Configuration extends SshConfigurationTest {
+        @Override
+        Transport newConnector() {
+            return unattended();
+        }
+    }
+
+    @Nested
+    class Unreachable extends UnreachableTest {
+        @Override
+        Transport newConnector() {
+            return unattended();
+        }
+    }
+
+    @Nested
+    class WithAgent extends AgentTest {
+        @Override
+        Transport newConnector() {
+            return unattended();
+        }
+    }
+}
