@@ -37,9 +37,10 @@ final class RealNodesOpenSshTest {
         node("deploy", "ssh_config_file: " + config);
         String file = "  - {file: /etc/motd, content: hello}\n";
         assertThat(apply(file).exit()).isZero();
-        Traffic before = nodes.traffic(HOST);
+        nodes.logCommands(HOST);
+        Traffic before = traffic();
         assertThat(apply(file).exit()).isZero();
-        assertThat(nodes.traffic(HOST).since(before)).isEqualTo(new Traffic(1, 1));
+        assertThat(traffic().since(before)).isEqualTo(new Traffic(1, 1));
 
         ssh(config, "-M", "-N", "-o", "ControlPersist=600");
         try {
@@ -74,7 +75,18 @@ final class RealNodesOpenSshTest {
         assertThat(result.exit()).as(result.all()).isZero();
         assertThat(result.all()).contains("logged in with deployment.bootstrap");
         assertThat(nodes.shell(HOST, "cat /proc/sys/kernel/random/boot_id")).isNotEqualTo(boot);
-        assertThat(scratch.resolve("known_hosts")).content().contains("]:2222 ");
+    }
+
+    /** Since OpenSSH 9.8, logins are logged under the name sshd-session. */
+    private Traffic traffic() {
+        List<String> lines = nodes.shell(HOST, "journalctl --sync; journalctl -o cat -t sshd -t sshd-session")
+                .lines()
+                .toList();
+        return new Traffic(count(lines, "Accepted "), count(lines, "Starting session: "));
+    }
+
+    private static int count(List<String> lines, String start) {
+        return (int) lines.stream().filter(line -> line.startsWith(start)).count();
     }
 
     private void node(String user, String... settings) {

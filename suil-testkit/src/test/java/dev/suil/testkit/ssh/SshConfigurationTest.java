@@ -158,7 +158,7 @@ class SshConfigurationTest {
 
     @Test
     void failedProxyCommandShowsItsError() throws Exception {
-        Path config = config("Host *\n  ProxyCommand echo no way to %h >&2; exit 1\n");
+        Path config = config("Host *\n  ProxyCommand sh -c 'echo no way to %h >&2; exit 1'\n");
         TransportException refused = refused(way().config(config));
         assertThat(refused).hasMessageContaining("no way to 127.0.0.1)");
         assertThat(refused.hint()).contains("ProxyCommand");

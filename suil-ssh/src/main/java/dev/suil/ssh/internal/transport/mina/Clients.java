@@ -61,6 +61,7 @@ final class Clients {
         // as ssh does: if a host's certificate is not valid, its key may still be known
         CoreModuleProperties.ABORT_ON_INVALID_CERTIFICATE.set(client, false);
         CoreModuleProperties.HEARTBEAT_REQUEST.set(client, "keepalive@openssh.com");
+        client.setIoServiceFactoryFactory(LoginQueue.OF_PROCESS.network());
         client.start();
         return client;
     }

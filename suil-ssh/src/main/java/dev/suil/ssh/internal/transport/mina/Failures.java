@@ -78,7 +78,8 @@ public final class Failures {
             return hungUp(target.label(), trouble);
         }
         String why = String.valueOf(root(trouble).getMessage());
-        return unreachable(Messages.text("Failures.negotiationFailed", who, why), algorithmsHint(attempt, why), trouble);
+        return unreachable(
+                Messages.text("Failures.negotiationFailed", who, why), algorithmsHint(attempt, why), trouble);
     }
 
     /** @param why MINA's message, which ends with the host's algorithms of the kind that failed */

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,9 +87,6 @@ final class MasterLogin implements AutoCloseable {
             if (!asks && hasCredential()) {
                 throw new IOException(Messages.text("MasterLogin.cannotRunFrom", folder.getParent()));
             }
-            if (asks && route.get(0).config().proxyCommand() != null) {
-                keepProxyErrors(builder.environment());
-            }
             Process started = start(builder.command(command(asks, keyOnly)));
             if (!await(started, prompts) || started.exitValue() != 0) {
                 throw failure(prompts, started.isAlive());
@@ -116,16 +112,6 @@ final class MasterLogin implements AutoCloseable {
 
     private boolean hasCredential() {
         return node.deployment().password() != null || node.deployment().keyPassword() != null;
-    }
-
-    /** A master can discard the errors of a ProxyCommand, so the shell that runs the command redirects them again. */
-    private void keepProxyErrors(Map<String, String> variables) throws IOException {
-        String shell = variables.getOrDefault("SHELL", "");
-        String text = "#!/bin/sh\nexport SHELL=%s\nexec \"$SHELL\" \"$@\" 2>>%s\n"
-                .formatted(Sh.quote(shell.isEmpty() ? "/bin/sh" : shell), folder.resolve("output"));
-        Path script = Files.writeString(folder.resolve("shell"), text);
-        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
-        variables.put("SHELL", script.toString());
     }
 
     private List<String> command(boolean asks, boolean keyOnly) throws IOException {

@@ -142,7 +142,7 @@ public final class OpenSshConnector implements Transport {
         }
     }
 
-    /** ssh would skip a missing key, and the host would be blamed. The public key is enough if an agent has the rest. */
+    /** ssh would skip a missing key, and the host would be blamed. With an agent, the public key is enough. */
     private static void requireKey(Hop node) throws TransportException {
         Path key = node.key();
         if (key != null && !Files.exists(key) && !Files.exists(Path.of(key + ".pub"))) {
