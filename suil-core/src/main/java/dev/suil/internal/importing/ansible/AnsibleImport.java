@@ -311,6 +311,7 @@ public final class AnsibleImport {
         }
         variables.unused().forEach(place -> note(Note.Kind.UNUSED, place));
         variables.skipped().forEach(place -> note(Note.Kind.SKIPPED, place));
+        files.invalidPlaybooks().forEach(place -> note(Note.Kind.PLAYBOOK, place));
         files.locked().forEach(place -> note(Note.Kind.VAULT, place));
         files.hiddenTemplates().forEach(place -> note(Note.Kind.EXPRESSION, place));
         project.passedOver().forEach(folder -> note(Note.Kind.FOLDER, Origin.file(files.shown(folder))));

@@ -16,6 +16,7 @@ public record Note(Kind kind, Origin place, KeyPath path, String file) {
     /** The kind of difference. */
     public enum Kind {
         SKIPPED(Messages.text("Note.skipped"), Messages.text("Note.skippedHint")),
+        PLAYBOOK(Messages.text("Note.playbooks"), Messages.text("Note.playbooksHint")),
         FOLDER(Messages.text("Note.folders"), Messages.text("Note.foldersHint")),
         VAULT(Messages.text("Note.vault"), Messages.text("Note.vaultHint")),
         PASSWORD(Messages.text("Note.passwords"), Messages.text("Note.passwordsHint")),

@@ -10,6 +10,7 @@ import dev.suil.internal.data.Contents;
 import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.yaml.YamlReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -48,8 +49,12 @@ record Playbooks(Path folder, boolean found, Set<String> groups, Map<String, Set
     private boolean add(Path file, SourceFiles files) {
         Written root;
         try {
-            root = YamlReader.readAnsible(Files.readAllBytes(file), files.shown(file))
-                    .root();
+            byte[] bytes = Files.readAllBytes(file);
+            root = YamlReader.readAnsible(bytes, files.shown(file)).root();
+            String text = new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", ""); // also if it is UTF-16
+            if (root == null && (text.contains("- hosts:") || text.contains("\n  hosts:"))) {
+                files.invalidPlaybooks().add(Origin.file(files.shown(file)));
+            }
         } catch (IOException e) {
             return false; // an unreadable file is not known to be a playbook
         }

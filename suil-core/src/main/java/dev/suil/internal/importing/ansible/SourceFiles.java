@@ -48,6 +48,7 @@ final class SourceFiles {
     private final List<Origin> hiddenTemplates = new ArrayList<>();
     private final Set<Origin> unsafe = new HashSet<>();
     private final Set<Origin> typed = new HashSet<>();
+    private final Set<Origin> invalidPlaybooks = new HashSet<>();
 
     /** @param workspace the folder that reported paths are relative to */
     SourceFiles(Path workspace, Vault vault) {
@@ -67,6 +68,11 @@ final class SourceFiles {
     /** The templates in encrypted files. They become secrets, with their braces. */
     List<Origin> hiddenTemplates() {
         return hiddenTemplates;
+    }
+
+    /** The files that look like playbooks, but cannot be parsed. */
+    Set<Origin> invalidPlaybooks() {
+        return invalidPlaybooks;
     }
 
     /** Whether the string at {@code place} is marked {@code !unsafe}, and so is no template. */
