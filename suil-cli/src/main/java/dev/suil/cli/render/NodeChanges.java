@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The names of what changes on one node, for the {@link Overview}. */
 final class NodeChanges {
@@ -39,6 +40,8 @@ final class NodeChanges {
     /** The module and the resource of each operation that succeeded. */
     private final Set<List<String>> done = new HashSet<>();
 
+    private RunEvent.@Nullable OperationEnded failed;
+
     void planned(RunEvent.ResourcePlanned event) {
         boolean removed = event.changes().stream().anyMatch(change -> "absent".equals(change.to()));
         Item item = new Item(
@@ -55,7 +58,20 @@ final class NodeChanges {
     void ended(RunEvent.OperationEnded event) {
         if (event.status() == 0) {
             done.add(List.of(event.module(), event.resource()));
+        } else {
+            failed = event;
         }
+    }
+
+    /** The first line of the message of a failed node. If an operation failed, its reason comes first. */
+    String cause(String message) {
+        String line = message.lines().findFirst().orElse("");
+        RunEvent.@Nullable OperationEnded last = failed;
+        return last == null || last.status() < 0 || !line.contains("'" + last.summary() + "'")
+                ? line
+                : last.reason()
+                        .map(reason -> last.module() + ": " + reason + " (" + last.resource() + ")")
+                        .orElse(line);
     }
 
     /** @param applied whether the operations have run, so that it is known which undecided items were needed */
@@ -123,8 +139,7 @@ final class NodeChanges {
         String names = group.stream().map(Item::name).collect(Collectors.joining(", ")).replace('\n', ' ');
         return switch (first.action()) {
             case REMOVE -> Messages.text("NodeChanges.remove", first.type() + " " + names);
-            case CHANGE -> first.type() + " " + names;
-            case RUN -> names;
+            case CHANGE, RUN -> first.type() + " " + names;
             case UNDECIDED -> counted(group);
         };
     }

@@ -63,7 +63,7 @@ final class Overview {
             of(e.node()).ended(e);
         } else if (event instanceof RunEvent.NodeEnded e) {
             if (e.message() != null) {
-                add(failures, "", e.message().lines().findFirst().orElse(""), e.node());
+                add(failures, "", of(e.node()).cause(e.message()), e.node());
             } else if (e.result() == NodeResult.CHANGED || e.result() == NodeResult.WOULD_CHANGE) {
                 of(e.node())
                         .byModule(e.result() == NodeResult.CHANGED)
@@ -90,13 +90,10 @@ final class Overview {
                         .max()
                         .orElse(0));
         String verb = dryRun ? Messages.text("Overview.wouldChange") : Messages.text("Overview.changed");
-        List<Section> risky = sections(
-                Messages.text("Overview.risk"), colours::failed, risks, row -> risk(row.module(), row.what(), column));
-        List<Section> failed = sections(
-                Messages.text("Overview.failed"),
-                colours::failed,
-                failures,
-                row -> List.of(Wrapping.cut("  " + row.what(), width)));
+        List<Section> risky =
+                sections(Messages.text("Overview.risk"), colours::failed, risks, row -> twoLines(row, column));
+        List<Section> failed =
+                sections(Messages.text("Overview.failed"), colours::failed, failures, row -> twoLines(row, 0));
         List<Section> changed = sections(
                 verb,
                 colours::heading,
@@ -164,16 +161,17 @@ final class Overview {
         return Wrapping.cut(heading, width);
     }
 
-    private List<String> risk(String module, String message, int column) {
-        List<String> parts = Wrapping.wrap(message.replace('\n', ' '), width - column - 4);
+    private List<String> twoLines(Row<String> row, int column) {
+        List<String> parts = Wrapping.wrap(row.what().replace('\n', ' '), width - column - 4);
         String rest = String.join(" ", parts.subList(1, parts.size()));
-        String first = line(module, column, room -> parts.get(0));
+        String first = line(row.module(), column, room -> parts.get(0));
         return rest.isEmpty() ? List.of(first) : List.of(first, line("", column, room -> rest));
     }
 
     /** @param text makes the second column for the room that it has */
     private String line(String module, int column, IntFunction<String> text) {
-        String start = "  " + module + " ".repeat(Math.max(0, column - DisplayWidth.of(module))) + "  ";
+        String start = "  " + module + " ".repeat(Math.max(0, column - DisplayWidth.of(module)));
+        start += column == 0 ? "" : "  ";
         return Wrapping.cut(start + text.apply(width - DisplayWidth.of(start)), width);
     }
 

@@ -48,7 +48,7 @@ final class OverviewTest {
                 Would change on db-01, web-01, web-02
                   base   remove user bob; package vim
                 Would change on web-01, web-02
-                  nginx  file /etc/nginx/nginx.conf; reload nginx; 1 undecided
+                  nginx  file /etc/nginx/nginx.conf; handler reload nginx; 1 undecided
 
                 """);
     }
@@ -61,9 +61,11 @@ final class OverviewTest {
         events.add(new RunEvent.OperationEnded("a", "web", "service needed", "start", 0, "", Duration.ZERO));
         end("a", NodeResult.CHANGED);
         plan("b", "web", "file", "/never", "file", false);
-        fail("b", "disk full");
+        events.add(new RunEvent.OperationEnded("b", "web", "file /never", "write", 1, "disk full", Duration.ZERO));
+        fail("b", "file /never (module.yaml:3): 'write' failed with status 1: disk full");
 
-        assertThat(text(false)).isEqualTo("\nFAILED on b\n  disk full\nChanged on a\n  web  service needed\n\n");
+        assertThat(text(false))
+                .isEqualTo("\nFAILED on b\n  web: disk full (file /never)\nChanged on a\n  web  service needed\n\n");
     }
 
     @Test
