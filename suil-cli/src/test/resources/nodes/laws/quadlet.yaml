@@ -12,13 +12,13 @@ steps:
     role: {modules: [box]}
     holds: podman exec systemd-old cat /version | grep 2
   - files:
-      modules/box/data/main.yaml: "box: {tag: 1, key: Image}"
+      modules/box/data/main.yaml: "box: {tag: 1, setting: Image}"
       modules/box/module.yaml: |
         resources:
           - file: /etc/containers/systemd/box.container
             content: |
               [Container]
-              {{ key }}=localhost/shop:{{ tag }}
+              {{ setting }}=localhost/shop:{{ tag }}
               PublishPort=8080:80
               CgroupsMode=disabled
               [Service]
@@ -29,7 +29,7 @@ steps:
           - {service: box, running: yes, enabled: yes}
           - run_handlers: yes
           - {http: "http://127.0.0.1:8080/version", timeout: 10}
-    role: {modules: [box], box: {key: Picture}}
+    role: {modules: [box], box: {setting: Picture}}
     exit: 1
     says: [unsupported key 'Picture']
   - role: {modules: [box]}

@@ -36,7 +36,7 @@ final class ComposeShop {
                   volumes: {data: }
                   secrets: {password: {file: secrets/password}}
               - http: http://127.0.0.1:8080/{{ page }}
-                timeout: 5
+                timeout: "{{ seconds }}"
             """;
 
     private final RealNodes nodes;
@@ -94,6 +94,7 @@ final class ComposeShop {
 
     /** What this machine gets from a port of the host; {@code closed} if it gets nothing. */
     String version(int port) {
-        return nodes.outside(host, "curl -fs -m 3 --noproxy '*' http://$ADDRESS:" + port + "/version || echo closed");
+        String get = "curl -fs -m 10 --noproxy '*' -H 'Host: localhost' http://$ADDRESS:%d/version || echo closed";
+        return nodes.outside(host, get.formatted(port));
     }
 }

@@ -1,7 +1,7 @@
 # Loads the firewall. A packet for a port that a container publishes does not pass the input chain, so the rules with
 # 'from' are repeated for forwarded packets. Other published ports stay open.
 # shellcheck shell=sh
-# shellcheck disable=SC2154 # set earlier: $folder, $table
+# shellcheck disable=SC2154 # set earlier: $folder, $table, $digest
 set -- "$folder"/*.nft
 [ -e "$1" ] || set --
 rules=$(LC_ALL=C awk -v table="$table" '
@@ -22,4 +22,4 @@ rules=$(LC_ALL=C awk -v table="$table" '
     print "}\n}"
   }' "$table" "$@") &&
   printf '%s\n' "$rules" | nft -f - &&
-  nft -s list table inet suil | sha256sum >/run/suil-firewall
+  nft -s list table inet suil | sha256sum >"$digest"
