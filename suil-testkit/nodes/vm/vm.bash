@@ -53,7 +53,7 @@ vm_boot() { # NAME
   local n=$1 d=$STATE/nodes/$1 i kernel='root=/dev/vda ro console=ttyS0 net.ifnames=0 mitigations=off loglevel=4'
   i=$(cat "$d/idx")
   vm_disk "$n"
-  case $(cat "$d/vm") in selinux) kernel+=' security=selinux' ;; *) kernel+=' selinux=0 apparmor=0' ;; esac
+  case $(cat "$d/vm") in selinux) kernel+=' security=selinux' ;; *) kernel+=' lsm=landlock,lockdown,yama,bpf' ;; esac
   if ! ip -n "$SWITCH" link show "n$i" >/dev/null 2>&1; then
     ip -n "$SWITCH" tuntap add "n$i" mode tap
     ip -n "$SWITCH" link set "n$i" master br0 addrgenmode none up
