@@ -33,7 +33,7 @@ keep_rejected() {
   above=${path%/*} name=${path##*/}
   [ ! -e "$state/rejected$path" ] || return 0
   suil_enter "${above:-/}"
-  [ -f "./$name" ] && cp -a -- "./$name" "$undo/rejected" || return 0
+  [ -f "./$name" ] && suil_copy "./$name" "$undo/rejected" || return 0
   umask 077
   # The file may have been replaced by a link meanwhile, so the copy is checked.
   [ ! -f "$undo/rejected" ] || [ -L "$undo/rejected" ] ||

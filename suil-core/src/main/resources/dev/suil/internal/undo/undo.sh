@@ -54,7 +54,15 @@ copy() {
     mkdir "$item.was" && suil_keep "./$name" "$item.was"
   else
     ulimit -f 131072
-    cp -a -- "./$name" "$item.was" && { [ -s "$item.was" ] || : >"$item.empty"; }
+    suil_copy "./$name" "$item.was" && { [ -s "$item.was" ] || : >"$item.empty"; }
+  fi
+}
+suil_copy() {
+  # The cp of uutils 0.0.30 changes the mode of a link's target.
+  if [ -L "$1" ] && cp --version 2>/dev/null | grep -q 'uutils\|^cp 0\.'; then
+    ln -s -- "$(readlink -- "$1")" "$2" && chown -h "$(stat -c %u:%g -- "$1")" "$2"
+  else
+    cp -a -- "$1" "$2"
   fi
 }
 
@@ -106,7 +114,7 @@ copy_tree() {
   ! has_mounts "${PWD%/}/$name" || return 1
   [ "$(find "./$name" -xdev | head -n 10001 | wc -l)" -le 10000 ] || return 1
   size=$(du -skx "./$name")
-  [ "${size%%[!0-9]*}" -le 65536 ] && cp -a -- "./$name" "$item.was"
+  [ "${size%%[!0-9]*}" -le 65536 ] && suil_copy "./$name" "$item.was"
 }
 # Whether something is mounted at a path or in it, or at a folder above the path that is $2 or in $2.
 has_mounts() {
@@ -196,8 +204,10 @@ install_again() {
   if has apt-get; then DEBIAN_FRONTEND=noninteractive apt-get -y -q --no-install-recommends -o DPkg::Lock::Timeout=60 install -- "$@"
   elif has apk; then apk add -- "$@"
   elif has pacman; then pacman -S --noconfirm -- "$@"
-  elif has dnf; then dnf -y install -- "$@"
-  elif has yum; then yum -y install -- "$@"
+  # Older versions of dnf5 refuse `--`.
+  elif has dnf; then dnf -y install "$@"
+  elif has dnf5; then dnf5 -y install "$@"
+  elif has yum; then yum -y install "$@"
   elif has zypper; then zypper -n install -- "$@"
   fi
 }
@@ -291,15 +301,17 @@ put_copy() {
   suil_enter "${above:-/}"
   ! suil_is_folder "./$name" || ! has_mounts "${PWD%/}/$name" || suil_fail 'something is mounted in it'
   suil_stage
-  cp -a -- "$item.was" "./new/$name"
+  suil_copy "$item.was" "./new/$name"
   if suil_is_folder "../$name"; then
     mv -- "../$name" old
-    suil_place "$name"
+    place_copy
     suil_remove old
   else
-    suil_place "$name"
+    place_copy
   fi
 }
+# The mv of uutils 0.0.30 moves a link that leads nowhere only with -T.
+place_copy() { { [ -L "./new/$name" ] && mv -fT -- "./new/$name" "../$name" 2>/dev/null; } || suil_place "$name"; }
 
 left() { printf '%s\n' "$*" >>"$undo/left"; }
 saved() {
