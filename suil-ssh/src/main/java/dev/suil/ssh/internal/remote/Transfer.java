@@ -82,7 +82,8 @@ public final class Transfer implements AutoCloseable {
             piece = Math.max(BUFFER, Math.min(LONGEST_PIECE, Math.min(perSecond, 4 * piece)));
         }
         asked = now;
-        if (failure == null && (sent == content.length() || now - reported >= SECOND)) {
+        long left = content.length() - sent;
+        if (failure == null && (left == 0 || (left > 1 && now - reported >= SECOND))) {
             reported = now;
             progress.sent(sent, content.length());
         }
