@@ -82,7 +82,7 @@ final class RealNodesOpenSshTest {
         List<String> lines = nodes.shell(HOST, "journalctl --sync; journalctl -o cat -t sshd -t sshd-session")
                 .lines()
                 .toList();
-        return new Traffic(count(lines, "Accepted "), count(lines, "Starting session: "));
+        return new Traffic(count(lines, "Accepted publickey "), count(lines, "Starting session: "));
     }
 
     private static int count(List<String> lines, String start) {
