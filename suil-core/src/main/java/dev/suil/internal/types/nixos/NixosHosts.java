@@ -60,8 +60,8 @@ public final class NixosHosts implements FactSource<BuiltSystem, NixosHosts.Syst
             List<String> missing) {
 
         /** A NixOS host without any system. */
-        public static final Systems NONE =
-                new Systems(true, true, "", "", SwitchInhibitors.NONE, List.of(), false, false, 0, List.of(), List.of());
+        public static final Systems NONE = new Systems(
+                true, true, "", "", SwitchInhibitors.NONE, List.of(), false, false, 0, List.of(), List.of());
 
         /** Returns the host's state after {@code system} is selected as its generation. */
         public Systems selected(String system) {
