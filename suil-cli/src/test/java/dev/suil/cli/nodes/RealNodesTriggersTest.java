@@ -7,10 +7,7 @@ import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -19,7 +16,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the database user example in {@code docs/reference/resources.md} on a host with PostgreSQL. The password must
+ * Tests a command with triggers that sets a password, on a host with PostgreSQL. The password must
  * change when the data does.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -29,6 +26,19 @@ final class RealNodesTriggersTest {
     private static final String HOST = "web-01.example.com";
     private static final String FIRST = "it's $one `two` \"3\"";
     private static final String SECOND = "another";
+    private static final String RECIPE = """
+            - command: psql -v ON_ERROR_STOP=1
+              name: database user shop
+              as: postgres
+              triggers: "{{ password }}"
+              unless: psql -tAc "SELECT 1 FROM pg_roles WHERE rolname = 'shop'" | grep -q 1
+              environment:
+                SHOP_PASSWORD: "{{ password }}"
+              stdin: |
+                \\set password `printenv SHOP_PASSWORD`
+                SELECT 'CREATE ROLE shop LOGIN' WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = 'shop') \\gexec
+                ALTER ROLE shop PASSWORD :'password';
+            """;
 
     private final RealNodes nodes = RealNodes.orSkip(HOST);
     private final ExampleSite site;
@@ -39,19 +49,9 @@ final class RealNodesTriggersTest {
         nodes.script("fetch", "postgresql");
         site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/common.yaml", "# every layer is where it is by default\n")
-                .file("modules/shop/module.yaml", "resources:\n  - package: postgresql\n" + recipe().indent(2))
+                .file("modules/shop/module.yaml", "resources:\n  - package: postgresql\n" + RECIPE.indent(2))
                 .node(nodes.host(HOST), "shop", "deploy");
         password(FIRST);
-    }
-
-    private static String recipe() throws Exception {
-        Matcher fences = Pattern.compile("(?s)```yaml\n(.*?)```")
-                .matcher(Files.readString(Path.of("../docs/reference/resources.md")));
-        return fences.results()
-                .map(fence -> fence.group(1))
-                .filter(yaml -> yaml.contains("ALTER ROLE shop"))
-                .findFirst()
-                .orElseThrow();
     }
 
     private void password(String text) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * starts with the name of the class that it belongs to. Other classes can use it too.
  *
  * <pre>{@code
- * Messages.text("Check.mustStart", path)    // '{0}' must start with /
+ * Messages.text("Check.relativePath", path)    // '{0}' is not an absolute path: it must start with /
  * }</pre>
  */
 public final class Messages {

@@ -70,7 +70,9 @@ public final class DataFiles {
 
     /** Whether any YAML or JSON file matches {@code pattern}. */
     public boolean anyFits(LayerPattern pattern) {
-        return Stream.of(paths, fromJson).flatMap(Set::stream).anyMatch(path -> values(pattern, path) != null);
+        Stream<String> json = fromJson.stream().map(path -> path.substring(0, path.length() - YAML.length()) + JSON);
+        return Stream.concat(Stream.of(paths, fromJson).flatMap(Set::stream), json)
+                .anyMatch(path -> values(pattern, path) != null);
     }
 
     /**

@@ -17,7 +17,7 @@ final class OldScalars {
     private static final Pattern AS_WRITTEN =
             Pattern.compile("[-+]?(0[0-7_]+|[1-9][0-9_]*(:[0-5]?[0-9])+(\\.[0-9_]*)?)");
     private static final Pattern INTEGER = Pattern.compile("[-+]?(0|[1-9][0-9_]*)");
-    private static final Pattern PREFIXED = Pattern.compile("0(b[01_]+|x[0-9a-fA-F_]+)");
+    private static final Pattern PREFIXED = Pattern.compile("[-+]?0(b[01_]+|x[0-9a-fA-F_]+)");
     private static final Pattern FLOAT =
             Pattern.compile("[-+]?([0-9][0-9_]*\\.[0-9_]*|\\.[0-9][0-9_]*)([eE][-+][0-9]+)?");
 
@@ -45,11 +45,12 @@ final class OldScalars {
             return as(Scalar.Type.INTEGER, text, read);
         } else if (INTEGER.matcher(text).matches()) {
             return as(Scalar.Type.INTEGER, new BigInteger(dense).toString(), read);
-        } else if (PREFIXED.matcher(text).matches() && dense.length() > 2) {
-            int radix = dense.charAt(1) == 'b' ? 2 : 16;
-            return as(Scalar.Type.INTEGER, new BigInteger(dense.substring(2), radix).toString(), read);
+        } else if (PREFIXED.matcher(text).matches() && !dense.matches("[-+]?0[bx]")) {
+            int radix = dense.contains("x") ? 16 : 2;
+            return as(Scalar.Type.INTEGER, new BigInteger(dense.replaceFirst("0[bx]", ""), radix).toString(), read);
         } else if (FLOAT.matcher(text).matches()) {
-            return as(Scalar.Type.FLOAT, new BigDecimal(dense).toString(), read);
+            BigDecimal number = new BigDecimal(dense);
+            return as(Scalar.Type.FLOAT, number + (number.scale() == 0 ? ".0" : ""), read);
         }
         boolean named = read.type() == Scalar.Type.FLOAT
                 && text.toLowerCase(Locale.ROOT).matches("[-+]?\\.(inf|nan)");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
@@ -173,7 +174,11 @@ class ReadyModulesTest {
     /** Adds a row for each key in a mapping, including nested keys. */
     private static void addRows(
             String path, JsonNode given, JsonNode root, Map<String, String> defaults, StringBuilder rows) {
-        JsonNode schema = given.has("$ref") ? root.at(given.get("$ref").asText().substring(1)) : given;
+        JsonNode schema = given;
+        if (given.has("$ref")) { // the keywords beside a reference apply too
+            ObjectNode both = root.at(given.get("$ref").asText().substring(1)).deepCopy();
+            schema = both.setAll((ObjectNode) given);
+        }
         schema.path("properties").properties().forEach(property -> {
             String key = path + property.getKey();
             JsonNode value = property.getValue();

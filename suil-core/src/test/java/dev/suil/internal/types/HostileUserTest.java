@@ -427,16 +427,12 @@ class HostileUserTest {
 
     @Test
     void pageListsTheAttacks() throws IOException {
-        StringBuilder table = new StringBuilder("""
-                | resource type | names replaced by links during | a path through a link | a link to a file of root |
-                | --- | --- | --- | --- |
-                """);
-        Set<String> read = readings().stream().map(Work::type).collect(Collectors.toSet());
+        StringBuilder table = new StringBuilder("| resource type | names replaced by links during |\n| --- | --- |\n");
         works().collect(Collectors.groupingBy(
                         Work::type, TreeMap::new, Collectors.mapping(Work::what, Collectors.joining(", "))))
-                .forEach((type, works) -> table.append("| `" + type + "` | " + works + " | refused | "
-                        + (read.contains(type) ? "not read" : "") + " |\n"));
-        NO_FILES.forEach((type, why) -> table.append("| `" + type + "` | nothing: it " + why + " | | |\n"));
+                .forEach((type, works) -> table.append("| `" + type + "` | " + works + " |\n"));
+        assertThat(readings().stream().map(Work::type))
+                .containsAll(works().map(Work::type).toList());
         String page = Files.readString(PAGE);
         int start = page.indexOf("| resource type |");
         assertThat(start).isPositive();
