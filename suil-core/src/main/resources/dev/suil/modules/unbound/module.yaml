@@ -8,6 +8,8 @@ facts:
   search: {command: [sed, -n, "s/^search //p", /etc/resolv.conf]}
 vars:
   others: "{{ allow | without(['127.0.0.1', '::1']) }}"
+  everywhere: "{{ others and not settings.interface ? 'yes' : '' }}"
+  after_resolved: "{{ facts.resolved and settings.port == 53 ? 'yes' : '' }}"
 resources:
   - package: [unbound, dns-root-data, ca-certificates, bind9-dnsutils]
   # unbound opens its ports only at startup.
@@ -66,3 +68,12 @@ resources:
         when: facts.resolved
         running: no
         enabled: no
+  # Only now is port 53 free on all addresses.
+  - file: /etc/unbound/unbound.conf.d/listen-everywhere.conf
+    when: facts.resolved
+    content: |
+      server:
+          interface-automatic: yes
+    mode: "0644"
+    absent: "{{ not (everywhere and after_resolved) }}"
+    notify: restart unbound

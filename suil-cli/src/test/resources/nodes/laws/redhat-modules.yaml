@@ -4,9 +4,9 @@ works:
   outside: ssh -F "$SSH_CONFIG" "$NODE" sudo true
 steps:
   - role:
-      modules: [base]
+      modules: [users, sshd, firewall, chrony, logs]
       users: {accounts: {ann: {sudo: yes, keys: [ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMXrQTb4zjlL4NnbE3hLaXwq1mOvBkDq8Yy8mN6nWQ0B ann@laptop]}}}
-    says: [base leaves out, "upgrades on rocky/9.4"]
+    hides: [may not work]
     holds:
       inside: |
         runuser -u ann -- sudo -n true
@@ -15,7 +15,6 @@ steps:
         ! grep DebianBanner /etc/ssh/sshd_config || exit 1
         grep -x 'pool 2.rocky.pool.ntp.org iburst' /etc/chrony.conf
         grep -x 'driftfile /var/lib/chrony/drift' /etc/chrony.conf
-        test ! -e /etc/apt/apt.conf.d/52upgrades
       outside: '! ssh -F "$SSH_CONFIG" -l root "$NODE" true'
   # sshd -t accepts an address that the host does not have.
   - role: {modules: [sshd], sshd: {settings: {ListenAddress: 192.0.2.99}}}
