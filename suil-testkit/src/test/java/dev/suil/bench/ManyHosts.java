@@ -12,7 +12,7 @@ final class ManyHosts {
 
     private ManyHosts() {}
 
-    /** Serves the hosts while the command runs, and exits as it does. The arguments: {@code FOLDER HOSTS COMMAND...}. */
+    /** Serves the hosts while the command runs, and exits as it does. Arguments: {@code FOLDER HOSTS COMMAND...}. */
     public static void main(String[] args) throws IOException {
         Path folder = Path.of(args[0]).toAbsolutePath();
         int count = Integer.parseInt(args[1]);

@@ -90,7 +90,7 @@ public record Request(
         return own == null ? limit : own;
     }
 
-    /** The input that a {@link Transfer} sends; null if it is part of {@link #script}, as the undo needs for handlers. */
+    /** The input that a {@link Transfer} sends; null if it is in {@link #script}, as the undo needs for handlers. */
     @Nullable
     Bytes streamed() {
         Bytes input = operation.inputBytes();

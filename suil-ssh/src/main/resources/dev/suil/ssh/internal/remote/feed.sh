@@ -13,7 +13,7 @@ fi
 # Prints the input. Descriptor 5 comes from suil, and 6 goes to suil. On 7, run gets '<' at the start, and '>' if no
 # input is left unread.
 feed() {
-  ask=more
+  ask='more'
   trap '' PIPE # a lost connection must not end the input
   printf '<' >&7
   # The operation waits for suil, so a lost connection must start the undo.
