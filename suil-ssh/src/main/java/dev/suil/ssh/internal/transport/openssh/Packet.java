@@ -43,7 +43,9 @@ final class Packet {
     }
 
     Packet number(int value) {
-        bytes.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(value).array());
+        for (int shift = 24; shift >= 0; shift -= 8) {
+            bytes.write(value >>> shift);
+        }
         return this;
     }
 

@@ -2,7 +2,6 @@ package dev.suil.ssh.internal.transport.openssh;
 
 import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +26,8 @@ record UserTerminal(@Nullable String program, boolean tty, Semaphore turn) {
     }
 
     private static boolean hasTty() {
-        try (InputStream unused = new FileInputStream("/dev/tty")) {
+        try {
+            new FileInputStream("/dev/tty").close();
             return true;
         } catch (IOException e) {
             return false;

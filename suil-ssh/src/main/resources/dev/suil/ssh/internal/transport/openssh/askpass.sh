@@ -1,6 +1,7 @@
 #!/bin/sh
 # ssh runs this for each question. suil answers through a named pipe, so that a password is never in an argument, a
 # variable of the environment or a file.
+# shellcheck shell=sh
 if [ "${SSH_ASKPASS_PROMPT:-}" = none ]; then
   # a notice, such as to touch a FIDO key
   { printf '%s\n' "$1" >/dev/tty; } 2>/dev/null

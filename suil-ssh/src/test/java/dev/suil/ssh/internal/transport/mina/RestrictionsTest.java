@@ -61,12 +61,12 @@ class RestrictionsTest {
                         .formatted(
                                 HostKeyCheck.plain(key),
                                 HostKeyCheck.plain(keys.generateKeyPair().getPublic())));
-        InetAddress address = InetAddress.getByName("192.0.2.7");
+        InetAddress address = InetAddress.getAllByName("192.0.2.7")[0];
         String files = "UserKnownHostsFile " + known;
         HostKeyCheck strict = new HostKeyCheck(target(files + "\nCheckHostIP yes"));
 
         new HostKeyCheck(target(files)).verify(key, address);
-        strict.verify(key, InetAddress.getByName("192.0.2.8"));
+        strict.verify(key, InetAddress.getAllByName("192.0.2.8")[0]);
         assertThatThrownBy(() -> strict.verify(key, address)).hasMessageContainingAll("CheckHostIP", known + ":2");
     }
 
