@@ -15,6 +15,7 @@ final class ComposeShop {
     private static final String MODULE = """
             resources:
               - package: "{{ packages }}"
+                install_recommends: no
               - each: ["1", "2", broken]
                 command: "{{ engine }} import -c 'CMD [\\"sh\\", \\"/run.sh\\"]' /srv/images/{{ item }}.tar localhost/shop:{{ item }}"
                 unless: "{{ engine }} image inspect localhost/shop:{{ item }}"

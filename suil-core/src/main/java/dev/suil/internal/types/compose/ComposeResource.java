@@ -153,9 +153,10 @@ record ComposeResource(
         List<Change> changes = new ArrayList<>();
         Set<String> names = new TreeSet<>(state.services().keySet());
         names.addAll(file.services().keySet());
+        String unseen = state.engine().own() && !state.engine().runs() ? "stopped" : "missing";
         for (String name : names) {
             Service is = state.services().get(name);
-            String status = is == null ? state.engine().own() && !state.engine().runs() ? "stopped" : "missing" : is.status();
+            String status = is == null ? unseen : is.status();
             boolean declared = file.services().containsKey(name);
             if (is != null && newFile && hasOtherImage(name, is)) {
                 changes.add(new Change.Attribute(

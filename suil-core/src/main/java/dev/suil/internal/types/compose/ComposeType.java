@@ -92,6 +92,8 @@ record ComposeType(
                 irreversible.orElse(null));
         Resource containers =
                 new ComposeResource(project, file, settings, HostFacts.init(node).equals("systemd"), false);
-        return values.isEmpty() ? List.of(containers) : List.of(new ComposeSecrets(project, settings, values), containers);
+        return values.isEmpty()
+                ? List.of(containers)
+                : List.of(new ComposeSecrets(project, settings, values), containers);
     }
 }

@@ -256,7 +256,7 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
     }
 
     private FileResource loader() {
-        String script = "# Managed by suil. Loads the rules, and repeats those with 'from' for the ports of containers.\n"
+        String script = "# Managed by suil. Loads the rules, also for the ports of containers.\n"
                 + "table=" + TABLE + " folder=" + FOLDER + " digest=/run/suil-firewall\n"
                 + Bundled.script(FirewallDefault.class, "firewall-load.sh");
         return policy == null ? FileResource.absent(LOADER) : FileResource.of(LOADER, Bytes.of(script), Attributes.ANY);
