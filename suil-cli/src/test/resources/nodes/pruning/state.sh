@@ -16,6 +16,9 @@ ss -Hltn | awk '{ sub(/.*:/, "", $4); print "port", $4 }'
 nft list ruleset 2>/dev/null | sed -n 's/.* dport \([{} ,0-9]*\).*/\1/p' | tr -cs 0-9 '\n' | sed -n 's/^./open &/p'
 awk '$2 ~ "^/mnt" { print "mount", $2 }' /proc/self/mounts
 echo "sysctl $(cat /proc/sys/net/ipv4/tcp_keepalive_time)"
+# The order of added lines follows the history.
+sed 's/^/edited /' /etc/edited.conf
+dpkg-query -W -f '${db:Status-Status} ${Package}\n' | grep '^installed '
 apt-mark showmanual | sed 's/^/package /'
 echo "hostname $(hostname | sed 's/web-0[12]/own/')"
 for name in alpha beta found alpha-admin beta-admin; do

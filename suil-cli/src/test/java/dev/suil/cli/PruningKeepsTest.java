@@ -152,6 +152,17 @@ final class PruningKeepsTest extends PruningHost {
                 .allSatisfy(file -> assertThat(file).content().contains("row"));
     }
 
+    @Test
+    void modeOfAFoundFolderStaysListedWhileAFileNeedsTheFolder() throws IOException {
+        Files.createDirectory(host.resolve("found"));
+        String file = "{file: HOST/found/a, content: a}";
+        resources("{directory: HOST/found, mode: '0710'}", file);
+        apply();
+        resources(file);
+
+        assertThat(prune()).contains("directory HOST/found");
+    }
+
     private String archive(String version) throws Exception {
         Files.writeString(host.resolve("program"), version);
         Process tar = new ProcessBuilder("tar", "cf", version + ".tar", "program")

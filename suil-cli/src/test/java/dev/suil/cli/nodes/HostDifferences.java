@@ -58,14 +58,16 @@ record HostDifferences(Set<String> used, Set<String> fresh, Set<String> touched,
     private boolean isAllowed(String[] words, boolean extra) {
         String name = words.length > 1 ? words[1] : "";
         return switch (words[0]) {
-            case "packaged" -> true;
+            case "packaged", "installed" -> true;
             case "path" -> isAllowedPath(name, extra);
-            case "package", "mount" -> extra && isListed(words[0] + " " + name);
-            // The default of the firewall stays, with SSH, DHCP and the items that are still declared.
+            // A package that was there as a dependency stays marked as wanted.
+            case "package" -> extra && (isListed("package " + name) || fresh.contains("installed " + name));
+            case "mount" -> extra && isListed("mount " + name);
+            // The default of the firewall stays, with its own ports and the items that are still declared.
             case "open" ->
                 extra
                         && isListed("firewall default")
-                        && (name.matches("22|68|546")
+                        && (name.matches("22|53|68|546")
                                 || name.equals("8099") && hasFresh("path /etc/suil/firewall/(alpha|beta)\\..*"));
             default -> false;
         };
@@ -85,7 +87,7 @@ record HostDifferences(Set<String> used, Set<String> fresh, Set<String> touched,
         boolean ofKeptMount = name.equals("/etc/fstab") && listed.stream().anyMatch(one -> one.startsWith("mount "));
         boolean oldRelease = extra && name.matches("/opt/(alpha|beta)app/releases/.*");
         boolean ofKeptFirewall = name.equals("/etc/suil/firewall/ssh.nft") && isListed("firewall ssh");
-        boolean other = !ofSuil || name.endsWith("/mine") || name.contains("/.git/");
+        boolean other = !ofSuil || name.endsWith("/mine") || name.contains("/.git/") || name.equals("/etc/edited.conf");
         return other || kept || packaged || emptyMountPoint || ofKeptMount || oldRelease || ofKeptFirewall;
     }
 

@@ -160,7 +160,7 @@ public final class Leftovers {
                 then = then.with(leftover.verdict().plan().predicted());
                 plan(candidate, leftover, past);
                 listed.add(leftover);
-            } else if (candidate.cover() != Claims.Cover.HIDDEN
+            } else if (!candidate.isHidden()
                     && !(candidate.revoked() && leftover.ends())
                     && candidate.thing().inside().stream().noneMatch(whole -> present.contains(whole.toString()))) {
                 listed.add(leftover);

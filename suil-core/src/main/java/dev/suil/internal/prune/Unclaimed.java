@@ -29,6 +29,11 @@ record Unclaimed(Holding holding, Removable thing, Claims.Cover cover, Inquiry i
         return holding.removal().kind().equals("directory") ? thing.wholePath().orElse(null) : null;
     }
 
+    /** A folder that suil found and changed is listed even while it is needed, because its owner or mode stays. */
+    boolean isHidden() {
+        return cover == Claims.Cover.HIDDEN && (folder() == null || holding.beginning() != Holding.Beginning.CHANGED);
+    }
+
     /** A group goes after the files and folders that have it. */
     boolean isGroup() {
         return holding.removal().kind().equals("group");

@@ -58,6 +58,9 @@ public record FirewallRemoval(String name) implements Removable {
     public Verdict prune(Past past, Facts facts) {
         boolean on = !isDefault()
                 && facts.get(FilesSource.attributes(FirewallDefault.TABLE)).exists();
+        if (on && DeclaredRules.guardsContainer(name, facts)) {
+            return Verdict.keep(Messages.text("FileRemoval.limits"));
+        }
         return isDefault() || on && name.equals("ssh") && !past.declared().contains("firewall default")
                 ? Verdict.keep(Messages.text("FileRemoval.limits"))
                 : Verdict.remove(absent().plan(facts, false));
