@@ -5,7 +5,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
-import dev.suil.ssh.internal.transport.mina.KnownKeys;
+import dev.suil.ssh.internal.transport.mina.KnownHostsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ final class HostTrust {
     private final @Nullable String pin;
 
     /** The keys that are known from the ordinary login or another port, for a bootstrap login; otherwise none. */
-    private final List<KnownKeys.Entry> borrowed;
+    private final List<KnownHostsFiles.Entry> borrowed;
 
     /** The key that the host has shown to the bootstrap login, if this login knows no key yet; otherwise null. */
     private final SshLog.@Nullable Key seen;
@@ -41,13 +41,13 @@ final class HostTrust {
         this.folder = folder;
         String own = hop.jump() ? null : hop.deployment().hostKey();
         this.pin = own != null || ordinary == null ? own : ordinary.deployment().hostKey();
-        List<KnownKeys.Entry> known = pin != null || ordinary == null ? List.of() : known(ordinary, true);
+        List<KnownHostsFiles.Entry> known = pin != null || ordinary == null ? List.of() : known(ordinary, true);
         this.borrowed = pin == null && ordinary != null && known.isEmpty() ? known(hop, true) : known;
         this.seen = pin == null && seen != null && known(hop, false).isEmpty() ? seen : null;
     }
 
-    private static List<KnownKeys.Entry> known(Hop host, boolean anyPort) throws IOException {
-        return KnownKeys.of(host.config().knownHosts(host.deployment()), host.config(), anyPort);
+    private static List<KnownHostsFiles.Entry> known(Hop host, boolean anyPort) throws IOException {
+        return KnownHostsFiles.of(host.config().knownHosts(host.deployment()), host.config(), anyPort);
     }
 
     /** Writes the files that ssh needs, and returns its options. */
@@ -57,7 +57,7 @@ final class HostTrust {
         } else if (seen != null) {
             return only(seen.fingerprint(), seen.type());
         } else if (!borrowed.isEmpty()) {
-            return only(borrowed.stream().map(KnownKeys.Entry::forEveryHost).toList(), "none");
+            return only(borrowed.stream().map(KnownHostsFiles.Entry::forEveryHost).toList(), "none");
         }
         Deployment deployment = hop.deployment();
         List<String> options = new ArrayList<>();
@@ -73,7 +73,7 @@ final class HostTrust {
                     .removeIf(file -> global.contains(file.toString()));
             options.add("UserKnownHostsFile=" + files.stream().map(Hop::quoted).collect(Collectors.joining(" ")));
             if (deployment.acceptUnknownHosts()) {
-                KnownKeys.create(files.get(0));
+                KnownHostsFiles.create(files.get(0));
             }
         }
         return options;
@@ -123,7 +123,7 @@ final class HostTrust {
             return;
         }
         try {
-            KnownKeys.add(files.get(0), hop.config(), Files.readString(shown()).strip());
+            KnownHostsFiles.add(files.get(0), hop.config(), Files.readString(shown()).strip());
         } catch (IOException e) {
             throw new TransportException(
                     Kind.HOST_KEY_UNKNOWN,
@@ -163,9 +163,9 @@ final class HostTrust {
             int colon = place.lastIndexOf(':');
             int line = Integer.parseInt(place.substring(colon + 1));
             if (borrowed.isEmpty()) {
-                return changed(key, place.substring(0, colon), line, KnownKeys.name(hop.config()));
+                return changed(key, place.substring(0, colon), line, KnownHostsFiles.name(hop.config()));
             }
-            KnownKeys.Entry entry = borrowed.get(Math.min(line, borrowed.size()) - 1);
+            KnownHostsFiles.Entry entry = borrowed.get(Math.min(line, borrowed.size()) - 1);
             return changed(key, entry.file().toString(), entry.number(), entry.name());
         } else if (!log.has("host key is known for")) {
             return changed(
@@ -179,11 +179,11 @@ final class HostTrust {
                         hop.label(),
                         key,
                         log.has("Certificate invalid")
-                                ? Messages.text("HostKeyCheck.noValidCertificate", KnownKeys.name(hop.config()))
+                                ? Messages.text("HostKeyCheck.noValidCertificate", KnownHostsFiles.name(hop.config()))
                                 : ""),
                 Messages.text(
                         "HostTrust.unknownHint",
-                        KnownKeys.name(hop.config()),
+                        KnownHostsFiles.name(hop.config()),
                         files.isEmpty() ? "known_hosts" : files.get(0)),
                 null);
     }

@@ -9,9 +9,9 @@ import java.util.Objects;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 
 /** Gives the {@code openssh} connector access to {@code known_hosts} files, without the types of MINA. */
-public final class KnownKeys {
+public final class KnownHostsFiles {
 
-    private KnownKeys() {}
+    private KnownHostsFiles() {}
 
     /**
      * A line about a host.
