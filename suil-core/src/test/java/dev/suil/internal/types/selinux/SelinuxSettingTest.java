@@ -5,15 +5,22 @@ import static dev.suil.internal.types.selinux.SelinuxCases.SSH;
 import static dev.suil.internal.types.selinux.SelinuxCases.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.types.LocalNode;
+import dev.suil.internal.types.OnEveryNode;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.selinux.SelinuxStates.State;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
+import dev.suil.resource.Sh;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,6 +40,23 @@ final class SelinuxSettingTest {
             """)
     void searchForMatchesStartsAboveAllOfThem(String pattern, String top) {
         assertThat(new SelinuxKey("fcontext", pattern, "all").top()).isEqualTo(top);
+    }
+
+    /** The lines are as semanage writes them. */
+    @OnEveryNode
+    void portsAndRangesAreReadFromTheStore(LocalNode node, @TempDir Path store) throws IOException {
+        Files.writeString(store.resolve("ports.local"), """
+                # Do not edit directly.
+
+                portcon tcp 2300 - 2310 system_u:object_r:range_t:s0
+                portcon udp 2300 system_u:object_r:one_t:s0
+                """);
+        String script = SelinuxStates.local() + "store=" + Sh.quote(store.toString()) + """
+
+                echo "$(suil_local port 2300-2310 tcp),$(suil_local port 2300 tcp),$(suil_local port 2300 udp)"
+                """;
+
+        assertThat(node.run(Operation.of("read", script)).out()).asString().isEqualTo("range_t,,one_t\n");
     }
 
     @Test
