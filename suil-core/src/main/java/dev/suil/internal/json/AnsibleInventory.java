@@ -116,7 +116,7 @@ public final class AnsibleInventory {
             ssh(deployment, json);
         }
         boolean root = "root".equals(deployment.user());
-        if (deployment.sudo() != Sudo.AUTO || deployment.connector() == Connector.SSH) {
+        if (deployment.sudo() != Sudo.AUTO || deployment.connector().isSsh()) {
             json.writeBooleanField(
                     "ansible_become", deployment.sudo() == Sudo.ALWAYS || deployment.sudo() == Sudo.AUTO && !root);
         }
