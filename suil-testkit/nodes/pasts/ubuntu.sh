@@ -12,6 +12,8 @@ systemctl enable --now systemd-resolved
 [ -n "$more" ] || exit 0
 
 ln -s /usr/lib/cargo/bin/sudo /usr/lib/cargo/bin/visudo /usr/lib/cargo/bin/coreutils/* /usr/local/bin
+# Ubuntu 26.04 still has these three from GNU.
+/usr/bin/rm /usr/local/bin/cp /usr/local/bin/mv /usr/local/bin/rm
 
 # The service requires the socket, and a generator gives the socket the ports of sshd_config.
 units=/etc/systemd/system generator=/usr/lib/systemd/system-generators/sshd-socket-generator
