@@ -3,6 +3,7 @@ package dev.suil.internal.plan;
 import dev.suil.SuilException;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
+import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -53,6 +55,17 @@ public final class PlanDigests {
             digests.clear();
         }
         return digests;
+    }
+
+    /** The resources whose content is sent as a stream. A plan shows the digest of that content. */
+    public static Set<String> streamed(NodePlan plan) {
+        return plan.modules().stream()
+                .flatMap(module -> module.resources().stream())
+                .filter(resource -> resource.operations().stream()
+                        .map(Operation::inputBytes)
+                        .anyMatch(input -> input != null && !input.isInMemory()))
+                .map(resource -> resource.id().toString())
+                .collect(Collectors.toSet());
     }
 
     /** Whether {@code digest} belongs to suil's own script for {@code handler}, and not to a module's command. */

@@ -201,7 +201,7 @@ public final class NodeRun {
         new PlanReporter(review.context(), safe, probe.memory()).report(state, whole, modules.changedCode());
         if (!plan.isEmpty() || state.afterPending) {
             around.reportAfter();
-            review.check(() -> PlanDigests.of(state.desired, facts, probe.pending()));
+            review.check(whole, () -> PlanDigests.of(state.desired, facts, probe.pending()));
         }
         if (!plan.isEmpty()) {
             SuilException.throwIfAny(new Narrowed(context.directory(), context.declarer())

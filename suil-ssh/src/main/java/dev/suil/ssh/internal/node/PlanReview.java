@@ -1,8 +1,10 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.Node;
+import dev.suil.internal.plan.PlanDigests;
 import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.text.Messages;
+import dev.suil.plan.NodePlan;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.SavedPlan;
@@ -42,7 +44,7 @@ final class PlanReview {
      *
      * @throws NodeFailure if they differ from the reviewed plan
      */
-    void check(Supplier<Map<String, String>> digests) throws NodeFailure {
+    void check(NodePlan planned, Supplier<Map<String, String>> digests) throws NodeFailure {
         @Nullable SavedPlan plan = context.settings().plan();
         if (plan == null && !context.settings().dryRun()) {
             return;
@@ -54,7 +56,7 @@ final class PlanReview {
         }
         PlannedNode now = PlannedNode.of(node.name(), node.phase(), "", null, reported);
         List<String> differences = plan.node(node.name())
-                .map(reviewed -> plan.format() == 1 ? OlderPlan.updated(reviewed, current, now.risks()) : reviewed)
+                .map(reviewed -> plan.format() == 1 ? OlderPlan.updated(reviewed, current, PlanDigests.streamed(planned), now.risks()) : reviewed)
                 .map(reviewed -> reviewed.differences(now))
                 .orElse(List.of(Messages.text("PlanReview.nodeNotInPlan")));
         if (!differences.isEmpty()) {

@@ -4,6 +4,7 @@ import dev.suil.internal.plan.PlanDigests;
 import dev.suil.ssh.PlannedNode;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -18,23 +19,28 @@ public final class OlderPlan {
 
     private OlderPlan() {}
 
-    /** Returns {@code reviewed} with today's digests for the corrected scripts. That format has no risks. */
-    public static PlannedNode updated(PlannedNode reviewed, Map<String, String> digests, List<String> risks) {
+    /**
+     * Returns {@code reviewed} with today's digests for the corrected scripts. That format has no risks.
+     *
+     * @param streamed the resources whose large content is now sent in another way
+     */
+    public static PlannedNode updated(
+            PlannedNode reviewed, Map<String, String> digests, Set<String> streamed, List<String> risks) {
         return new PlannedNode(
                 reviewed.name(),
                 reviewed.phase(),
                 reviewed.result(),
                 reviewed.message(),
                 reviewed.commands(),
-                reviewed.resources().stream().map(old -> updated(old, digests)).toList(),
+                reviewed.resources().stream().map(old -> updated(old, digests, streamed)).toList(),
                 reviewed.handlers().stream().map(old -> updated(old, digests)).toList(),
                 risks);
     }
 
-    private static PlannedNode.Resource updated(PlannedNode.Resource old, Map<String, String> digests) {
+    private static PlannedNode.Resource updated(PlannedNode.Resource old, Map<String, String> digests, Set<String> streamed) {
         boolean hidden = old.changes().stream()
                 .anyMatch(change -> change.secret() || change.what().contains("password"));
-        if (hidden || !CORRECTED.matcher(old.resource()).matches()) {
+        if (hidden || !(streamed.contains(old.resource()) || CORRECTED.matcher(old.resource()).matches())) {
             return old;
         }
         return new PlannedNode.Resource(
