@@ -11,7 +11,7 @@ case " $* " in
     [ $status != 100 ] || printf 'Upgrades%s\n' "$list"
     exit $status
     ;;
-  *' repoquery '*'\n '* | *' repoquery '*'\n') exec /usr/bin/dnf "$@" ;;
+  *' repoquery '*'\n '*) exec /usr/bin/dnf "$@" ;;
   *' repoquery '*) /usr/bin/dnf "$@" | tr -d '\n' ;;
   *) exec /usr/bin/dnf "$@" ;;
 esac

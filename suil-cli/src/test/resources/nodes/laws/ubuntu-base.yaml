@@ -3,7 +3,10 @@ works:
   outside: ssh -F "$SSH_CONFIG" "$NODE" sudo true
 steps:
   # fail2ban would ban this machine for its refused logins as root.
-  - before: ufw allow 22/tcp && ufw allow 53 && ufw --force enable && systemctl enable ufw
+  - before: |
+      ufw allow 22/tcp && ufw allow 53 && ufw --force enable && systemctl enable ufw
+      # hardening warns of these lines, and asks to remove them.
+      sed -i /log_martians/d /etc/ufw/sysctl.conf
     role:
       modules: [base, unbound]
       fail2ban: {ignore: [198.18.0.0/15]}

@@ -79,7 +79,7 @@ final class PackageCases implements TypeCases {
                         "package",
                         "curl",
                         Map.of("update_cache", "true"),
-                        "redhat",
+                        "suse",
                         List.of("supports only version, latest and absent")));
     }
 
