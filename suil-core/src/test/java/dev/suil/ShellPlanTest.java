@@ -2,7 +2,9 @@ package dev.suil;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Recipients;
@@ -32,6 +34,7 @@ final class ShellPlanTest {
 
     @BeforeEach
     void oneHost() throws IOException {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         root = Files.createDirectory(folder.resolve("root"));
         workspace = new WorkspaceFolder(folder.resolve("workspace"))
                 .file("data/common.yaml", "")

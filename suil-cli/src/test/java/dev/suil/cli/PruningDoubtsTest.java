@@ -3,6 +3,7 @@ package dev.suil.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.suil.internal.host.LinuxTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ final class PruningDoubtsTest extends PruningHost {
 
     @AfterEach
     void fileIsStillThere() {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         assertThat(host.resolve("a")).hasContent("a");
     }
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.cli.SuilCommand;
+import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.schema.EditorSchemas;
+import dev.suil.ssh.RunSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -85,6 +87,20 @@ final class SettingsInDocumentsTest {
                     .contains("web-01.example.com: changed")
                     .doesNotContain("web-02.example.com: changed");
         }
+    }
+
+    @Test
+    void kubernetesJobGivesUpOnInvalidInputAndWaitsForAnOperation() {
+        String yaml = fence(Pages.text(Pages.DOCS.resolve("sharding.md")), "yaml");
+        JsonNode job =
+                new ObjectMapper().valueToTree(new Load(LoadSettings.builder().build()).loadFromString(yaml));
+
+        assertThat(job.at("/spec/podFailurePolicy/rules/1/action").asText()).isEqualTo("FailJob");
+        assertThat(job.at("/spec/podFailurePolicy/rules/1/onExitCodes/values"))
+                .map(JsonNode::asInt)
+                .containsExactly(ExitCode.USAGE, ExitCode.DATA);
+        assertThat(job.at("/spec/template/spec/terminationGracePeriodSeconds").asLong())
+                .isGreaterThan(RunSettings.defaults().timeout().toSeconds());
     }
 
     /** The arguments with which a script starts suil. */

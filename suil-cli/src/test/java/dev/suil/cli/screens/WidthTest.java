@@ -33,7 +33,9 @@ final class WidthTest {
 
     @AfterAll
     void stop() throws IOException {
-        world.close();
+        if (world != null) {
+            world.close();
+        }
     }
 
     static TestWorkspace withProblems() {

@@ -2,7 +2,9 @@ package dev.suil.internal.undo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Footprint;
@@ -32,6 +34,7 @@ class UndoTest {
 
     @BeforeEach
     void protect() throws Exception {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         script = Files.createDirectory(folder.resolve("undo.abcdef")).resolve("undo.sh");
         Files.writeString(script, Undo.script());
         Path systemctl = Files.writeString(folder.resolve("systemctl"), "#!/bin/sh\n");

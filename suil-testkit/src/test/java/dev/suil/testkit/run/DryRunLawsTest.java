@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.HandlerPlanned;
 import dev.suil.ssh.RunEvent.NodeEnded;
@@ -37,14 +38,26 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterProperty;
+import net.jqwik.api.lifecycle.LifecycleContext;
+import net.jqwik.api.lifecycle.SkipExecutionHook;
 
 /**
  * A dry run predicts the apply on a node in any state: the same operations run, the same paths change, and nothing is
  * left to do.
  */
 @Tag("slow")
+@AddLifecycleHook(DryRunLawsTest.NeedsLinux.class)
 final class DryRunLawsTest {
+
+    /** jqwik takes a failed assumption for a rejected sample, so the node cannot skip this test. */
+    static final class NeedsLinux implements SkipExecutionHook {
+        @Override
+        public SkipResult shouldBeSkipped(LifecycleContext context) {
+            return LinuxTools.canApply() ? SkipResult.doNotSkip() : SkipResult.skip("needs Linux with flock");
+        }
+    }
 
     private static final String NODE = "any.example.com";
     private static final List<String> PATHS = List.of("one", "two", "three", "dir", "dir/in", "dir/more");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
@@ -45,6 +46,7 @@ class AgentTest {
 
     @BeforeEach
     void start() throws IOException {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/ssh-agent")), "there is no ssh-agent on this machine");
         node = EmbeddedNode.start();
         socket = folder.resolve("agent");

@@ -2,7 +2,9 @@ package dev.suil.internal.types.edit;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.Nodes;
 import dev.suil.resource.Operation;
@@ -70,6 +72,7 @@ class SubstitutionTest {
 
     @Provide
     Arbitrary<List<Case>> cases() {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         Arbitrary<String> lines = Arbitraries.strings().withChars("abc").ofMaxLength(6);
         return Combinators.combine(
                         Arbitraries.of("", "", "^"),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
 import dev.suil.internal.types.base.Attributes;
@@ -75,6 +76,7 @@ public class FileOnNodeTest {
     /** An apply with nothing to do reads hundreds of files. One process per file would dominate its cost. */
     @Test
     void sizeCheckIsSkippedWhenContentMatches() throws IOException {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         Path file = Files.writeString(folder.resolve("abc"), "abc");
         String sum = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
         String script = FilesSource.INSTANCE.script(List.of(FileKey.content(file.toString(), sum)));

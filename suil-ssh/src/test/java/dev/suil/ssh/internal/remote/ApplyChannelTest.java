@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.host.Answer;
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.types.base.Triggers;
 import dev.suil.internal.types.base.Triggers.Recorded;
@@ -33,6 +34,7 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +53,11 @@ final class ApplyChannelTest {
     Path folder;
 
     private int number;
+
+    @BeforeAll
+    static void linux() {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
+    }
 
     @ParameterizedTest
     @MethodSource(SHELLS)

@@ -2,8 +2,10 @@ package dev.suil.ssh.internal.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.host.Answer;
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.host.Sections;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +33,11 @@ final class ReadingTest {
 
     @TempDir
     Path folder;
+
+    @BeforeAll
+    static void linux() {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
+    }
 
     @ParameterizedTest
     @MethodSource("dev.suil.ssh.internal.remote.ShellConnection#shells")

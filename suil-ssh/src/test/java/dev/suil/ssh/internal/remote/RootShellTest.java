@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import java.io.IOException;
@@ -32,6 +33,7 @@ final class RootShellTest {
 
     @BeforeEach
     void pathOfItsOwn() throws IOException {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         bin = Files.createDirectory(folder.resolve("bin"));
     }
 

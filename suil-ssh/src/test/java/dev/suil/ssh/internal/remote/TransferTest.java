@@ -2,7 +2,9 @@ package dev.suil.ssh.internal.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.TransportException;
@@ -43,6 +45,7 @@ final class TransferTest {
 
     @BeforeEach
     void write() throws IOException {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
         byte[] bytes = new byte[SIZE];
         new Random(1).nextBytes(bytes);
         source = Files.write(folder.resolve("source"), bytes);

@@ -32,7 +32,9 @@ final class HostLockTest extends RunEngineFixture {
     @AfterEach
     void endHolder() {
         HostLock.ended(me);
-        holder.destroyForcibly();
+        if (holder != null) {
+            holder.destroyForcibly();
+        }
     }
 
     /** Also covers a run in this process, such as one that lost its connection. */
