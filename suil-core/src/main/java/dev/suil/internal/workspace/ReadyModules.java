@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
@@ -26,8 +27,8 @@ public final class ReadyModules {
 
     private static final String PACKAGE = "dev/suil/modules/";
 
-    /** The name of the unpacked folder; null until the jar was read. */
-    private static volatile @Nullable String unpacked;
+    /** The name of the unpacked folder, after the jar was read. It cannot change while the program runs. */
+    private static final AtomicReference<@Nullable String> UNPACKED = new AtomicReference<>();
 
     private ReadyModules() {}
 
@@ -36,7 +37,7 @@ public final class ReadyModules {
      * {@code cache}, once per version.
      */
     public static Path folder(Path cache) throws IOException {
-        String known = unpacked;
+        String known = UNPACKED.get();
         if (known != null) {
             Path folder = CacheFolder.make(cache, "modules").resolve(known);
             if (Files.isDirectory(folder)) {
@@ -58,7 +59,7 @@ public final class ReadyModules {
                     .map(file -> file.getName() + " " + file.getCrc())
                     .collect(Collectors.joining("\n"));
             String name = Bytes.of(contents).sha256().substring(0, 32);
-            unpacked = name;
+            UNPACKED.set(name);
             Path folder = CacheFolder.make(cache, "modules").resolve(name);
             if (!Files.isDirectory(folder)) {
                 unpack(jar, files, folder);
