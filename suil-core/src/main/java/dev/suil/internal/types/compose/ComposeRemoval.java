@@ -36,19 +36,18 @@ public final class ComposeRemoval implements Removable {
         return Set.of(project.state());
     }
 
-    /** Containers that a failed apply has left are suil's own. */
+    /** Volumes alone do not count: suil may create the application again. */
     @Override
     public Optional<String> note(Facts facts) {
         ComposeState state = facts.get(project.state());
-        boolean found = !state.engine().own() && !state.present().isEmpty();
-        return found ? Optional.of("found") : Optional.empty();
+        boolean there = !state.present().isEmpty() || !state.applied().settings().isEmpty();
+        return there ? Optional.of("containers") : Optional.empty();
     }
 
     @Override
     public boolean exists(Facts facts) {
         ComposeState state = facts.get(project.state());
-        return !state.present().isEmpty()
-                || !state.applied().settings().isEmpty()
+        return note(facts).isPresent()
                 || !state.data().isEmpty()
                 || !state.secrets().isEmpty();
     }

@@ -142,6 +142,7 @@ final class ComposeTypeTest {
 
         Verdict verdict = removal.prune(created, facts);
 
+        assertThat(removal.note(facts)).isPresent();
         assertThat(verdict.changes()).isTrue();
         assertThat(verdict.stays()).contains("shop_data");
         Facts then = facts.with(verdict.plan().predicted());
