@@ -15,6 +15,8 @@ import java.util.Set;
 /** Removes the containers of an application. It stays listed as long as its volumes exist. */
 public final class ComposeRemoval implements Removable {
 
+    private static final String CONTAINERS = "containers";
+
     private final ComposeProject project;
 
     private ComposeRemoval(ComposeProject project) {
@@ -36,25 +38,18 @@ public final class ComposeRemoval implements Removable {
         return Set.of(project.state());
     }
 
-    /** Volumes alone do not count: suil may create the application again. */
     @Override
     public Optional<String> note(Facts facts) {
         ComposeState state = facts.get(project.state());
-        boolean there = !state.present().isEmpty() || !state.applied().settings().isEmpty();
-        return there ? Optional.of("containers") : Optional.empty();
-    }
-
-    @Override
-    public boolean exists(Facts facts) {
-        ComposeState state = facts.get(project.state());
-        return note(facts).isPresent()
-                || !state.data().isEmpty()
-                || !state.secrets().isEmpty();
+        if (!state.present().isEmpty() || !state.applied().settings().isEmpty()) {
+            return Optional.of(CONTAINERS);
+        }
+        return state.data().isEmpty() && state.secrets().isEmpty() ? Optional.empty() : Optional.of("data");
     }
 
     @Override
     public Verdict prune(Past past, Facts facts) {
-        if (!past.created()) {
+        if (CONTAINERS.equals(past.found())) {
             return Verdict.keep(Messages.text("ComposeRemoval.found"));
         }
         List<String> data = facts.get(project.state()).data();

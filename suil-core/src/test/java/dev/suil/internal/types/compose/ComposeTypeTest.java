@@ -146,9 +146,9 @@ final class ComposeTypeTest {
         assertThat(verdict.changes()).isTrue();
         assertThat(verdict.stays()).contains("shop_data");
         Facts then = facts.with(verdict.plan().predicted());
-        assertThat(removal.exists(then)).isTrue();
+        assertThat(removal.note(then)).contains("data");
         assertThat(removal.prune(created, then).changes()).isFalse();
-        assertThat(removal.prune(new Past("found", "", Set.of(), Set.of()), facts).changes())
+        assertThat(removal.prune(new Past("containers", "", Set.of(), Set.of()), facts).changes())
                 .isFalse();
     }
 
