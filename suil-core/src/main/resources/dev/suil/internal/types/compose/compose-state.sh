@@ -16,7 +16,8 @@ if [ "$runs" = yes ]; then
   [ -z "$found" ] || printf '%s\n' "$found" | sed 's/^/service /'
 fi
 suil_data | while IFS= read -r line; do printf 'data %s\n' "$line"; done
-[ ! -e "$state/secrets" ] || while IFS= read -r line; do
+# Secrets that wait for their first containers are not an application yet.
+[ ! -e "$state/secrets" ] || { [ -e "$state/unfinished" ] && [ -z "$settings" ]; } || while IFS= read -r line; do
   [ ! -e "$line" ] || printf 'secret %s\n' "$line"
 done <"$state/secrets"
 echo end
