@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class OlderPlan {
 
     private static final Pattern CORRECTED =
-            Pattern.compile("(certificate|mount|service|firewall|(postgresql|mariadb)_(database|user)) .*");
+            Pattern.compile("(certificate|mount|service|firewall|hostname|timezone|locale|repository" + "|(postgresql|mariadb)_(database|user)) .*");
 
     private OlderPlan() {}
 
