@@ -91,6 +91,8 @@ final class RealNodesExamplesTest {
         // NixOS needs other hosts: see RealNodesNixosTest.
         return sections.results()
                 .filter(section -> !section.group(1).equals("nixos"))
+                // Installing podman takes long.
+                .filter(section -> !section.group(1).equals("compose") || System.getProperty("suil.compose") != null)
                 .map(section -> List.of(section.group(1), section.group(2)));
     }
 

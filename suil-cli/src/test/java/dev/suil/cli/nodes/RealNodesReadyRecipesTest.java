@@ -91,6 +91,27 @@ final class RealNodesReadyRecipesTest {
                 .hasSize(1);
     }
 
+    @Test
+    void containersServeAfterABrokenReleaseAndAReboot() throws IOException {
+        nodes.reset(VAULT);
+        nodes.shell(VAULT, "apt-get -q -y --no-install-recommends install podman crun");
+        nodes.script("past", VAULT, "container-images");
+        nodes.shell(VAULT, """
+                for tag in 1 broken; do podman tag localhost/shop:$tag registry.example.com/shop:$tag; done
+                podman tag localhost/shop:2 registry.example.com/database:17
+                mkdir -p /etc/containers/systemd/container.d
+                printf '[Container]\\nCgroupsMode=disabled\\n' >/etc/containers/systemd/container.d/nested.conf""");
+        FollowedPage.of(Path.of("../docs/reference/secrets.md")).section("Keys").follow(suil, false);
+
+        assertThat(follow("Run an application of containers")).contains("the shop cannot start");
+        follow("Run one container as a service");
+        nodes.reboot(VAULT);
+
+        String get = "curl -fsS --retry 5 --retry-all-errors http://127.0.0.1:%d/version 2>/dev/null";
+        assertThat(nodes.shell(VAULT, get.formatted(8080))).isEqualTo("1");
+        assertThat(nodes.shell(VAULT, get.formatted(8081))).isEqualTo("1");
+    }
+
     private String follow(String heading) throws IOException {
         return page.section(heading).follow(suil, true);
     }
