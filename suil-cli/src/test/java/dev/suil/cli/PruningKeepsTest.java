@@ -136,7 +136,9 @@ final class PruningKeepsTest extends PruningHost {
         apply();
         // A killed apply leaves the state that it wrote at its start.
         try (Stream<Path> files = Files.walk(host)) {
-            Path state = files.filter(file -> file.endsWith("state.json")).findFirst().orElseThrow();
+            Path state = files.filter(file -> file.endsWith("state.json"))
+                    .findFirst()
+                    .orElseThrow();
             Files.write(state, Files.readAllBytes(host.resolve("started")));
         }
         Files.writeString(host.resolve("app/data"), "row");

@@ -99,7 +99,8 @@ final class StartScriptTest {
     @Test
     void onlyAWorkspaceWithALargeFileGetsTheOptimizingCompiler() throws Exception {
         Files.createDirectories(folder.resolve("a site/data/nodes"));
-        Path file = Files.createDirectories(folder.resolve("a site/modules/app/files")).resolve("app.tar");
+        Path file = Files.createDirectories(folder.resolve("a site/modules/app/files"))
+                .resolve("app.tar");
         Files.write(file, new byte[1024]);
         assertThat(start(script, "-C", "a site/data/nodes", "apply").lines()).contains("-XX:TieredStopAtLevel=1");
 

@@ -136,7 +136,8 @@ final class NodeChanges {
 
     private static String named(List<Item> group) {
         Item first = group.get(0);
-        String names = group.stream().map(Item::name).collect(Collectors.joining(", ")).replace('\n', ' ');
+        String names =
+                group.stream().map(Item::name).collect(Collectors.joining(", ")).replace('\n', ' ');
         return switch (first.action()) {
             case REMOVE -> Messages.text("NodeChanges.remove", first.type() + " " + names);
             case CHANGE, RUN -> first.type() + " " + names;

@@ -53,7 +53,11 @@ final class Overview {
             add(risks, e.module(), e.message(), e.node());
         } else if (event instanceof RunEvent.LeftoverFound e) {
             if (e.leftover().access() && LeftoverText.remains(e.leftover())) {
-                add(risks, e.leftover().module(), Messages.text("Overview.access", e.leftover().name()), e.node());
+                add(
+                        risks,
+                        e.leftover().module(),
+                        Messages.text("Overview.access", e.leftover().name()),
+                        e.node());
             }
         } else if (event instanceof RunEvent.ResourcePlanned e) {
             of(e.node()).planned(e);
@@ -121,7 +125,8 @@ final class Overview {
         rows.forEach((row, nodes) ->
                 byNodes.computeIfAbsent(nodes, key -> new ArrayList<>()).add(text.apply(row)));
         return byNodes.entrySet().stream()
-                .sorted(Comparator.comparing((Map.Entry<Set<String>, ?> one) -> -one.getKey().size())
+                .sorted(Comparator.comparing(
+                                (Map.Entry<Set<String>, ?> one) -> -one.getKey().size())
                         .thenComparing(one -> one.getKey().iterator().next()))
                 .map(one -> new Section(style.apply(heading(verb, one.getKey())), one.getValue()))
                 .toList();

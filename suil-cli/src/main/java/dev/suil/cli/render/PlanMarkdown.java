@@ -67,8 +67,9 @@ public final class PlanMarkdown {
         int end = new String(all, 0, Math.min(all.length, MAX_BYTES), StandardCharsets.UTF_8).lastIndexOf('\n') + 1;
         int lines = (int) text.substring(end).lines().count();
         text.setLength(end);
-        List<String> missing =
-                ends.keySet().stream().filter(node -> ends.getOrDefault(node, 0) > end).toList();
+        List<String> missing = ends.keySet().stream()
+                .filter(node -> ends.getOrDefault(node, 0) > end)
+                .toList();
         String note = lines == 0
                 ? Messages.text("PlanMarkdown.diffsLeftOut", Messages.text("PlanMarkdown.allDiffs"))
                 : Messages.text("PlanMarkdown.cut", RunText.count(lines, "line"));

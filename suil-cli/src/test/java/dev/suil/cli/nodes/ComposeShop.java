@@ -52,7 +52,16 @@ final class ComposeShop {
         this.engine = engine;
         nodes.script("past", host, "container-images");
         String modules = Stream.of(
-                        "base", "chrony", "fail2ban", "firewall", "hardening", "logs", "nginx", "sshd", "upgrades", "users")
+                        "base",
+                        "chrony",
+                        "fail2ban",
+                        "firewall",
+                        "hardening",
+                        "logs",
+                        "nginx",
+                        "sshd",
+                        "upgrades",
+                        "users")
                 .map(module -> "  " + module + ": {builtin: true}\n")
                 .collect(Collectors.joining("", "modules:\n", ""));
         site = ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, nodes.host(host))
@@ -62,7 +71,8 @@ final class ComposeShop {
                 .file("modules/shop/data/main.yaml", """
                         shop: {engine: %s, packages: [%s], web: "1", db: "1", restart: "no", page: version, seconds: %d,
                           password: %s, irreversible: null, registry: localhost}
-                        """.formatted(engine, packages, host.startsWith("vm-") ? 120 : 12, PASSWORD))
+                        """.formatted(
+                                engine, packages, host.startsWith("vm-") ? 120 : 12, PASSWORD))
                 .node(nodes.host(host), "server", "deploy");
     }
 

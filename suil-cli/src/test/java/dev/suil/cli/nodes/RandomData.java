@@ -66,8 +66,8 @@ final class RandomData {
 
     /** The pieces of a section. They are YAML: items of a module, or the settings of a ready module. */
     static Map<String, String> pieces(String section) throws IOException {
-        Object all = new Load(LoadSettings.builder().build())
-                .loadFromString(Files.readString(FILES.resolve("pieces.yaml")));
+        Object all =
+                new Load(LoadSettings.builder().build()).loadFromString(Files.readString(FILES.resolve("pieces.yaml")));
         Map<String, String> pieces = new LinkedHashMap<>();
         if (all instanceof Map<?, ?> sections && sections.get(section) instanceof Map<?, ?> named) {
             named.forEach((name, text) -> pieces.put(String.valueOf(name), String.valueOf(text)));

@@ -41,7 +41,8 @@ final class RealNodesComposeTest {
         if (!used.isEmpty() || !node.startsWith("vm-")) {
             nodes.reset(host);
         }
-        String packages = engine.equals("docker") ? "docker.io" : "podman, crun, netavark, aardvark-dns, iptables, nftables";
+        String packages =
+                engine.equals("docker") ? "docker.io" : "podman, crun, netavark, aardvark-dns, iptables, nftables";
         return new ComposeShop(nodes, host, engine, packages + ", " + program, scratch);
     }
 

@@ -30,7 +30,8 @@ final class RealNodesInstallTest {
                 "apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq"
                         + " --no-install-recommends /root/suil.deb >/root/apt.log 2>&1 || { tail /root/apt.log; exit 1; }");
         assertThat(nodes.shell(HERE, "suil --version")).startsWith("suil ");
-        assertThat(nodes.shell(HERE, "ls /usr/share/suil/archive/*/suil.*.place")).isNotEmpty();
+        assertThat(nodes.shell(HERE, "ls /usr/share/suil/archive/*/suil.*.place"))
+                .isNotEmpty();
         site();
 
         assertThat(nodes.shell(HERE, AS_DEPLOY + "suil" + APPLY)).contains("1 changed");

@@ -133,14 +133,19 @@ class RealNodesNixosTest extends NixHosts {
         RealNodes.Host one = nodes.host(ONE);
         FollowedPage page = FollowedPage.of(Path.of("../docs/nixos.md"))
                 .with(Map.of(
-                        "192.0.2.11", one.address(),
-                        "192.0.2.12", nodes.host(TWO).address(),
-                        "github:NixOS/nixpkgs/nixos-26.05", "path:" + site.suil.folder() + "/modules/system/nixpkgs",
-                        "/opt/shop/bin/shop --password-file", "/bin/cp -t /run/shop-data",
-                        "User = \"shop\";", "User = \"shop\"; RuntimeDirectory = \"shop-data\";",
+                        "192.0.2.11",
+                        one.address(),
+                        "192.0.2.12",
+                        nodes.host(TWO).address(),
+                        "github:NixOS/nixpkgs/nixos-26.05",
+                        "path:" + site.suil.folder() + "/modules/system/nixpkgs",
+                        "/opt/shop/bin/shop --password-file",
+                        "/bin/cp -t /run/shop-data",
+                        "User = \"shop\";",
+                        "User = \"shop\"; RuntimeDirectory = \"shop-data\";",
                         "ssh_user: deploy",
-                                "ssh_user: deploy\n  ssh_key: %s\n  ssh_known_hosts_file: %s"
-                                        .formatted(one.identityFile(), one.knownHosts())));
+                        "ssh_user: deploy\n  ssh_key: %s\n  ssh_known_hosts_file: %s"
+                                .formatted(one.identityFile(), one.knownHosts())));
         for (String host : List.of("web-01", "web-02", "vm-01")) {
             Files.writeString(
                     Files.createDirectories(folder.resolve("modules/system/hosts/" + host))

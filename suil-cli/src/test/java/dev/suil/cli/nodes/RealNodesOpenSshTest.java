@@ -64,13 +64,14 @@ final class RealNodesOpenSshTest {
         String boot = nodes.shell(HOST, "cat /proc/sys/kernel/random/boot_id");
         node("admin", "ssh_port: 2222", "bootstrap: {ssh_user: deploy, ssh_port: 22, sudo_password: secret}");
 
-        SuilCommand.Result result = apply("""
+        SuilCommand.Result result =
+                apply("""
                   - {user: admin, shell: /bin/sh}
                   - {authorized_key: admin, key: "%s"}
                   - {file: /etc/sudoers.d/admin, content: "admin ALL=(ALL) NOPASSWD: ALL\\n", mode: "0440"}
                   - {file: /etc/ssh/sshd_config.d/port.conf, content: "Port 2222\\n", notify: [restart ssh, reboot]}
                 """.formatted(Files.readString(Path.of(nodes.host(HOST).identityFile() + ".pub"))
-                .strip()));
+                        .strip()));
 
         assertThat(result.exit()).as(result.all()).isZero();
         assertThat(result.all()).contains("logged in with deployment.bootstrap");

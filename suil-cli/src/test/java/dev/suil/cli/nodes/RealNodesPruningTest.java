@@ -230,9 +230,12 @@ final class RealNodesPruningTest {
             }
         }
         String lost = IntStream.range(0, foreign.size())
-                .mapToObj(i -> "(%s) >/dev/null 2>&1 || echo %d\n".formatted(List.copyOf(foreign).get(i), i))
+                .mapToObj(i -> "(%s) >/dev/null 2>&1 || echo %d\n"
+                        .formatted(List.copyOf(foreign).get(i), i))
                 .collect(Collectors.joining());
-        assertThat(nodes.shell(USED, lost)).as("lost, of %s\n%s", foreign, story).isEmpty();
+        assertThat(nodes.shell(USED, lost))
+                .as("lost, of %s\n%s", foreign, story)
+                .isEmpty();
         return result;
     }
 }

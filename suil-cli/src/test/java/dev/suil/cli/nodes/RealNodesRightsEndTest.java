@@ -93,7 +93,8 @@ final class RealNodesRightsEndTest {
         assertThat(psql("ann", "x", "") + psql("bob", "x", "")).doesNotContain("yes");
         assertThat(postgres("SELECT * FROM notes; SELECT length(prosrc) FROM pg_proc WHERE proname = 'give'"))
                 .isEqualTo("GRANT SELECT ON a TO bob;\n27");
-        assertThat(nodes.shell(SERVER, "cat /var/backups/postgresql-rights.sql")).contains("public.b TO old");
+        assertThat(nodes.shell(SERVER, "cat /var/backups/postgresql-rights.sql"))
+                .contains("public.b TO old");
 
         nodes.shell(SERVER, "cd /; runuser -u postgres -- psql -q </root/dump");
         assertThat(apply(site, taken))

@@ -72,7 +72,8 @@ final class RealNodesSelinuxTest {
                           ssh_keepalive: 120
                           confirm: 600
                           workspace: test
-                        """.formatted(host.address(), host.identityFile(), host.knownHosts()));
+                        """.formatted(
+                                host.address(), host.identityFile(), host.knownHosts()));
     }
 
     @Test

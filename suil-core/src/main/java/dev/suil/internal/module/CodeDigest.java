@@ -38,7 +38,8 @@ public final class CodeDigest {
             if (content.isPresent()) {
                 Bytes bytes = content.get();
                 // a file that stays on the disk is digested only once
-                digest.update(bytes.isInMemory() ? bytes.toArray() : HexFormat.of().parseHex(bytes.sha256()));
+                digest.update(
+                        bytes.isInMemory() ? bytes.toArray() : HexFormat.of().parseHex(bytes.sha256()));
                 // add the length after the content: otherwise the end of one file could look like the start of the next
                 digest.update(ByteBuffer.allocate(Long.BYTES).putLong(0, bytes.length()));
             } else {

@@ -84,7 +84,9 @@ public final class ModuleSupport {
         // Stored facts may lack the distribution. Its release then tells it from the others of its family.
         boolean named = name.equals(os.family())
                 || name.equals(os.distribution())
-                || (os.distribution() == null && !release.isEmpty() && family(system).equals(os.family()));
+                || (os.distribution() == null
+                        && !release.isEmpty()
+                        && family(system).equals(os.family()));
         return named && (release.isEmpty() || release.equals("/" + os.release()) || release.equals("/" + os.major()));
     }
 

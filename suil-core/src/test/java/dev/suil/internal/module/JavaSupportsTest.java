@@ -28,7 +28,8 @@ class JavaSupportsTest {
     }
 
     private LoadedModule module(String system) {
-        return new Workspace(folder).file("modules/own/Own.java", """
+        return new Workspace(folder)
+                .file("modules/own/Own.java", """
                 import dev.suil.module.Resources;
                 import dev.suil.module.Supports;
 
@@ -38,6 +39,7 @@ class JavaSupportsTest {
                     public Supports supports() { return Supports.of("SYSTEM"); }
                     public void declare(Data data, Resources resources) {}
                 }
-                """.replace("SYSTEM", system)).load("own");
+                """.replace("SYSTEM", system))
+                .load("own");
     }
 }

@@ -186,7 +186,8 @@ class OpenSshLoginTest {
     void pinnedFingerprintIsTheOnlyOneAcceptedWhateverTheConfigurationSays() throws Exception {
         site.server("web");
         site.configure("UserKnownHostsFile /dev/null");
-        String fingerprint = String.valueOf(refused(site.to("web")).getMessage()).replaceFirst(".* ", "");
+        String fingerprint =
+                String.valueOf(refused(site.to("web")).getMessage()).replaceFirst(".* ", "");
         site.configure("UserKnownHostsFile /dev/null\nStrictHostKeyChecking no");
 
         connect(site.to("web")).close();
@@ -198,9 +199,11 @@ class OpenSshLoginTest {
     void bootstrapLoginNeedsTheKeyThatIsKnownForTheOrdinaryOne() throws Exception {
         OpenSshServer server = site.server("web");
         Path known = Files.writeString(
-                folder.resolve("known"), "\n" + Files.readString(server.knownHosts()).replace(":" + server.port(), ":1"));
+                folder.resolve("known"),
+                "\n" + Files.readString(server.knownHosts()).replace(":" + server.port(), ":1"));
         Deployment fresh = site.to("web").knownHosts(known).acceptUnknown().build();
-        SameHost same = new SameHost.AsIn(site.to("web").port(1).knownHosts(known).build());
+        SameHost same =
+                new SameHost.AsIn(site.to("web").port(1).knownHosts(known).build());
 
         connector.connect(fresh, same, OpenSshLoginTest::plain).close();
         server.changeHostKeys();

@@ -93,9 +93,8 @@ final class SshSite {
 
     /** Runs a program that must succeed, with the agent of this site. */
     void run(Object... words) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder(
-                        List.of(words).stream().map(String::valueOf).toList())
-                .redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder(List.of(words).stream().map(String::valueOf).toList()).redirectErrorStream(true);
         builder.environment().put("SSH_AUTH_SOCK", folder.resolve("agent").toString());
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

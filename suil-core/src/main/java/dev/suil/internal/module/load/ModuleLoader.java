@@ -140,10 +140,7 @@ public final class ModuleLoader {
         Loading loading = new Loading(all, complete, java, problems);
         Map<String, LoadedModule> loaded = new LinkedHashMap<>();
         Set<String> broken = new LinkedHashSet<>();
-        Map<String, Alone> ready = folders.values().stream()
-                .filter(ModuleFolder::ready)
-                .toList()
-                .parallelStream()
+        Map<String, Alone> ready = folders.values().stream().filter(ModuleFolder::ready).toList().parallelStream()
                 .collect(Collectors.toMap(ModuleFolder::name, folder -> alone(folder, loading)));
         folders.forEach((name, folder) -> {
             int before = problems.list().size();

@@ -45,7 +45,8 @@ final class LastResults {
 
         private volatile @Nullable Entry<T> last;
 
-        @Nullable T find(Mapping configuration, NodeContext node, Map<String, @Nullable Object> facts) {
+        @Nullable
+        T find(Mapping configuration, NodeContext node, Map<String, @Nullable Object> facts) {
             Entry<T> known = last;
             return known != null
                             && known.facts().equals(facts)

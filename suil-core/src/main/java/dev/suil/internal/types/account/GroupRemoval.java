@@ -86,7 +86,8 @@ public record GroupRemoval(String name) implements Removable {
     @Override
     public boolean goesAfter(Removable other, Facts facts) {
         GroupUses.Uses uses = facts.get(GroupUses.of(name));
-        return other instanceof MembershipRemoval membership && membership.group().equals(name)
+        return other instanceof MembershipRemoval membership
+                        && membership.group().equals(name)
                 || other instanceof UserRemoval user && uses.members().contains(user.name())
                 || other.wholePath().filter(uses.files()::contains).isPresent();
     }

@@ -66,7 +66,8 @@ record ComposeProject(String name, String folder, String engine) {
                 Needs.foldersAbove(folder),
                 Need.of(
                         FilesSource.attributes(folder),
-                        is -> is.type() != FileState.Type.DIRECTORY || is.owner().is("root") && (is.mode() & 022) == 0,
+                        is -> is.type() != FileState.Type.DIRECTORY
+                                || is.owner().is("root") && (is.mode() & 022) == 0,
                         Messages.text("ComposeProject.sharedFolder", folder)));
     }
 

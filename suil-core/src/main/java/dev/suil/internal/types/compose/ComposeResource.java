@@ -203,7 +203,9 @@ record ComposeResource(
             }
         });
         String before = state.applied().folder();
-        if (!before.isEmpty() && !before.equals(project.folder()) && !state.data().isEmpty()) {
+        if (!before.isEmpty()
+                && !before.equals(project.folder())
+                && !state.data().isEmpty()) {
             risks.add(Messages.text("ComposeResource.otherFolder", project.name(), before));
         }
         return risks;
@@ -233,9 +235,7 @@ record ComposeResource(
 
     private Operation up() {
         return project.operation(
-                Messages.text("ComposeResource.up", project.name()),
-                settings,
-                "suil_find_program\nsuil_up\n");
+                Messages.text("ComposeResource.up", project.name()), settings, "suil_find_program\nsuil_up\n");
     }
 
     private Plan boot(Facts facts, boolean force) {

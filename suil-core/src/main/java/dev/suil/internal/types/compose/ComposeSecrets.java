@@ -47,7 +47,8 @@ record ComposeSecrets(ComposeProject project, ComposeSettings settings, Map<Stri
 
     @Override
     public Footprint footprint() {
-        Footprint all = Footprint.of(Claim.path(project.folder()).shared(), Claim.path(path("")).shared());
+        Footprint all = Footprint.of(
+                Claim.path(project.folder()).shared(), Claim.path(path("")).shared());
         for (String name : values.keySet()) {
             all = all.and(Claim.path(path(name)));
         }

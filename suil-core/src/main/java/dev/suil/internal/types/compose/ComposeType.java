@@ -90,8 +90,8 @@ record ComposeType(
                 List.copyOf(values.keySet()),
                 healthyWithin.orElse(DEFAULT_SECONDS),
                 irreversible.orElse(null));
-        Resource containers =
-                new ComposeResource(project, file, settings, HostFacts.init(node).equals("systemd"), false);
+        Resource containers = new ComposeResource(
+                project, file, settings, HostFacts.init(node).equals("systemd"), false);
         return values.isEmpty()
                 ? List.of(containers)
                 : List.of(new ComposeSecrets(project, settings, values), containers);

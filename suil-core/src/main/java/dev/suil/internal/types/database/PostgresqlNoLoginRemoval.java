@@ -28,7 +28,9 @@ public record PostgresqlNoLoginRemoval(PostgresqlRoleRemoval of) implements Data
 
     Claim claim() {
         return DatabaseThing.part(
-                "attribute nologin", of.id(), Removal.of("postgresql nologin", of.server().instance(), of.role()));
+                "attribute nologin",
+                of.id(),
+                Removal.of("postgresql nologin", of.server().instance(), of.role()));
     }
 
     @Override
@@ -39,7 +41,9 @@ public record PostgresqlNoLoginRemoval(PostgresqlRoleRemoval of) implements Data
     @Override
     public Optional<String> note(Facts facts) {
         Entry is = entry(facts);
-        return is.exists() && !PostgresqlRoleRemoval.isClosed(is) && !is.all(FIELD).contains("login")
+        return is.exists()
+                        && !PostgresqlRoleRemoval.isClosed(is)
+                        && !is.all(FIELD).contains("login")
                 ? Optional.of("yes")
                 : Optional.empty();
     }

@@ -96,7 +96,9 @@ record DeclaredRules(Map<String, String> rules) {
                     opening.add(port);
                 }
             } else if (then.compareTo(now) < 0
-                    || published.contains(port) && then == Reach.SOME && !names(ports.rules().values(), port)) {
+                    || published.contains(port)
+                            && then == Reach.SOME
+                            && !names(ports.rules().values(), port)) {
                 closing.add(then == Reach.NOBODY ? port : Messages.text("DeclaredRules.limited", port));
             }
         }

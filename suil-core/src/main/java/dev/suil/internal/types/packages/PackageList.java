@@ -133,7 +133,8 @@ public record PackageList(String name, Supplier<String> installed, Supplier<Stri
                     if [ -n "$newer" ]; then
                     printf '%s\\n' "$newer"
                     names=$(printf '%s\\n' "$newer" | cut -f 2 | tr '\\n' ' ')
-                    """ + list.installed.get()
+                    """
+                    + list.installed.get()
                     + "fi\necho end\n";
         }
 

@@ -50,9 +50,8 @@ record SelinuxSetting(SelinuxKey key, String value) implements BuiltInResource {
     @Override
     public Footprint footprint() {
         String code = functions() + SelinuxStates.reading() + Bundled.script(SelinuxSetting.class, "selinux-backup.sh");
-        Removal removal = value.isEmpty()
-                ? Removal.CLEARED
-                : Removal.of("selinux", key.kind(), key.name(), key.variant(), value);
+        Removal removal =
+                value.isEmpty() ? Removal.CLEARED : Removal.of("selinux", key.kind(), key.name(), key.variant(), value);
         return Footprint.of(Claim.of(id())
                 .saved(new Backup.Script(code, key.words(), false))
                 .removed(removal));

@@ -76,9 +76,7 @@ public record TreeRemoval(String path, String last) implements Removable {
         String now = facts.get(print());
         if (past.created() && past.left().isEmpty()) {
             return Verdict.keep(Messages.text("TreeRemoval.unrecorded"));
-        } else if (!past.created() && !EMPTY.equals(past.found())
-                || !now.equals(past.left())
-                || now.endsWith(NEWER)) {
+        } else if (!past.created() && !EMPTY.equals(past.found()) || !now.equals(past.left()) || now.endsWith(NEWER)) {
             return Verdict.keep(Messages.text("TreeRemoval.otherFiles"));
         } else if (!MountedBelow.points(path, facts).isEmpty()) {
             return Verdict.keep(Messages.text("MountRemoval.data"));

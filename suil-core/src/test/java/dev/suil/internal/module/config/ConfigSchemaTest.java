@@ -60,7 +60,9 @@ class ConfigSchemaTest {
 
         assertThat(files).hasSizeGreaterThan(15);
         for (Path file : files) {
-            assertThat(schema(Files.readString(file))).as(file + problems.list().toString()).isPresent();
+            assertThat(schema(Files.readString(file)))
+                    .as(file + problems.list().toString())
+                    .isPresent();
         }
     }
 

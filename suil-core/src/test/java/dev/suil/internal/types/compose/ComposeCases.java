@@ -22,7 +22,11 @@ final class ComposeCases implements TypeCases {
     private static final ComposeState USED = new ComposeState(
             new Engine("podman", true, true),
             new Applied("/srv/shop", "wait=1", true),
-            Map.of("web", new Service("stopped", "old", true, false), "db", new Service("undeclared", "db", true, true)),
+            Map.of(
+                    "web",
+                    new Service("stopped", "old", true, false),
+                    "db",
+                    new Service("undeclared", "db", true, true)),
             List.of("shop_data"),
             List.of("/srv/shop/secrets/key"));
 

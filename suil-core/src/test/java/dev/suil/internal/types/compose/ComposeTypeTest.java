@@ -89,7 +89,8 @@ final class ComposeTypeTest {
     @Test
     void newSecretIsNotShownAndRenewsTheContainers() {
         List<Resource> both = ComposeCases.declare(Map.of("content", FILE, "secrets", Map.of("key", "s3cret")));
-        Facts facts = applied(both).with(Fixtures.file(PROJECT.folder() + "/secrets/key", Fixtures.regular(0644, "old")));
+        Facts facts =
+                applied(both).with(Fixtures.file(PROJECT.folder() + "/secrets/key", Fixtures.regular(0644, "old")));
 
         Plan plan = both.get(0).plan(facts, false);
 
@@ -100,8 +101,8 @@ final class ComposeTypeTest {
 
     @Test
     void applicationDoesNotMoveToAnotherEngine() {
-        Resource moved =
-                ComposeCases.declare(Map.of("content", FILE, "engine", "docker")).get(0);
+        Resource moved = ComposeCases.declare(Map.of("content", FILE, "engine", "docker"))
+                .get(0);
         Facts facts = applied(List.of(shop));
         Fact<?, ?> state = new ComposeProject("shop", PROJECT.folder(), "docker").state();
 
@@ -148,7 +149,8 @@ final class ComposeTypeTest {
         Facts then = facts.with(verdict.plan().predicted());
         assertThat(removal.note(then)).contains("data");
         assertThat(removal.prune(created, then).changes()).isFalse();
-        assertThat(removal.prune(new Past("containers", "", Set.of(), Set.of()), facts).changes())
+        assertThat(removal.prune(new Past("containers", "", Set.of(), Set.of()), facts)
+                        .changes())
                 .isFalse();
     }
 

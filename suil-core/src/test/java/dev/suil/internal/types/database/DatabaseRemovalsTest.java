@@ -87,7 +87,8 @@ final class DatabaseRemovalsTest {
         Verdict ofSuil = locked.prune(new Past(null, "", Set.of(), ann, ann), host);
 
         assertThat(locked.exists(host.with(ofSuil.plan().predicted()))).isFalse();
-        assertThat(locked.prune(new Past(null, "", Set.of(), ann), host).stays()).isNotNull();
+        assertThat(locked.prune(new Past(null, "", Set.of(), ann), host).stays())
+                .isNotNull();
     }
 
     private static Past declaredOn(String port) {

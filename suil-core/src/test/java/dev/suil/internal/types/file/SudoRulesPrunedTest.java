@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 final class SudoRulesPrunedTest {
 
     private static final String PATH = "/etc/sudoers.d/a";
-    private static final SuilLogin.Session OWN =
-            new SuilLogin.Session("ann", true, List.of(), List.of("ann", "%ops"));
+    private static final SuilLogin.Session OWN = new SuilLogin.Session("ann", true, List.of(), List.of("ann", "%ops"));
 
     @Test
     void ruleWithAnExceptionStillGivesARight() {

@@ -44,7 +44,9 @@ final class RpmPruningTest {
         Files.writeString(home.resolve(".rpmmacros"), "%_dbpath " + home + "/db\n%__os_install_post %{nil}\n");
         Files.writeString(
                 home.resolve("all.spec"),
-                SPEC + part("server", "feature", "") + part("site", "server", "")
+                SPEC
+                        + part("server", "feature", "")
+                        + part("site", "server", "")
                         + part("store", "library", "%ghost " + home + "/rows"));
         sh("rpmbuild --quiet -bb all.spec && rpm -i --justdb rpmbuild/RPMS/*/*.rpm");
 
@@ -68,7 +70,13 @@ final class RpmPruningTest {
         Fact<String, PackageNeeds.Others> needs = PackageNeeds.of(DNF, name).orElseThrow();
         byte[] answer = sh(needs.source().script(List.of(name)));
         Facts facts = Facts.of(Map.of(DNF.fact(name, null), new PackageStatus(true, "1-1", null, null)))
-                .with(Map.of(needs, needs.source().parse(answer, List.of(name)).values().iterator().next()));
+                .with(Map.of(
+                        needs,
+                        needs.source()
+                                .parse(answer, List.of(name))
+                                .values()
+                                .iterator()
+                                .next()));
         return new PackageRemoval(DNF, name).prune(new Past(null, "", Set.of(going), Set.of()), facts);
     }
 

@@ -41,7 +41,8 @@ record NixFlake(String output, Path folder, Optional<String> quietRead) {
         String attribute = "#" + (parts.length == 2 ? parts[1] : "nixosConfigurations");
         try {
             String metadata = program.run(command(folder, "flake", "metadata", "--json", parts[0]));
-            Path source = Path.of(new JsonMapper().readTree(metadata).path("path").asText());
+            Path source =
+                    Path.of(new JsonMapper().readTree(metadata).path("path").asText());
             boolean stored = source.isAbsolute() && Files.isDirectory(source);
             return new NixFlake(parts[0] + attribute, folder, quietRead(stored ? source : folder, Path.of("")));
         } catch (NixException | JsonProcessingException e) {

@@ -120,7 +120,8 @@ final class GoingBack {
 
     /** A check speaks for the services that its module notified, and those of the modules that it requires. */
     NodeFailure afterChecks(Set<String> modules, NodeFailure cause, ApplyChannel channel) {
-        Predicate<String> checked = module -> !Collections.disjoint(NodeApply.requiring(state.node, Set.of(module)), modules);
+        Predicate<String> checked =
+                module -> !Collections.disjoint(NodeApply.requiring(state.node, Set.of(module)), modules);
         NodeFailure failure = back(handler -> checked.test(handler.module()), true, cause, channel);
         for (Desired module : state.desired) {
             for (Desired.Item item : module.resources()) {

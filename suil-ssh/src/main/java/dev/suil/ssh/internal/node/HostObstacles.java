@@ -31,7 +31,9 @@ final class HostObstacles {
                 .collect(Collectors.toSet());
         for (Desired module : desired) {
             for (Desired.Item item : module.resources()) {
-                if (module.touched() && !losing.contains(item.id().toString()) && item.declared().resource() instanceof BuiltInResource resource) {
+                if (module.touched()
+                        && !losing.contains(item.id().toString())
+                        && item.declared().resource() instanceof BuiltInResource resource) {
                     resource.warnings(facts)
                             .forEach(text -> warnings.add(Messages.text("HostObstacles.warning", item.id(), text)));
                 }

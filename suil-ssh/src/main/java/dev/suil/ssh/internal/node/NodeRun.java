@@ -145,7 +145,8 @@ public final class NodeRun {
         return result;
     }
 
-    private NodeResult steps(NodeLink link, Deployment deployment, Set<Fact<?, ?>> expected) throws NodeFailure, TransportException {
+    private NodeResult steps(NodeLink link, Deployment deployment, Set<Fact<?, ?>> expected)
+            throws NodeFailure, TransportException {
         FactReader factReader = new FactReader(link, context.settings().timeout());
         state.probe = timeline.step(Step.PROBE, () -> factReader.probe(expected));
         link.notice().ifPresent(text -> context.listener().on(new RunEvent.Notice(name, text)));

@@ -56,7 +56,9 @@ final class PlanReview {
         }
         PlannedNode now = PlannedNode.of(node.name(), node.phase(), "", null, reported);
         List<String> differences = plan.node(node.name())
-                .map(reviewed -> plan.format() == 1 ? OlderPlan.updated(reviewed, current, PlanDigests.streamed(planned), now.risks()) : reviewed)
+                .map(reviewed -> plan.format() == 1
+                        ? OlderPlan.updated(reviewed, current, PlanDigests.streamed(planned), now.risks())
+                        : reviewed)
                 .map(reviewed -> reviewed.differences(now))
                 .orElse(List.of(Messages.text("PlanReview.nodeNotInPlan")));
         if (!differences.isEmpty()) {

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class OlderPlan {
 
     private static final Pattern CORRECTED =
-            Pattern.compile("(certificate|mount|service|firewall|hostname|timezone|locale|repository" + "|(postgresql|mariadb)_(database|user)) .*");
+            Pattern.compile("(certificate|mount|service|firewall|hostname|timezone|locale|repository"
+                    + "|(postgresql|mariadb)_(database|user)) .*");
 
     private OlderPlan() {}
 
@@ -32,15 +33,20 @@ public final class OlderPlan {
                 reviewed.result(),
                 reviewed.message(),
                 reviewed.commands(),
-                reviewed.resources().stream().map(old -> updated(old, digests, streamed)).toList(),
+                reviewed.resources().stream()
+                        .map(old -> updated(old, digests, streamed))
+                        .toList(),
                 reviewed.handlers().stream().map(old -> updated(old, digests)).toList(),
                 risks);
     }
 
-    private static PlannedNode.Resource updated(PlannedNode.Resource old, Map<String, String> digests, Set<String> streamed) {
+    private static PlannedNode.Resource updated(
+            PlannedNode.Resource old, Map<String, String> digests, Set<String> streamed) {
         boolean hidden = old.changes().stream()
                 .anyMatch(change -> change.secret() || change.what().contains("password"));
-        if (hidden || !(streamed.contains(old.resource()) || CORRECTED.matcher(old.resource()).matches())) {
+        if (hidden
+                || !(streamed.contains(old.resource())
+                        || CORRECTED.matcher(old.resource()).matches())) {
             return old;
         }
         return new PlannedNode.Resource(

@@ -29,7 +29,8 @@ final class OlderPlanTest {
         PlannedNode.Resource resource = new PlannedNode.Resource("m", id, null, changes, List.of(), false, "old");
         PlannedNode node = new PlannedNode("n", "main", "would_change", null, List.of(), List.of(resource), List.of());
 
-        assertThat(OlderPlan.updated(node, Map.of(id, "new"), Set.of("file /large"), List.of()).resources())
+        assertThat(OlderPlan.updated(node, Map.of(id, "new"), Set.of("file /large"), List.of())
+                        .resources())
                 .extracting(PlannedNode.Resource::digest)
                 .containsExactly(digest);
     }

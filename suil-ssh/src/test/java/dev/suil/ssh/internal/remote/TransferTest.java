@@ -157,8 +157,7 @@ final class TransferTest {
         try (ApplyChannel channel = open(connection)) {
             channel.send(placing());
 
-            assertThatThrownBy(() -> channel.await(started -> lose(connection)))
-                    .isInstanceOf(TransportException.class);
+            assertThatThrownBy(() -> channel.await(started -> lose(connection))).isInstanceOf(TransportException.class);
             // The shell holds the lock until the operation has ended.
             assertThat(new ProcessBuilder("flock", "-w", "30", folder + "/lock", "true")
                             .start()

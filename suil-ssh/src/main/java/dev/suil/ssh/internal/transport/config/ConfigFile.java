@@ -55,7 +55,8 @@ public final class ConfigFile {
                 continue;
             }
             String written = line.group(1).toLowerCase(Locale.ROOT);
-            String keyword = written.equals("challengeresponseauthentication") ? "kbdinteractiveauthentication" : written;
+            String keyword =
+                    written.equals("challengeresponseauthentication") ? "kbdinteractiveauthentication" : written;
             List<String> values = values(keyword, line.group(2));
             String problem = problem(keyword, values);
             if (problem != null) {

@@ -107,8 +107,7 @@ final class Dialer {
         }
     }
 
-    private Proxy jump(
-            Target target, List<SshAddress> jumps, LazyPassword password, LazyPassword passphrase, int depth)
+    private Proxy jump(Target target, List<SshAddress> jumps, LazyPassword password, LazyPassword passphrase, int depth)
             throws TransportException {
         Deployment deployment = target.deployment();
         SshAddress last = jumps.get(jumps.size() - 1);

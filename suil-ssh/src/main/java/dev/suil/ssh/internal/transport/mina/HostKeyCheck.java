@@ -96,8 +96,8 @@ final class HostKeyCheck {
         }
         KnownHosts all = hasCommand() ? KnownHostsCommand.add(known, target, key) : known;
         PublicKeyEntry authority = authority(shown, all);
-        boolean certified = authority != null
-                && (all.trusts(authority) || (ordinary != null && ordinary.known.trusts(authority)));
+        boolean certified =
+                authority != null && (all.trusts(authority) || (ordinary != null && ordinary.known.trusts(authority)));
         if (!certified) {
             checkWithoutCertificate(key, address);
         }

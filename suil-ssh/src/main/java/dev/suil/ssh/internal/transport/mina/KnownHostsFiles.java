@@ -46,7 +46,8 @@ public final class KnownHostsFiles {
     /** The host's name in the files. */
     public static String name(SshConfig config) {
         return Objects.requireNonNullElse(
-                config.hostKeyAlias(), config.port() == 22 ? config.host() : "[" + config.host() + "]:" + config.port());
+                config.hostKeyAlias(),
+                config.port() == 22 ? config.host() : "[" + config.host() + "]:" + config.port());
     }
 
     /** Creates a missing file and its folder, so that only the user can read them. */

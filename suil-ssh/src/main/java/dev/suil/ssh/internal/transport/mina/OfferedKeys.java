@@ -236,8 +236,8 @@ final class OfferedKeys implements AutoCloseable {
         return publicKey(file)
                 .filter(found -> found instanceof OpenSshCertificate certificate
                         && KeyUtils.compareKeys(certificate.getCertPubKey(), key))
-                .map(found -> new Offer(
-                        Messages.text("OfferedKeys.withCertificate", plain.label()), plain.identity(), found))
+                .map(found ->
+                        new Offer(Messages.text("OfferedKeys.withCertificate", plain.label()), plain.identity(), found))
                 .stream();
     }
 

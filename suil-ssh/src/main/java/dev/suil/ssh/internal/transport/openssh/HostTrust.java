@@ -57,7 +57,8 @@ final class HostTrust {
         } else if (seen != null) {
             return only(seen.fingerprint(), seen.type());
         } else if (!borrowed.isEmpty()) {
-            return only(borrowed.stream().map(KnownHostsFiles.Entry::forEveryHost).toList(), "none");
+            return only(
+                    borrowed.stream().map(KnownHostsFiles.Entry::forEveryHost).toList(), "none");
         }
         Deployment deployment = hop.deployment();
         List<String> options = new ArrayList<>();
@@ -123,7 +124,8 @@ final class HostTrust {
             return;
         }
         try {
-            KnownHostsFiles.add(files.get(0), hop.config(), Files.readString(shown()).strip());
+            KnownHostsFiles.add(
+                    files.get(0), hop.config(), Files.readString(shown()).strip());
         } catch (IOException e) {
             throw new TransportException(
                     Kind.HOST_KEY_UNKNOWN,

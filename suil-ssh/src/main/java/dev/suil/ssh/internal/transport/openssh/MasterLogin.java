@@ -78,8 +78,8 @@ final class MasterLogin implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder()
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
-                .redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(folder.resolve("output").toFile()));
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        folder.resolve("output").toFile()));
         builder.environment().putAll(environment);
         ChildEnvironment.clean(builder.environment());
         try (Prompts prompts = new Prompts(node, folder, user, reveal)) {
@@ -199,7 +199,8 @@ final class MasterLogin implements AutoCloseable {
                 if (prompts.serve()) {
                     since = System.nanoTime();
                 }
-                if (prompts.stuck() != null || System.nanoTime() - since > loginLimit().toNanos()) {
+                if (prompts.stuck() != null
+                        || System.nanoTime() - since > loginLimit().toNanos()) {
                     return false;
                 }
             }

@@ -160,7 +160,8 @@ public final class OpenSshConnector implements Transport {
             List<Hop> route, @Nullable Hop ordinary, SshLog.@Nullable Key seen, Function<Credential, String> reveal)
             throws TransportException {
         Hop node = route.get(route.size() - 1);
-        String who = node.label() + " " + node.config().user() + " " + node.config().port();
+        String who =
+                node.label() + " " + node.config().user() + " " + node.config().port();
         try (MasterLogin login = new MasterLogin(route, environment, user)) {
             logins.add(login);
             try {

@@ -66,7 +66,8 @@ final class Prompts implements AutoCloseable {
         }
         environment.put("SSH_ASKPASS", script.toString());
         environment.put("SSH_ASKPASS_REQUIRE", "force");
-        environment.put("SUIL_ASKPASS_PID", String.valueOf(ProcessHandle.current().pid()));
+        environment.put(
+                "SUIL_ASKPASS_PID", String.valueOf(ProcessHandle.current().pid()));
         environment.put("SUIL_ASKPASS_PROGRAM", Objects.requireNonNullElse(user.program(), ""));
         return true;
     }
@@ -134,7 +135,8 @@ final class Prompts implements AutoCloseable {
     /** ssh starts the question with the user and the host. So an ssh in a ProxyCommand does not get the password. */
     private boolean isForPassword(String question) {
         String name = node.config().user();
-        String host = Objects.requireNonNullElse(node.config().hostKeyAlias(), node.config().host());
+        String host = Objects.requireNonNullElse(
+                node.config().hostKeyAlias(), node.config().host());
         String interactive = "(" + name + "@" + host + ")";
         List<String> plain = List.of(name, name.substring(0, Math.min(name.length(), 30)));
         return plain.stream().anyMatch(shown -> question.equals(shown + "@" + host + "'s password:"))

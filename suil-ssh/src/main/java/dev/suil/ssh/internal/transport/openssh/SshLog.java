@@ -102,7 +102,10 @@ final class SshLog {
     /** Explains why this ssh did not log in. */
     TransportException failure(Hop hop, HostTrust trust, Prompts prompts) {
         String where = Messages.text(
-                "Failures.address", hop.label(), hop.config().host(), hop.config().port());
+                "Failures.address",
+                hop.label(),
+                hop.config().host(),
+                hop.config().port());
         if (has("Host key verification failed")) {
             return trust.refusal(this);
         } else if (has("Permission denied (") || has("Too many authentication failures")) {
