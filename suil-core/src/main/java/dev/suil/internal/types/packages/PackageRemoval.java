@@ -17,6 +17,7 @@ import dev.suil.resource.Plan;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -82,8 +83,9 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
             return Verdict.keep(Messages.text("PackageRemoval.cannotTell"));
         }
         PackageNeeds.Others others = facts.get(needs().get());
+        Set<String> going = going(others.needing(), past, facts);
         List<String> needing = others.needing().stream()
-                .filter(other -> !past.going().contains("package " + other) || stays(other))
+                .filter(other -> !going.contains(other) || stays(other))
                 .toList();
         if (!needing.isEmpty()) {
             return Verdict.keep(Messages.text("PackageRemoval.needed", String.join(", ", needing)));
@@ -92,13 +94,28 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         }
         Set<String> removed = new LinkedHashSet<>(List.of(name));
         removed.addAll(others.needing());
-        List<String> wanted = others.brought().stream()
-                .filter(other -> past.declared().contains("package " + other) || stays(other))
-                .toList();
-        if (wanted.isEmpty()) {
-            removed.addAll(others.brought());
-        }
+        removed.addAll(unwanted(others.brought(), past));
         return Verdict.remove(removal(List.copyOf(removed), is, facts));
+    }
+
+    /** Those of {@code packages} that this run prunes, and the dependencies that go with them. */
+    private Set<String> going(List<String> packages, Past past, Facts facts) {
+        Set<String> going = new HashSet<>();
+        for (String other : packages) {
+            if (past.going().contains("package " + other)) {
+                going.add(other);
+                PackageNeeds.of(manager, other)
+                        .filter(facts::has)
+                        .ifPresent(fact -> going.addAll(unwanted(facts.get(fact).brought(), past)));
+            }
+        }
+        return going;
+    }
+
+    /** All of {@code brought}, or none if one of them must stay: it may need the others. */
+    private static List<String> unwanted(List<String> brought, Past past) {
+        boolean wanted = brought.stream().anyMatch(other -> past.declared().contains("package " + other) || stays(other));
+        return wanted ? List.of() : brought;
     }
 
     private static boolean stays(String name) {
