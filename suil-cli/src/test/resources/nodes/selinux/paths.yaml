@@ -26,7 +26,6 @@ resources:
   - {firewall: ssh, ports: 22}
   - {firewall: default, policy: drop}
   # This loads the kernel module of the next setting.
-  - {command: modprobe nf_conntrack, unless: test -e /proc/sys/net/netfilter/nf_conntrack_max}
   - {sysctl: net.netfilter.nf_conntrack_max, value: 123456}
   # These keep their labels.
   - {file: /srv/custom/file, content: new}

@@ -64,18 +64,6 @@ public record SysctlResource(String path, @Nullable String value, String file) i
             "kernel/kexec_load_disabled", "1",
             "kernel/yama/ptrace_scope", "3");
 
-    /** The kernel modules that bring settings, by the start of their paths. */
-    private static final Map<String, String> MODULES = Map.of(
-            "net/netfilter/nf_conntrack_", "nf_conntrack",
-            "net/nf_conntrack_", "nf_conntrack",
-            "net/bridge/", "br_netfilter",
-            "net/ipv4/vs/", "ip_vs",
-            "net/mpls/", "mpls_router",
-            "net/sctp/", "sctp",
-            "sunrpc/", "sunrpc");
-
-    private static final String MODULE_FOLDER = "/etc/modules-load.d";
-
     /** A setting in the default file. */
     public SysctlResource(String path, @Nullable String value) {
         this(path, value, FILE);
@@ -94,7 +82,7 @@ public record SysctlResource(String path, @Nullable String value, String file) i
             reads.add(Sysctls.of(path));
             reads.add(SysctlFiles.ALL);
         }
-        module().ifPresent(load -> reads.addAll(Parts.reads(List.of(moduleFolder(), load))));
+        module().ifPresent(module -> reads.addAll(module.reads()));
         return reads;
     }
 
@@ -104,7 +92,7 @@ public record SysctlResource(String path, @Nullable String value, String file) i
         Footprint line = Footprint.of(
                 Claim.partOf(file).removed(ofFile), Claim.path(oldFile()).shared());
         Footprint files =
-                module().map(load -> line.and(load.footprint().shared())).orElse(line);
+                module().map(module -> line.and(module.file().footprint().shared())).orElse(line);
         Backup backup = Backup.script(Bundled.script(SysctlResource.class, "sysctl-backup.sh"), path);
         return files.and(
                 value == null
@@ -114,12 +102,17 @@ public record SysctlResource(String path, @Nullable String value, String file) i
 
     @Override
     public List<Need> needs() {
-        return value == null
-                ? List.of()
-                : List.of(Need.of(
-                        Sysctls.of(path),
-                        Sysctls.Setting::exists,
-                        Messages.text("SysctlResource.unknownSetting", id().name())));
+        if (value == null) {
+            return List.of();
+        }
+        Need exists = Need.of(
+                Sysctls.of(path), Sysctls.Setting::exists, Messages.text("SysctlResource.unknownSetting", id().name()));
+        return List.of(module().map(module -> new Need(
+                        Set.of(Sysctls.of(path), module.canLoad()),
+                        facts -> exists.isMet().test(facts) || facts.get(module.canLoad()),
+                        exists.missing(),
+                        module.canLoad()::equals))
+                .orElse(exists));
     }
 
     @Override
@@ -150,34 +143,20 @@ public record SysctlResource(String path, @Nullable String value, String file) i
                 && !is.value().equals(value);
     }
 
-    /** The file that loads the setting's module at boot. Without it, the setting may not exist yet when it is set. */
-    private Optional<FileResource> module() {
-        return MODULES.entrySet().stream()
-                .filter(module -> value != null && path.startsWith(module.getKey()))
-                .findFirst()
-                .map(module -> FileResource.of(
-                        MODULE_FOLDER + "/suil-" + module.getValue() + ".conf",
-                        Bytes.of(module.getValue() + "\n"),
-                        Attributes.ANY));
-    }
-
-    private static DirectoryResource moduleFolder() {
-        return DirectoryResource.of(MODULE_FOLDER, Attributes.ANY);
+    private Optional<KernelModule> module() {
+        return value == null ? Optional.empty() : KernelModule.of(path);
     }
 
     @Override
     public Plan plan(Facts facts, boolean force) {
-        Parts parts = new Parts(facts, force).add("", setting(facts, force));
+        Parts parts = new Parts(facts, force);
+        module().ifPresent(module -> module.loadNow(parts, facts));
+        parts.add("", setting(facts, force));
         Fact<?, FileState> old = FilesSource.attributes(oldFile());
         if (!file.equals(oldFile()) && facts.has(old) && facts.get(old).type() == FileState.Type.FILE) {
             parts.add(oldFile(), FileResource.absent(oldFile()));
         }
-        module().ifPresent(load -> {
-            if (!facts.get(FilesSource.attributes(MODULE_FOLDER)).exists()) {
-                parts.add(MODULE_FOLDER, moduleFolder());
-            }
-            parts.add(load.path(), load);
-        });
+        module().ifPresent(module -> module.loadAtBoot(parts, facts));
         return parts.plan();
     }
 

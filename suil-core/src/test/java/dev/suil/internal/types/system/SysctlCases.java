@@ -20,10 +20,11 @@ final class SysctlCases implements TypeCases {
 
     private static final String LOAD = "/etc/modules-load.d/suil-nf_conntrack.conf";
 
-    private static Map<Fact<?, ?>, Object> withoutModuleFile() {
+    private static Map<Fact<?, ?>, Object> withoutModuleFile(boolean loaded) {
         Map<Fact<?, ?>, Object> facts =
                 new HashMap<>(file("/etc/x", regular(0644, "net.netfilter.nf_conntrack_max=9\n")));
-        facts.put(Sysctls.of("net/netfilter/nf_conntrack_max"), new Sysctls.Setting(true, true, "9"));
+        facts.put(Sysctls.of("net/netfilter/nf_conntrack_max"), loaded ? new Sysctls.Setting(true, true, "9") : Sysctls.Setting.ABSENT);
+        facts.put(new KernelModule("nf_conntrack").canLoad(), !loaded);
         facts.putAll(file(LOAD, FileState.ABSENT));
         facts.putAll(file(
                 "/etc/modules-load.d", Attributes.ANY.predict(FileState.Type.DIRECTORY, FileState.ABSENT, "0755")));
@@ -73,12 +74,24 @@ final class SysctlCases implements TypeCases {
                 new Case(
                         "kernel setting of a module",
                         new SysctlResource("net/netfilter/nf_conntrack_max", "9", "/etc/x"),
-                        withoutModuleFile(),
+                        withoutModuleFile(true),
                         List.of(
                                 LOAD + " type: absent -> file",
                                 LOAD + " mode: null -> 0644",
                                 LOAD + " content: null -> nf_conntrack\n"),
                         List.of("write " + LOAD)),
+                new Case(
+                        "kernel setting of a module that is not loaded",
+                        new SysctlResource("net/netfilter/nf_conntrack_max", "9", "/etc/x"),
+                        withoutModuleFile(false),
+                        List.of(
+                                "nf_conntrack: not loaded -> loaded",
+                                "file content: net.netfilter.nf_conntrack_max=9\n -> net/netfilter/nf_conntrack_max = 9\n",
+                                "value: null -> 9",
+                                LOAD + " type: absent -> file",
+                                LOAD + " mode: null -> 0644",
+                                LOAD + " content: null -> nf_conntrack\n"),
+                        List.of("load the kernel module nf_conntrack", "set net.netfilter.nf_conntrack_max to 9", "write " + LOAD)),
                 new Case(
                         "kernel setting in a file with others",
                         new SysctlResource("vm/swappiness", "10", "/etc/x"),
