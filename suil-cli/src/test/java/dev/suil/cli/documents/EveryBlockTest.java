@@ -22,6 +22,7 @@ final class EveryBlockTest {
      * Each row has a page, the test that reads it, the number of blocks (* for all), and a pattern for how they start.
      */
     private static final String TESTS = """
+            ../README.md                SnippetsTest             1  yaml
             resource-types.md           NewTypeTest              1  java
             cookbook.md                 RealNodesCookbookTest    *  \\w+ \\S
             cookbook.md                 RealNodesCookbookTest    2  (sh|crontab)\\n
@@ -65,7 +66,7 @@ final class EveryBlockTest {
     void everyBlockHasATest(Path page) {
         List<CodeBlock> left = notFollowed(Pages.text(page));
         for (Row row : rows()) {
-            if (Pages.DOCS.resolve(row.page()).equals(page)) {
+            if (Pages.DOCS.resolve(row.page()).normalize().equals(page)) {
                 List<CodeBlock> tested = left.stream().filter(row::has).toList();
                 assertThat(tested).as("%s", row).isNotEmpty();
                 if (!row.count().equals("*")) {

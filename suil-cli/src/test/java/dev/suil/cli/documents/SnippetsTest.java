@@ -22,6 +22,14 @@ final class SnippetsTest {
     Path scratch;
 
     @Test
+    void roleInTheReadmeIsValid() throws IOException {
+        TestWorkspace workspace = shop().role("web", Pages.block("../README.md", "modules: [base, nginx]"))
+                .file("modules.yaml", "modules: {base: {builtin: true}, nginx: {builtin: true}}");
+
+        assertThat(printed(in(workspace), "suil config --all")).contains("firewall", "upgrades", "127.0.0.1:8080");
+    }
+
+    @Test
     void requirementsDependOnTheOs() throws IOException {
         TestWorkspace workspace =
                 shop().module("shop", "requires.yaml", Pages.block("reference/modules.md", "all: [base]"));

@@ -115,7 +115,7 @@ final class RealNodesSelinuxTest {
                   - {file: /srv/custom/removed, absent: true}
                   - {directory: /srv/custom/gone, absent: true, recurse: true}
                   - {file: /etc/ssh/ssh_host_rsa_key, absent: true}
-                  - {command: "restorecon -nv /etc/systemd/system/suil-undo.service >/root/unit-label"}
+                  - {command: "restorecon -nv /etc/systemd/system/suil-undo.service >/root/unit-label", creates: /root/unit-label}
                   - {file: /etc/sudoers.d/deploy, content: "deploy ALL=(ALL) ALL\\n"}
                 """);
 
@@ -133,7 +133,7 @@ final class RealNodesSelinuxTest {
     void settingsAndKernelValuesLastAfterAReboot() {
         String boot = shell("cat /proc/sys/kernel/random/boot_id");
         declare(SETTINGS + """
-                  - {command: "true", notify: reboot}
+                  - {file: /etc/reboot-test, content: x, notify: reboot}
                 """);
 
         site.apply("--node", HOST);

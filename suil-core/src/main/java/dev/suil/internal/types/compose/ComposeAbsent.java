@@ -1,5 +1,6 @@
 package dev.suil.internal.types.compose;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Parts;
@@ -76,7 +77,7 @@ record ComposeAbsent(ComposeProject project) implements BuiltInResource {
         Operation remove = project.operation(
                 Messages.text("ComposeAbsent.remove", project.name()),
                 ComposeSettings.NONE,
-                ComposeProject.script("compose-remove.sh"));
+                Bundled.script(ComposeAbsent.class, "compose-remove.sh"));
         Engine engine = new Engine(state.engine().name(), data, state.engine().runs());
         ComposeState then =
                 new ComposeState(engine, Applied.NOTHING, Map.of(), state.data(), data ? state.secrets() : List.of());

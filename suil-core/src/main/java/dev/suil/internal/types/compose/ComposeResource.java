@@ -1,5 +1,6 @@
 package dev.suil.internal.types.compose;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -230,7 +231,7 @@ record ComposeResource(
         return project.operation(
                 Messages.text("ComposeResource.pull", project.name()),
                 settings,
-                "images=" + ComposeSettings.words(images) + "\n" + ComposeProject.script("compose-prepare.sh"));
+                "images=" + ComposeSettings.words(images) + "\n" + Bundled.script(ComposeResource.class, "compose-prepare.sh"));
     }
 
     private Operation up() {
@@ -254,7 +255,7 @@ record ComposeResource(
 
     private FileResource control() {
         ComposeProject any = new ComposeProject(project.name(), project.folder(), "");
-        String script = any.functions() + ComposeProject.script("compose-control.sh");
+        String script = any.functions() + Bundled.script(ComposeResource.class, "compose-control.sh");
         return FileResource.of(project.control(), Bytes.of(script), Attributes.ANY);
     }
 

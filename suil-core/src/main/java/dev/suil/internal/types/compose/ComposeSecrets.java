@@ -1,5 +1,6 @@
 package dev.suil.internal.types.compose;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -78,7 +79,7 @@ record ComposeSecrets(ComposeProject project, ComposeSettings settings, Map<Stri
         Operation begin = project.operation(
                 Messages.text("ComposeSecrets.begin", project.name()),
                 settings,
-                ComposeProject.script("compose-secrets.sh"));
+                Bundled.script(ComposeSecrets.class, "compose-secrets.sh"));
         ComposeState outdated = facts.get(project.state()).outdated();
         return new Parts(facts, force)
                 .add("", new Plan(List.of(), List.of(begin), Map.of(project.state(), outdated)))

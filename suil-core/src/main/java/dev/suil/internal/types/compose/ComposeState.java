@@ -11,13 +11,13 @@ import java.util.TreeMap;
  * @param data the volumes and host paths to which its containers could write, and that still exist
  * @param secrets the files that suil wrote for its secrets
  */
-record ComposeState(
+public record ComposeState(
         Engine engine, Applied applied, Map<String, Service> services, List<String> data, List<String> secrets) {
 
-    static final ComposeState NONE =
+    public static final ComposeState NONE =
             new ComposeState(new Engine("", false, false), Applied.NOTHING, Map.of(), List.of(), List.of());
 
-    ComposeState {
+    public ComposeState {
         services = Collections.unmodifiableMap(new TreeMap<>(services));
         data = List.copyOf(data);
         secrets = List.copyOf(secrets);
@@ -28,7 +28,7 @@ record ComposeState(
      * @param own whether suil has used it for this application
      * @param runs if not, the containers are not known
      */
-    record Engine(String name, boolean own, boolean runs) {}
+    public record Engine(String name, boolean own, boolean runs) {}
 
     /**
      * The last version that worked.
@@ -36,7 +36,7 @@ record ComposeState(
      * @param settings its {@link ComposeSettings#line}
      * @param inForce whether the containers were created from the files as they are now
      */
-    record Applied(String folder, String settings, boolean inForce) {
+    public record Applied(String folder, String settings, boolean inForce) {
         static final Applied NOTHING = new Applied("", "", false);
     }
 
@@ -45,7 +45,7 @@ record ComposeState(
      * @param writes whether it can write to a volume or to a path of the host
      * @param unnamed whether such a volume has no name
      */
-    record Service(String status, String image, boolean writes, boolean unnamed) {}
+    public record Service(String status, String image, boolean writes, boolean unnamed) {}
 
     ComposeState outdated() {
         return new ComposeState(

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.compose;
 
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.compose.ComposeState.Applied;
 import dev.suil.internal.types.compose.ComposeState.Engine;
@@ -35,8 +36,8 @@ final class ComposeStates implements FactSource<ComposeStates.Key, ComposeState>
     @Override
     public String script(List<Key> keys) {
         StringBuilder script = new StringBuilder("suil_application() (\nname=$1 engine=${2:-}\n")
-                .append(ComposeProject.script("compose-read.sh"))
-                .append(ComposeProject.script("compose-state.sh"))
+                .append(Bundled.script(ComposeStates.class, "compose-read.sh"))
+                .append(Bundled.script(ComposeStates.class, "compose-state.sh"))
                 .append(")\n");
         keys.forEach(key -> script.append("suil_application " + key.name() + " " + key.engine() + " || exit 1\n"));
         return script.toString();

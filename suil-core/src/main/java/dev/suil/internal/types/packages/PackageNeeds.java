@@ -48,7 +48,8 @@ public final class PackageNeeds implements FactSource<String, PackageNeeds.Other
 
     @Override
     public String script(List<String> keys) {
-        return Bundled.script(PackageNeeds.class, tool + "-needs.sh") + "for name in " + Sh.words(keys)
+        String functions = tool.equals("apt") ? Bundled.script(PackageNeeds.class, "apt-needs.sh") : Bundled.script(PackageNeeds.class, "rpm-needs.sh");
+        return functions + "for name in " + Sh.words(keys)
                 + "; do suil_needs \"$name\"; done\necho end\n";
     }
 
