@@ -4,7 +4,11 @@ cd / || exit 1
 find /etc /srv /opt /mnt /usr/local -xdev -type l -printf 'path %p link %l\n' -o -printf 'path %p %y %m %u\n'
 # The two hosts may differ in their names.
 find /etc /srv /opt /mnt /usr/local -xdev -type f -exec grep -LZ 'web-0[12]' {} + | xargs -0 md5sum |
-  awk '{ print "path", $2, "content", $1 }'
+  awk '$2 !~ "^/etc/ssl/(private/)?(alpha|beta)[.]" { print "path", $2, "content", $1 }'
+# Each host makes its own keys.
+for file in /etc/ssl/alpha.pem /etc/ssl/beta.pem; do
+  [ ! -e "$file" ] || echo "path $file content $(openssl x509 -in "$file" -noout -subject -ext subjectAltName | md5sum)"
+done
 grep -rlI 'web-0[12]' /etc /srv /opt /mnt /usr/local | while read -r file; do
   echo "path $file content $(sed 's/web-0[12]//g' "$file" | md5sum)"
 done
