@@ -193,9 +193,10 @@ record_trigger() {
   ) || { printf 'it succeeded, but runs again next time: cannot write %s/triggers\n' "$state"; return 1; }
 }
 
-# Sends signal $1 to all processes of session $2, in all process groups.
+# Sends signal $1 to all processes of session $2, in all process groups. Each gets it once: a second one would end a
+# script while it cleans up.
 end_session='end_session() {
-  kill "-$1" "-$2" $(sed -n "s/^\([0-9]*\) (.*) [A-Za-z] [0-9]* [0-9]* $2 .*/\1/p" /proc/[0-9]*/stat)
+  kill "-$1" "-$2" $(sed -n "/) [A-Za-z] [0-9]* $2 $2 /d; s/^\([0-9]*\) (.*) [A-Za-z] [0-9]* [0-9]* $2 .*/\1/p" /proc/[0-9]*/stat)
 }'
 eval "$end_session"
 
