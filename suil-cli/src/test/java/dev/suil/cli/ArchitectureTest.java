@@ -96,7 +96,9 @@ final class ArchitectureTest {
             .that(belongTo("suil-core"))
             .should()
             .dependOnClassesThat()
-            .haveNameMatching("java\\.lang\\.(Process|ProcessBuilder|ProcessHandle|Runtime)(\\$.*)?");
+            .haveNameMatching("java\\.lang\\.(Process|ProcessBuilder|ProcessHandle)(\\$.*)?")
+            .orShould()
+            .callMethodWhere(describe("that runs a program or ends this one", call -> call.getTargetOwner().isEquivalentTo(Runtime.class) && !call.getName().matches("getRuntime|maxMemory")));
 
     @ArchTest
     static final ArchRule coreDoesNotDependOnOtherModules = noClasses()

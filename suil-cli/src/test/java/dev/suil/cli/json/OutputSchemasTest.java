@@ -166,10 +166,12 @@ final class OutputSchemasTest {
                       - file: "{{ root }}/a"
                         content: "a\\n"
                         notify: tell
+                      - {file: "{{ root }}/large", source: large}
                       - risk: the old file is lost
                     handlers:
                       tell: {command: ["true"]}
                     """);
+            write("modules/app/files/large", "\0".repeat(2 << 20));
 
             Set<String> events = new TreeSet<>();
             events(

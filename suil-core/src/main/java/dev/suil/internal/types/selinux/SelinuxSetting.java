@@ -121,7 +121,7 @@ record SelinuxSetting(SelinuxKey key, String value) implements BuiltInResource {
     }
 
     private String functions() {
-        return (key.kind().equals(SelinuxKey.FILES) ? Labels.setting() : "")
+        return (key.kind().equals(SelinuxKey.FILES) ? PathLabels.setting() : "")
                 + SelinuxStates.local()
                 + Bundled.script(SelinuxSetting.class, "selinux-set.sh");
     }

@@ -1,4 +1,4 @@
-# Gives the paths that an operation creates their SELinux labels. See Labels. Lists have one path in each line, with
+# Gives the paths that an operation creates their SELinux labels. See PathLabels. Lists have one path in each line, with
 # the byte 1 for a newline in a name.
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # apply.sh sets $l, $s and $nl

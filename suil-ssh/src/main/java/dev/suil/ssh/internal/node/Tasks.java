@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.node;
 
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
-import dev.suil.internal.types.selinux.Labels;
+import dev.suil.internal.types.selinux.PathLabels;
 import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
@@ -61,7 +61,7 @@ final class Tasks {
             int last = resource.operations().size() - 1;
             Set<String> labels = new LinkedHashSet<>();
             together.forEach(other ->
-                    labels.addAll(Labels.watching(other.declared().resource().footprint())));
+                    labels.addAll(PathLabels.watching(other.declared().resource().footprint())));
             for (int i = 0; i <= last; i++) {
                 Request request = i == 0
                         ? request(kind, resource.operations().get(i), notified, List.of(), saving(together), labels)

@@ -5,7 +5,7 @@ import dev.suil.internal.host.Section;
 import dev.suil.internal.host.Sections;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.selinux.Labels;
+import dev.suil.internal.types.selinux.PathLabels;
 import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Operation;
@@ -103,7 +103,7 @@ public final class ApplyChannel implements AutoCloseable {
         boolean ok = false;
         try (Deadline deadline = new Deadline(LOCK, shell::close)) {
             // Ask for two extra bytes: one to detect truncation, and one for the newline that relay adds.
-            shell.send("m=" + mark.text() + " n=" + (kept + 2) + "\n" + Undo.disk() + Labels.functions()
+            shell.send("m=" + mark.text() + " n=" + (kept + 2) + "\n" + Undo.disk() + PathLabels.functions()
                     + Bundled.text(ApplyChannel.class, "apply.sh") + begin);
             String answer = channel.frame(new Tail(OUTPUT));
             if (answer.startsWith("held")) {

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** What holds without SELinux. {@code RealNodesSelinuxTest} checks the labels themselves. */
-final class LabelsTest {
+final class PathLabelsTest {
 
     @Test
     void everyPathOfAFootprintIsWatched() {
@@ -28,7 +28,7 @@ final class LabelsTest {
                 Claim.user("ann").saved(new Backup.NewUser("/srv/ann")),
                 Claim.unit("nginx"));
 
-        assertThat(Labels.watching(footprint))
+        assertThat(PathLabels.watching(footprint))
                 .containsExactly(
                         "suil_watch path '/a b'",
                         "suil_watch path '~ann/.ssh/config'",
@@ -41,7 +41,7 @@ final class LabelsTest {
     @OnEveryNode
     void hostWithoutSelinuxRunsOnlyTheOperation(LocalNode node) {
         assumeFalse(Files.exists(Path.of("/sys/fs/selinux/enforce")), "needs a machine without SELinux");
-        LocalNode.Output output = node.run(Operation.of("x", Labels.functions() + """
+        LocalNode.Output output = node.run(Operation.of("x", PathLabels.functions() + """
                 PATH=/nowhere l='suil_watch path /a' s=
                 suil_list() { echo listed >&2; }
                 operation() { read -r word; echo "$word"; return 7; }

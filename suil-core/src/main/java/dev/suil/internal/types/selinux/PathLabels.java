@@ -14,21 +14,21 @@ import java.util.Set;
  * each operation. A new path gets the label of the policy, and a replaced path keeps its label. So no type sets labels
  * itself. Without SELinux, the host starts no process for this.
  */
-public final class Labels {
+public final class PathLabels {
 
-    private Labels() {}
+    private PathLabels() {}
 
     /**
      * Defines {@code suil_labelled COMMAND}, which runs the operation {@code $s} with the {@link #watching} calls in
      * {@code $l}. An operation that sets labels itself is left alone.
      */
     public static String functions() {
-        return setting() + OtherUsers.FOLLOW + Bundled.script(Labels.class, "labels.sh");
+        return setting() + OtherUsers.FOLLOW + Bundled.script(PathLabels.class, "labels.sh");
     }
 
     /** The functions that set the labels of a list of paths. */
     static String setting() {
-        return OtherUsers.ENTER + Bundled.script(Labels.class, "set-labels.sh");
+        return OtherUsers.ENTER + Bundled.script(PathLabels.class, "set-labels.sh");
     }
 
     /** The shell calls that name the paths of {@code footprint}. */
