@@ -98,7 +98,10 @@ final class ArchitectureTest {
             .dependOnClassesThat()
             .haveNameMatching("java\\.lang\\.(Process|ProcessBuilder|ProcessHandle)(\\$.*)?")
             .orShould()
-            .callMethodWhere(describe("that runs a program or ends this one", call -> call.getTargetOwner().isEquivalentTo(Runtime.class) && !call.getName().matches("getRuntime|maxMemory")));
+            .callMethodWhere(describe(
+                    "that runs a program or ends this one",
+                    call -> call.getTargetOwner().isEquivalentTo(Runtime.class)
+                            && !call.getName().matches("getRuntime|maxMemory")));
 
     @ArchTest
     static final ArchRule coreDoesNotDependOnOtherModules = noClasses()

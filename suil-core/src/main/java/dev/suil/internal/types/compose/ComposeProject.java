@@ -56,7 +56,8 @@ record ComposeProject(String name, String folder, String engine) {
     Claim containers() {
         return Claim.of("containers", name)
                 .shared()
-                .saved(Backup.script(functions() + Bundled.script(ComposeProject.class, "compose-backup.sh")).afterServices())
+                .saved(Backup.script(functions() + Bundled.script(ComposeProject.class, "compose-backup.sh"))
+                        .afterServices())
                 .removed(Removal.NONE);
     }
 
@@ -82,8 +83,10 @@ record ComposeProject(String name, String folder, String engine) {
     }
 
     String functions() {
-        return "name=" + name + " engine=" + engine + "\n" + FolderScripts.STAGE + Bundled.script(ComposeProject.class, "compose-read.sh")
-                + Bundled.script(ComposeProject.class, "compose-change.sh") + Bundled.script(ComposeProject.class, "compose-back.sh");
+        return "name=" + name + " engine=" + engine + "\n" + FolderScripts.STAGE
+                + Bundled.script(ComposeProject.class, "compose-read.sh")
+                + Bundled.script(ComposeProject.class, "compose-change.sh")
+                + Bundled.script(ComposeProject.class, "compose-back.sh");
     }
 
     /** The operations of a part whose details mean nothing to users. */

@@ -231,7 +231,8 @@ record ComposeResource(
         return project.operation(
                 Messages.text("ComposeResource.pull", project.name()),
                 settings,
-                "images=" + ComposeSettings.words(images) + "\n" + Bundled.script(ComposeResource.class, "compose-prepare.sh"));
+                "images=" + ComposeSettings.words(images) + "\n"
+                        + Bundled.script(ComposeResource.class, "compose-prepare.sh"));
     }
 
     private Operation up() {

@@ -48,9 +48,10 @@ public final class PackageNeeds implements FactSource<String, PackageNeeds.Other
 
     @Override
     public String script(List<String> keys) {
-        String functions = tool.equals("apt") ? Bundled.script(PackageNeeds.class, "apt-needs.sh") : Bundled.script(PackageNeeds.class, "rpm-needs.sh");
-        return functions + "for name in " + Sh.words(keys)
-                + "; do suil_needs \"$name\"; done\necho end\n";
+        String functions = tool.equals("apt")
+                ? Bundled.script(PackageNeeds.class, "apt-needs.sh")
+                : Bundled.script(PackageNeeds.class, "rpm-needs.sh");
+        return functions + "for name in " + Sh.words(keys) + "; do suil_needs \"$name\"; done\necho end\n";
     }
 
     @Override

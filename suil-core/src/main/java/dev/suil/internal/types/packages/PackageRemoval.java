@@ -114,7 +114,8 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
 
     /** All of {@code brought}, or none if one of them must stay: it may need the others. */
     private static List<String> unwanted(List<String> brought, Past past) {
-        boolean wanted = brought.stream().anyMatch(other -> past.declared().contains("package " + other) || stays(other));
+        boolean wanted =
+                brought.stream().anyMatch(other -> past.declared().contains("package " + other) || stays(other));
         return wanted ? List.of() : brought;
     }
 

@@ -47,8 +47,7 @@ record KernelModule(String name) {
 
     /** Whether it is not loaded yet, and the host has it. */
     Fact<CommandCheck, Boolean> canLoad() {
-        return CommandChecks.holds(
-                "can load " + name, "[ ! -e /sys/module/" + name + " ] && modprobe -n " + name);
+        return CommandChecks.holds("can load " + name, "[ ! -e /sys/module/" + name + " ] && modprobe -n " + name);
     }
 
     Set<Fact<?, ?>> reads() {

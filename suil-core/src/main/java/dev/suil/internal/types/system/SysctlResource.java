@@ -2,7 +2,6 @@ package dev.suil.internal.types.system;
 
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileState;
@@ -14,7 +13,6 @@ import dev.suil.internal.types.edit.Anchor;
 import dev.suil.internal.types.edit.EditedFile;
 import dev.suil.internal.types.edit.Ere;
 import dev.suil.internal.types.edit.LineResource;
-import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Backup;
@@ -91,8 +89,9 @@ public record SysctlResource(String path, @Nullable String value, String file) i
         Removal ofFile = value == null ? Removal.NONE : FileRemoval.stated(file, FileRemoval.Part.ATTRIBUTES, null);
         Footprint line = Footprint.of(
                 Claim.partOf(file).removed(ofFile), Claim.path(oldFile()).shared());
-        Footprint files =
-                module().map(module -> line.and(module.file().footprint().shared())).orElse(line);
+        Footprint files = module().map(
+                        module -> line.and(module.file().footprint().shared()))
+                .orElse(line);
         Backup backup = Backup.script(Bundled.script(SysctlResource.class, "sysctl-backup.sh"), path);
         return files.and(
                 value == null

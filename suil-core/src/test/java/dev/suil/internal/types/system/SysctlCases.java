@@ -23,7 +23,9 @@ final class SysctlCases implements TypeCases {
     private static Map<Fact<?, ?>, Object> withoutModuleFile(boolean loaded) {
         Map<Fact<?, ?>, Object> facts =
                 new HashMap<>(file("/etc/x", regular(0644, "net.netfilter.nf_conntrack_max=9\n")));
-        facts.put(Sysctls.of("net/netfilter/nf_conntrack_max"), loaded ? new Sysctls.Setting(true, true, "9") : Sysctls.Setting.ABSENT);
+        facts.put(
+                Sysctls.of("net/netfilter/nf_conntrack_max"),
+                loaded ? new Sysctls.Setting(true, true, "9") : Sysctls.Setting.ABSENT);
         facts.put(new KernelModule("nf_conntrack").canLoad(), !loaded);
         facts.putAll(file(LOAD, FileState.ABSENT));
         facts.putAll(file(
@@ -91,7 +93,10 @@ final class SysctlCases implements TypeCases {
                                 LOAD + " type: absent -> file",
                                 LOAD + " mode: null -> 0644",
                                 LOAD + " content: null -> nf_conntrack\n"),
-                        List.of("load the kernel module nf_conntrack", "set net.netfilter.nf_conntrack_max to 9", "write " + LOAD)),
+                        List.of(
+                                "load the kernel module nf_conntrack",
+                                "set net.netfilter.nf_conntrack_max to 9",
+                                "write " + LOAD)),
                 new Case(
                         "kernel setting in a file with others",
                         new SysctlResource("vm/swappiness", "10", "/etc/x"),

@@ -60,8 +60,8 @@ final class Tasks {
             String name = resource.id().toString();
             int last = resource.operations().size() - 1;
             Set<String> labels = new LinkedHashSet<>();
-            together.forEach(other ->
-                    labels.addAll(PathLabels.watching(other.declared().resource().footprint())));
+            together.forEach(other -> labels.addAll(
+                    PathLabels.watching(other.declared().resource().footprint())));
             for (int i = 0; i <= last; i++) {
                 Request request = i == 0
                         ? request(kind, resource.operations().get(i), notified, List.of(), saving(together), labels)
