@@ -1,5 +1,5 @@
 releases: [trixie]
-packages: [podman, crun, netavark, aardvark-dns]
+packages: [podman, crun, netavark, aardvark-dns, nftables]
 pasts: [container-images]
 steps:
   # The file was written without a reload of systemd.

@@ -2,6 +2,7 @@ description: The distribution's security updates, and Debian's stable updates, i
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 resources:
   - package: unattended-upgrades
+    notify: guard shutdowns
   # Read after the files of the package, so these values win.
   - file: /etc/apt/apt.conf.d/52upgrades
     content: |
@@ -47,3 +48,7 @@ resources:
     command: |
       [ "$(apt-config shell on Unattended-Upgrade::Automatic-Reboot/b)" = "on='true'" ] || exit 0
       echo "$(grep -ilE '^[^/#]*Automatic-Reboot[[:space:]]' /etc/apt/apt.conf.d/* | tail -n 1) sets Automatic-Reboot"; exit 1
+handlers:
+  # This service lets a running update finish. The package starts it only at its very first installation.
+  guard shutdowns:
+    command: "! systemctl -q is-enabled unattended-upgrades || systemctl start unattended-upgrades"
