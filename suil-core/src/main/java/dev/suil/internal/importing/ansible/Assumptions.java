@@ -24,7 +24,7 @@ final class Assumptions {
     private static final Optional<Note.Kind> PART = Optional.of(Note.Kind.PART);
 
     private final Function<String, @Nullable HostValues> hosts;
-    private final Map<HostValues, Map<Value, Optional<Note.Kind>>> known = new IdentityHashMap<>();
+    private final IdentityHashMap<HostValues, Map<Value, Optional<Note.Kind>>> known = new IdentityHashMap<>();
 
     /** @param hosts finds a host by its name in the inventory */
     Assumptions(Function<String, @Nullable HostValues> hosts) {
