@@ -67,16 +67,18 @@ final class RealNodesComposeTest {
         goesBack(shop);
         staysWithNewDataImage(shop);
 
+        nodes.shell(node, REGISTRY);
+        shop.engine("tag localhost/shop:2 localhost:5000/shop:3");
+        shop.engine("push localhost:5000/shop:3");
+        shop.engine("rmi localhost:5000/shop:3");
+
+        // This also prunes the engine.
         assertThat(shop.apply(0, "modules: []")).contains("shop_data");
         assertThat(shop.version(8080)).isEqualTo("closed");
         assertThat(nodes.shell(node, "cat /opt/compose/shop/secrets/*; ls /etc/systemd/system"))
                 .contains("s3cret")
                 .doesNotContain("suil-compose");
 
-        nodes.shell(node, REGISTRY);
-        shop.engine("tag localhost/shop:2 localhost:5000/shop:3");
-        shop.engine("push localhost:5000/shop:3");
-        shop.engine("rmi localhost:5000/shop:3");
         shop.applyShop(0, "registry: 'localhost:5000', web: '3'");
         assertThat(shop.version(8080)).isEqualTo("2");
         assertThat(shop.engine("exec DB cat /data/orders")).isEqualTo("orders");
