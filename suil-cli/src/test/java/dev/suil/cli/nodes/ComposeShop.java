@@ -51,6 +51,9 @@ final class ComposeShop {
         this.host = host;
         this.engine = engine;
         nodes.script("past", host, "container-images");
+        if (engine.equals("docker")) {
+            nodes.shell(host, "systemctl enable --now docker"); // as its package does, which this host has already
+        }
         String modules = Stream.of(
                         "base",
                         "chrony",
