@@ -1,6 +1,7 @@
 package dev.suil.internal.plan;
 
 import dev.suil.SuilException;
+import dev.suil.internal.types.packages.AptScripts;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
@@ -84,7 +85,7 @@ public final class PlanDigests {
                 byte[] input = file == null || file.isInMemory()
                         ? operation.input()
                         : file.sha256().getBytes(StandardCharsets.UTF_8);
-                add(digest, operation.script().getBytes(StandardCharsets.UTF_8));
+                add(digest, AptScripts.digested(operation.script()).getBytes(StandardCharsets.UTF_8));
                 add(digest, input == null ? new byte[0] : input);
                 add(digest, Objects.toString(operation.user(), "").getBytes(StandardCharsets.UTF_8));
             }

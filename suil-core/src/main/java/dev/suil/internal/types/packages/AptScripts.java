@@ -12,7 +12,7 @@ import java.util.List;
  * changelogs are not shown, and no services are offered for restart. They wait at most five minutes for a lock and
  * print who holds it. If they fail, their output ends with the reason.
  */
-final class AptScripts {
+public final class AptScripts {
 
     private AptScripts() {}
 
@@ -126,6 +126,18 @@ final class AptScripts {
     }
 
     private static String installArguments() {
-        return update() + half() + Bundled.script(AptScripts.class, "apt-install.sh");
+        return update() + half() + Bundled.script(AptScripts.class, "apt-install.sh") + current();
+    }
+
+    private static String current() {
+        return Bundled.script(AptScripts.class, "apt-install-current.sh");
+    }
+
+    /**
+     * Returns any script as saved plans digest it. Released plans have a slower ending of the install script with the
+     * same effect. They stay valid, and their digests still cover every option of a package.
+     */
+    public static String digested(String script) {
+        return script.replace(current(), Bundled.script(AptScripts.class, "apt-install-digested.sh"));
     }
 }

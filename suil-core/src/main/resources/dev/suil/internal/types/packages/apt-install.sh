@@ -1,5 +1,4 @@
-# Installs packages. The index is updated if it is older than `$age`, is missing, or the packages cannot be downloaded
-# with it. `$options` are passed to apt.
+# `suil_install PACKAGE...` installs packages. `$options` are passed to apt.
 # shellcheck shell=sh
 suil_present() { suil_states | sed -e '/^not-installed /d' -e '/^config-files /d' -e 's/.* //'; }
 suil_removed() { suil_states | sed -n 's/^config-files //p'; }
@@ -34,12 +33,3 @@ suil_install() {
   [ -z "$half$new$files" ] || printf '%s\n' "$why" | tail -n 1
   return 1
 }
-# shellcheck disable=SC2086
-if suil_is_old '' || ! suil_is_updated && {
-  # shellcheck disable=SC2154 # set earlier: $age
-  suil_is_old "$age" ||
-    ! suil_apt install --allow-downgrades --download-only $options -- "$@" >/dev/null
-}; then
-  suil_update
-fi
-suil_install "$@"
