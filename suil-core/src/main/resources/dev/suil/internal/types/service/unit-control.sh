@@ -26,10 +26,10 @@ suil_children() { grep -ls "^PPid:.$main\$" /proc/[0-9]*/status || :; }
 suil_has_new_child() { suil_children | grep -qvxF -e "${children:-none}"; }
 # Waits for at most $1 tenths of a second, until the status of the server has $3 lines that match $2.
 suil_await_status() {
-  tries=$(($1 * 4))
+  tries=$(($1 * 10))
   while [ -e "/proc/$main" ] && [ "$(grep -cE "$2" "/proc/$main/status" 2>/dev/null)" != "$3" ]; do
     [ $((tries -= 1)) -gt 0 ] || return 1
-    sleep 0.025
+    sleep 0.01
   done
 }
 suil_before_reload() {
@@ -63,8 +63,8 @@ suil_nginx_changes_workers() {
 # nginx blocks signals while it works. It starts new workers only if it accepts the configuration.
 suil_nginx_reloaded() {
   if suil_await_status 1200 '^(State:.S|(ShdPnd|SigBlk):.0+$)' 3; then
-    tries=40
-    while suil_nginx_changes_workers && [ $((tries -= 1)) -gt 0 ]; do sleep 0.025; done
+    tries=100
+    while suil_nginx_changes_workers && [ $((tries -= 1)) -gt 0 ]; do sleep 0.01; done
     ! suil_has_new_child || return 0
   fi
   echo "$unit did not take the new configuration" >&2

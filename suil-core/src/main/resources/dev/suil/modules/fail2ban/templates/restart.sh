@@ -2,12 +2,12 @@
 # shellcheck shell=sh
 systemctl reset-failed fail2ban.service 2>/dev/null || :
 systemctl restart fail2ban.service
-tries=0
-until [ -S /run/fail2ban/fail2ban.sock ] || ! systemctl -q is-active fail2ban.service || [ $((tries += 1)) -gt 100 ]; do
+started=$(systemctl show -p InvocationID --value fail2ban.service) tries=0
+# It prints this after its jails, and then stops answering at once if it has rejected one.
+until journalctl -q -o cat _SYSTEMD_INVOCATION_ID="$started" 2>/dev/null | grep -q '^Server ready' ||
+  ! systemctl -q is-active fail2ban.service || [ $((tries += 1)) -gt 100 ]; do
   sleep 0.1
 done
-sleep 1
-# The server answers when it has read all jails.
 if ! fail2ban-client ping >/dev/null 2>&1 || ! systemctl -q is-active fail2ban.service; then
   echo 'fail2ban has ended after its start' >&2
   tail -n 200 /var/log/fail2ban.log 2>/dev/null |
