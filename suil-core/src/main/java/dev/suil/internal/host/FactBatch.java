@@ -37,6 +37,13 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
         }
         List<FactBatch<?, ?>> batches = new ArrayList<>();
         bySource.forEach((source, members) -> batches.add(batch(source, members)));
+        return inOrder(batches, List.of());
+    }
+
+    /** Joins batches for one exec. Those that run at the same time as the others come last. */
+    public static List<FactBatch<?, ?>> inOrder(List<FactBatch<?, ?>> some, List<FactBatch<?, ?>> more) {
+        List<FactBatch<?, ?>> batches = new ArrayList<>(some);
+        batches.addAll(more);
         batches.sort(Comparator.comparing(FactBatch::isAside));
         return batches;
     }

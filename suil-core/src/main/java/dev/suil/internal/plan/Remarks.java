@@ -60,7 +60,7 @@ public final class Remarks {
         return reads;
     }
 
-    static List<String> risks(Desired module, Facts facts) {
+    public static List<String> risks(Desired module, Facts facts) {
         List<String> risks = new ArrayList<>();
         for (Desired.Item item : module.resources()) {
             if (item.declared().resource() instanceof Risk risk) {

@@ -15,7 +15,9 @@ import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.Probe;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +33,11 @@ public final class FactReader {
     private final Map<FactSource<?, ?>, Unread<?, ?>> unread = new LinkedHashMap<>();
 
     private final Map<Fact<?, ?>, Object> known = new HashMap<>();
+
+    /** The facts that the next exec reads ahead of {@link #again}, and then their answers. */
+    private List<FactBatch<?, ?>> ahead = List.of();
+
+    private final List<Unread<?, ?>> readAhead = new ArrayList<>();
 
     public FactReader(NodeLink link, Duration limit) {
         this.link = link;
@@ -93,6 +100,34 @@ public final class FactReader {
         return Facts.of(known);
     }
 
+    /** Finds out which facts to reread, which may itself take an exec. */
+    interface Question {
+        Set<Fact<?, ?>> facts() throws TransportException, NodeFailure;
+    }
+
+    /**
+     * Rereads the facts of {@code question}, and returns all known facts.
+     *
+     * @param likely read with the first exec that the question takes, which usually saves a second one
+     */
+    Facts again(Question question, Set<Fact<?, ?>> likely) throws TransportException, NodeFailure {
+        ahead = FactBatch.of(likely);
+        try {
+            Set<Fact<?, ?>> asked = new LinkedHashSet<>(question.facts());
+            if (asked.containsAll(likely) && !readAhead.isEmpty()) {
+                for (Unread<?, ?> came : readAhead) {
+                    parse(came.batch(), came.answer());
+                }
+                asked.removeAll(likely);
+            }
+            ahead = List.of();
+            return again(asked);
+        } finally {
+            ahead = List.of();
+            readAhead.clear();
+        }
+    }
+
     /** Rereads {@code asked} through the apply channel, between two operations, and returns all known facts. */
     Facts again(Set<Fact<?, ?>> asked, ApplyChannel channel) throws TransportException, NodeFailure {
         readNow(asked, sections -> channel.read(sections, limit));
@@ -108,10 +143,17 @@ public final class FactReader {
             return;
         }
         List<FactBatch<?, ?>> batches = FactBatch.of(wanted);
-        List<Answer> answers =
-                reader.read(batches.stream().map(FactBatch::section).toList());
-        for (int i = 0; i < batches.size(); i++) {
-            parse(batches.get(i), answers.get(i));
+        List<FactBatch<?, ?>> all = FactBatch.inOrder(batches, ahead);
+        ahead = List.of();
+        List<Answer> answers = reader.read(all.stream().map(FactBatch::section).toList());
+        Set<FactBatch<?, ?>> now = Collections.newSetFromMap(new IdentityHashMap<>());
+        now.addAll(batches);
+        for (int i = 0; i < all.size(); i++) {
+            if (now.contains(all.get(i))) {
+                parse(all.get(i), answers.get(i));
+            } else {
+                readAhead.add(new Unread<>(all.get(i), answers.get(i)));
+            }
         }
     }
 

@@ -121,13 +121,7 @@ final class NodeApply {
             } else if (applier.operations().size() == before) {
                 break;
             }
-            List<Desired> checked = timeline.step(Step.FACTS_AGAIN, () -> {
-                Set<String> affected = declareAgain(declaring);
-                affected.addAll(changedCode);
-                List<Desired> modules = toCheck(now, affected);
-                state.facts = factReader.again(reads(modules));
-                return modules;
-            });
+            List<Desired> checked = timeline.step(Step.FACTS_AGAIN, () -> readAgain(now, changedCode, declaring));
             desired = checked;
             applier.readAgain();
             Facts again = Objects.requireNonNull(state.facts);
@@ -139,6 +133,19 @@ final class NodeApply {
                         .anyMatch(operation -> operation.outcome().equals("done"))
                 ? NodeResult.CHANGED
                 : NodeResult.UNCHANGED;
+    }
+
+    /** Declares the modules again, and rereads the facts of those that {@code applied} affects. Returns what to check. */
+    private List<Desired> readAgain(NodePlan applied, Set<String> changedCode, Declaring declaring)
+            throws NodeFailure, TransportException {
+        Set<String> affected = new HashSet<>(changedCode);
+        state.facts = factReader.again(
+                () -> {
+                    affected.addAll(declareAgain(declaring));
+                    return reads(toCheck(applied, affected));
+                },
+                reads(toCheck(applied, changedCode)));
+        return toCheck(applied, affected);
     }
 
     /** A service may need a moment after its reload, so assertions that fail are asked again. */

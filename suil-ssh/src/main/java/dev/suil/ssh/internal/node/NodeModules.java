@@ -176,7 +176,13 @@ final class NodeModules {
     NodePlan plan(Facts facts, Set<HandlerRef> pending, FactReader factReader) throws NodeFailure, TransportException {
         NodePlan plan = plan(facts, pending);
         Set<Fact<?, ?>> risks = Remarks.riskReads(state.desired, plan);
-        return risks.isEmpty() ? plan : plan(factReader.facts(risks), pending);
+        if (risks.isEmpty()) {
+            return plan;
+        }
+        Facts answered = factReader.facts(risks);
+        boolean same = state.desired.stream()
+                .allMatch(module -> Remarks.risks(module, answered).equals(Remarks.risks(module, facts)));
+        return same ? plan : plan(answered, pending);
     }
 
     private NodePlan plan(Facts facts, Set<HandlerRef> pending) {
