@@ -12,6 +12,7 @@ import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.internal.record.LastLookups;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,23 +33,28 @@ public final class Narrowed {
     }
 
     /** Checks all nodes against the local run records before suil connects. */
-    public List<Problem> problems(LastLookups records) {
+    public List<Problem> problems(Path workspace) {
+        List<Node> lookingUp = directory.nodes().stream()
+                .filter(node -> !ResolvedNode.of(node).lookups().isEmpty())
+                .toList();
+        if (lookingUp.isEmpty()) {
+            return List.of();
+        }
+        LastLookups records = new LastLookups(workspace);
         // These nodes' values are incomplete until their OS is read in the next step.
         Set<String> unknown = directory.nodes().stream()
                 .filter(Node::provisional)
                 .map(Node::name)
                 .collect(Collectors.toSet());
         ProblemCollector problems = new ProblemCollector();
-        for (Node node : directory.nodes()) {
-            if (!ResolvedNode.of(node).lookups().isEmpty()) {
-                Map<String, Set<String>> before = new HashMap<>();
-                records.of(node.name()).forEach((path, nodes) -> {
-                    Set<String> known = new HashSet<>(nodes);
-                    known.removeAll(unknown);
-                    before.put(path, known);
-                });
-                problems.addAll(problems(node, before));
-            }
+        for (Node node : lookingUp) {
+            Map<String, Set<String>> before = new HashMap<>();
+            records.of(node.name()).forEach((path, nodes) -> {
+                Set<String> known = new HashSet<>(nodes);
+                known.removeAll(unknown);
+                before.put(path, known);
+            });
+            problems.addAll(problems(node, before));
         }
         return problems.list();
     }

@@ -20,7 +20,6 @@ import dev.suil.resource.NodeContext;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.node.Narrowed;
 import dev.suil.ssh.internal.record.FactsFolder;
-import dev.suil.ssh.internal.record.LastLookups;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -122,7 +121,7 @@ final class CheckedData {
         } catch (SuilException e) {
             throw together(e);
         }
-        SuilException.throwIfAny(new Narrowed(directory, declarer).problems(new LastLookups(workspace)));
+        SuilException.throwIfAny(new Narrowed(directory, declarer).problems(workspace));
         return inParallel(RunChecks.forApply(directory, declarer));
     }
 
@@ -257,7 +256,7 @@ final class CheckedData {
         }
     }
 
-    private static Set<String> modules(Directory directory) {
+    static Set<String> modules(Directory directory) {
         Set<String> names = new LinkedHashSet<>();
         directory.nodes().forEach(node -> node.modules().forEach(module -> names.add(module.code())));
         return names;

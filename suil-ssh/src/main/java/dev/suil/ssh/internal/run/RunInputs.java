@@ -138,7 +138,12 @@ public interface RunInputs {
         @Override
         public List<Problem> check(Directory directory) {
             boolean declared = directory.nodes().stream().noneMatch(Node::provisional)
-                    && !WorkspaceFacade.layered(opened).moduleHomes().modules().present();
+                    && CheckedData.modules(directory)
+                            .containsAll(WorkspaceFacade.layered(opened)
+                                    .moduleHomes()
+                                    .modules()
+                                    .all()
+                                    .keySet());
             return declared
                     ? List.of()
                     : CheckedRuns.check(WorkspaceFacade.layered(opened), directory)
