@@ -3,6 +3,7 @@ package dev.suil.cli;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.process.ProcessContext;
 import dev.suil.internal.text.Messages;
+import dev.suil.ssh.internal.transport.mina.SshClasses;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -22,6 +23,10 @@ public final class Main {
 
     /** Runs a command and ends the process with its exit code. */
     public static void main(String[] args) {
+        if (List.of(args).contains("apply")) {
+            SshClasses.loadInBackground();
+        }
+        System.setProperty("picocli.disable.closures", "true"); // or it searches all jars for Groovy
         // The start script sets these properties, because Java detects a terminal only if all three streams are
         // terminals.
         boolean terminal = Boolean.getBoolean("suil.terminal");

@@ -203,7 +203,8 @@ final class StartScriptTest {
                 %s
                 for argument; do
                   case $argument in
-                    -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*) : >"${argument#*=}"; echo made >>'%s' ;;
+                    -XX:DumpLoadedClassList=* | -XX:AOTCacheOutput=*) : >"${argument#*=}"; echo made >>'%s' ;;
+                    -XX:SharedArchiveFile=*) [ "$1" != -Xshare:dump ] || : >"${argument#*=}" ;;
                   esac
                 done
                 printf '%%s\\n' "$@"

@@ -1,7 +1,6 @@
 package dev.suil.cli.render;
 
 import java.time.Duration;
-import java.util.Locale;
 
 /** Formats durations for users. */
 final class Durations {
@@ -14,7 +13,8 @@ final class Durations {
         if (millis < 1000) {
             return millis + " ms";
         } else if (millis < 60_000) {
-            return String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
+            long tenths = (millis + 50) / 100;
+            return tenths / 10 + "." + tenths % 10 + " s";
         }
         return millis / 60_000 + " min " + millis / 1000 % 60 + " s";
     }

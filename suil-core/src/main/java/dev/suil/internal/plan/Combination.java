@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -103,7 +104,7 @@ final class Combination {
 
     private static Desired.Item item(Entry entry, Map<ResourceId, Resource> taken) {
         ResourceId id = entry.id;
-        for (int n = 1; !taken.computeIfAbsent(id, free -> entry.shown).equals(entry.shown); n++) {
+        for (int n = 1; !Objects.equals(taken.computeIfAbsent(id, free -> entry.shown), entry.shown); n++) {
             id = new ResourceId(id.type(), entry.id.name() + " (" + entry.module + (n == 1 ? "" : " " + n) + ")");
         }
         boolean first = id.equals(entry.id);

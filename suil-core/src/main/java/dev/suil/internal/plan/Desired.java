@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ public record Desired(
 
         /** True if the resource contains a secret. */
         public boolean hasSecret() {
-            return !applied.equals(declared.resource());
+            return !Objects.equals(applied, declared.resource());
         }
 
         @Override

@@ -32,6 +32,9 @@ public final class Harmless {
 
     /** Makes multiline text safe. A progress bar that overwrites its line becomes several lines. */
     public static String of(String text) {
+        if (isPlain(text) && !text.contains("::") && !text.contains("##")) {
+            return text;
+        }
         String lines = LAST_RETURN.matcher(text).replaceAll("").replace('\r', '\n');
         return split(COMMAND, split(COMMAND_AT_START, onTerminal(lines)));
     }
@@ -43,7 +46,18 @@ public final class Harmless {
 
     /** Replaces control characters only, for text on a terminal. */
     public static String onTerminal(String text) {
-        return CONTROL.matcher(text).replaceAll("\uFFFD");
+        return isPlain(text) ? text : CONTROL.matcher(text).replaceAll("\uFFFD");
+    }
+
+    /** Most text is printable ASCII, which this tells much faster than a pattern. */
+    private static boolean isPlain(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c > '~' || c < ' ' && c != '\n' && c != '\t') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static String split(Pattern command, String text) {

@@ -2,16 +2,19 @@ package dev.suil.internal.text;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * User-facing messages. Each Maven module keeps them in one {@code messages.properties} file for easy editing. A key
- * starts with the name of the class that it belongs to. Other classes can use it too.
+ * starts with the name of the class that it belongs to. Other classes can use it too. A message takes one line.
  *
  * <pre>{@code
  * Messages.text("Check.relativePath", path)    // '{0}' is not an absolute path: it must start with /
@@ -24,31 +27,63 @@ public final class Messages {
 
     private Messages() {}
 
-    /** Read when the first message is needed. */
+    /** A run needs few of the messages, and parsing all would delay every start. So each line is parsed when it is used. */
     private static final class Texts {
-        private static final Properties ALL = read();
+        /** The line of each key, with one character for each byte. */
+        private static final Map<String, String> LINES = new HashMap<>(4096);
 
-        private static Properties read() {
-            Properties all = new Properties();
+        private static final Map<String, String> PARSED = new ConcurrentHashMap<>();
+
+        static {
             for (String file : FILES) {
                 try (InputStream in = Messages.class.getClassLoader().getResourceAsStream(file)) {
                     if (in != null) { // a program can use suil without the command line
-                        all.load(new InputStreamReader(in, StandardCharsets.UTF_8));
+                        index(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
                     }
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
             }
-            return all;
+        }
+
+        private static void index(String file) {
+            for (int from = 0, end; (end = file.indexOf('\n', from)) >= 0; from = end + 1) {
+                String line = file.substring(from, end);
+                int space = line.indexOf(' ');
+                if (space > 0) {
+                    LINES.put(line.substring(0, space), line);
+                }
+            }
+        }
+
+        static String of(String key) {
+            String template = PARSED.get(key);
+            if (template == null) {
+                template = parsed(key, LINES.getOrDefault(key, ""));
+                PARSED.put(key, template);
+            }
+            return template;
+        }
+
+        private static String parsed(String key, String line) {
+            Properties one = new Properties();
+            try {
+                one.load(new StringReader(
+                        new String(line.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            String template = one.getProperty(key);
+            if (template == null) {
+                throw new IllegalArgumentException("no message has the key " + key);
+            }
+            return template;
         }
     }
 
     /** Returns the message for {@code key}, with the values in place of {@code {0}}, {@code {1}} and so on. */
     public static String text(String key, @Nullable Object... values) {
-        String template = Texts.ALL.getProperty(key);
-        if (template == null) {
-            throw new IllegalArgumentException("no message has the key " + key);
-        }
+        String template = Texts.of(key);
         StringBuilder text = new StringBuilder();
         int from = 0;
         for (int at = template.indexOf('{'); at >= 0; at = template.indexOf('{', at + 1)) {

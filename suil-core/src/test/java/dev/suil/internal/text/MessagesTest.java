@@ -10,6 +10,7 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreeScanner;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -35,6 +36,27 @@ class MessagesTest {
     void valuesReplacePlaceholdersAndOtherBracesArePreserved() {
         assertThat(Messages.text("LayerPattern.unknownPlaceholder", "x")).isEqualTo("unknown placeholder {x}");
         assertThatThrownBy(() -> Messages.text("none")).hasMessage("no message has the key none");
+    }
+
+    @Test
+    void everyMessageCanBeReadFromItsLineAlone() throws IOException {
+        for (String file : FILES) {
+            Properties whole = new Properties();
+            Properties byLine = new Properties();
+            String text = Files.readString(Path.of("..", file));
+            whole.load(new StringReader(text));
+            for (String line :
+                    text.lines().filter(line -> line.matches("[\\w.]+ = .*")).toList()) {
+                byLine.load(new StringReader(line));
+            }
+
+            assertThat(text).endsWith("\n");
+            assertThat(byLine).isEqualTo(whole);
+            if (file.startsWith("suil-core")) {
+                whole.forEach(
+                        (key, value) -> assertThat(Messages.text((String) key)).isEqualTo(value));
+            }
+        }
     }
 
     /** Each key is defined once, is used, and gets one value for each placeholder. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ final class NameCheck {
      * The problems, cached by the set of known names. Most nodes configure a module with the same keys, so they share
      * an entry.
      */
-    private final Map<VariableNames, List<Problem>> found = new ConcurrentHashMap<>();
+    private final Map<Map<String, Set<String>>, List<Problem>> found = new ConcurrentHashMap<>();
 
     NameCheck(ModuleFolder folder, Templates templates, ModuleYaml yaml) {
         this.folder = folder;
@@ -42,7 +43,7 @@ final class NameCheck {
 
     /** Returns the problems, given the {@code known} names that are available outside an {@code each}. */
     List<Problem> with(VariableNames known) {
-        return found.computeIfAbsent(known, names -> new Search().all(names));
+        return found.computeIfAbsent(known.parts(), parts -> new Search().all(known));
     }
 
     private final class Search {

@@ -33,12 +33,16 @@ public record Expiry(@Nullable Boolean locked, Map<Days, Long> days) {
         days = Map.copyOf(days);
     }
 
+    private boolean isUnchanged() {
+        return locked == null && days.isEmpty();
+    }
+
     Set<Fact<?, ?>> reads(String user) {
-        return equals(UNCHANGED) ? Set.of() : Set.of(ShadowSource.of(user));
+        return isUnchanged() ? Set.of() : Set.of(ShadowSource.of(user));
     }
 
     Plan plan(String user, Facts facts, boolean force) {
-        if (equals(UNCHANGED)) {
+        if (isUnchanged()) {
             return Plan.nothing();
         }
         Entry is = facts.get(ShadowSource.of(user));

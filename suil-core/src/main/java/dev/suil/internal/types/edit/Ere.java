@@ -3,7 +3,7 @@ package dev.suil.internal.types.edit;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.ResourceType.BadResource;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -173,7 +173,7 @@ public final class Ere {
 
     private static String literal(char c) {
         boolean letter = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c > '~';
-        return letter ? String.valueOf(c) : String.format(Locale.ROOT, "\\x%02x", (int) c);
+        return letter ? String.valueOf(c) : "\\x" + HexFormat.of().toHexDigits((byte) c);
     }
 
     private BadResource unknown(char escaped) {

@@ -2,17 +2,9 @@ package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.ssh.TransportException;
 import java.net.SocketAddress;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.PublicKey;
-import java.security.Signature;
 import java.time.Duration;
 import java.util.List;
-import javax.crypto.Cipher;
-import javax.crypto.KeyAgreement;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import org.apache.sshd.client.ClientBuilder;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.auth.keyboard.UserAuthKeyboardInteractiveFactory;
@@ -31,7 +23,7 @@ final class Clients {
     private Clients() {}
 
     static SshClient start() {
-        JdkKeys.register();
+        SshClasses.load();
         SshClient client = ClientBuilder.builder()
                 .keyExchangeFactories(Algorithms.keyExchanges())
                 .cipherFactories(Algorithms.ciphers())
@@ -64,28 +56,6 @@ final class Clients {
         client.setIoServiceFactoryFactory(LoginQueue.OF_PROCESS.network());
         client.start();
         return client;
-    }
-
-    /** Uses the algorithms of a usual login once, because the JDK takes longer to load them than to run them. */
-    static void loadCiphers() {
-        try {
-            KeyPair keys = KeyPairGenerator.getInstance("X25519").generateKeyPair();
-            KeyAgreement agreement = KeyAgreement.getInstance("X25519");
-            agreement.init(keys.getPrivate());
-            agreement.doPhase(keys.getPublic(), true);
-            Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-            cipher.init(
-                    Cipher.ENCRYPT_MODE,
-                    new SecretKeySpec(agreement.generateSecret(), 0, 16, "AES"),
-                    new GCMParameterSpec(128, new byte[12]));
-            Signature signature = Signature.getInstance("Ed25519");
-            signature.initSign(
-                    KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate());
-            signature.update(cipher.doFinal(new byte[16]));
-            signature.sign();
-        } catch (GeneralSecurityException e) {
-            // The login reports an algorithm that is missing, if it needs it.
-        }
     }
 
     /** Checks the host's key. A session without an {@link Attempt} trusts no host. */

@@ -27,7 +27,7 @@ public final class KnownHostsFiles {
      * @param anyPort whether the lines for other ports count, if there are none for this one
      */
     public static List<Entry> of(List<Path> files, SshConfig config, boolean anyPort) throws IOException {
-        JdkKeys.register();
+        SshClasses.load();
         KnownHosts known = KnownHosts.read(files, config.host(), config.port(), config.hostKeyAlias());
         boolean exact = !known.keyTypes().isEmpty();
         KnownHosts chosen = !exact && (anyPort || known.hasAuthority()) ? known.onAnyPort() : known;

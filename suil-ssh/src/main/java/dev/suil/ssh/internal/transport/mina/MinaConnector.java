@@ -127,9 +127,7 @@ public final class MinaConnector implements Transport {
             into.complete(Clients.start());
         } catch (RuntimeException | Error e) {
             into.completeExceptionally(e);
-            return;
         }
-        Clients.loadCiphers();
     }
 
     private void pause(Duration delay, TransportException why) throws TransportException {
