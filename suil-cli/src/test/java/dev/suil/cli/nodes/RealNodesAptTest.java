@@ -79,6 +79,41 @@ final class RealNodesAptTest {
     }
 
     @Test
+    void aptRunsOnceForAnInstallUnlessItsIndexIsOutOfDate() {
+        nodes.shell(HOST, """
+                apt-get -q update
+                printf '%s\\n' '#!/bin/sh' 'echo "$*" >>/var/tmp/calls; exec /usr/bin/apt-get "$@"' >/usr/local/bin/apt-get
+                chmod +x /usr/local/bin/apt-get""");
+
+        assertThat(apply("resources: [{package: tree}]\n").exit()).isZero();
+        assertThat(nodes.shell(HOST, "cat /var/tmp/calls")).hasLineCount(1);
+        assertThat(renewed()).isEqualTo(1);
+
+        // The index names a file that the archive no longer has.
+        nodes.shell(HOST, packageWith("program", "exit 0") + """
+
+                mkdir /srv/own; cd /srv/own; cp /tmp/program.deb old.deb
+                { dpkg-deb -f old.deb; echo 'Filename: ./old.deb'; stat -c 'Size: %s' old.deb
+                  echo "SHA256: $(sha256sum <old.deb | cut -c 1-64)"; } >Packages
+                touch -d yesterday Packages
+                echo 'deb [trusted=yes] copy:/srv/own ./' >/etc/apt/sources.list.d/own.list
+                apt-get -q update 2>/dev/null; mv old.deb new.deb; sed -i s/old.deb/new.deb/ Packages""");
+        SuilCommand.Result result = apply("resources: [{package: program}]\n");
+
+        assertThat(result.exit()).as(result.all()).isZero();
+        assertThat(renewed()).isEqualTo(3);
+    }
+
+    @Test
+    void installHasTheDigestThatReleasedPlansHold() {
+        Path plan = scratch.resolve("plan.json");
+
+        run("resources: [{package: logrotate}]\n", "apply", "--all", "--dry-run", "--out", plan.toString());
+
+        assertThat(plan).content().contains("sha256:293e8861ebeab6cc8ac1f62d7be81e6e4376e0f1aef5858ddd9e01260273c13a");
+    }
+
+    @Test
     void failedLookupOfTheNewestVersionIsReportedAsWouldFail() {
         nodes.shell(
                 HOST,

@@ -89,6 +89,25 @@ final class ApplyTest {
     }
 
     @Test
+    void factsOfAModuleAndTheResultOfItsChangeAreReadInOneExec() throws IOException {
+        workspace = workspace.module(
+                "site",
+                "module.yaml",
+                "facts: {word: {command: echo one}}",
+                "resources: [{file: '{{ root }}/page', content: '{{ facts.word }}'}]");
+        apply();
+        Files.writeString(root.resolve("page"), "edited");
+        int before = node.execs();
+
+        assertThat(apply().nodes()).containsEntry(NODE, NodeResult.CHANGED);
+
+        assertThat(root.resolve("page")).hasContent("one");
+        assertThat(node.execs() - before)
+                .as("read, change, read again, confirm")
+                .isEqualTo(4);
+    }
+
+    @Test
     void aFileEditedByHandShowsInADryRunAndIsCorrectedByAnApply() throws IOException {
         apply();
         Files.writeString(root.resolve("pages/two"), "edited\n");
