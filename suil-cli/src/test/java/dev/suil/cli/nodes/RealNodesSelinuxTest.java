@@ -170,6 +170,22 @@ final class RealNodesSelinuxTest {
         assertThat(shell(STATE)).isEqualTo(UNSET);
     }
 
+    @Test
+    @Order(7)
+    void readyModuleMovesSshdToAPortThatThePolicyDidNotAllow() {
+        site.file("modules.yaml", "modules: {sshd: {builtin: true}}\n").file("data/roles/test.yaml", """
+                modules: [sshd]
+                sshd: {port: 2200}
+                deployment: {ssh_port: 2200, bootstrap: {ssh_port: 22}}
+                """);
+
+        site.apply("--node", HOST);
+
+        String login = "ssh -F \"$SSH_CONFIG\" -o BatchMode=yes -p 2200 \"$NODE\" id -un";
+        assertThat(nodes.outside(HOST, login)).isEqualTo("deploy");
+        assertThat(shell("getenforce; ss -Hltn sport 22")).isEqualTo("Enforcing");
+    }
+
     private void declare(String resources) {
         site.file("data/roles/test.yaml", "modules: [paths, settings]\n")
                 .file("modules/settings/module.yaml", "resources:\n" + resources);
