@@ -70,6 +70,25 @@ final class RealNodesServicesTest {
                 .isEqualTo("disabled");
     }
 
+    @Test
+    void unitWithOnlyItsAliasIsNeitherEnabledNorDisabled() {
+        String halfEnabled = """
+                printf '%s\\n' '[Service]' 'ExecStart=/bin/sleep infinity' \\
+                  '[Install]' 'Alias=other.service' 'WantedBy=multi-user.target' >/usr/lib/systemd/system/half.service
+                systemctl -q enable half && rm /etc/systemd/system/multi-user.target.wants/half.service
+                systemctl daemon-reload""";
+        nodes.shell(HOST, halfEnabled);
+
+        assertThat(apply("resources: [{service: half, enabled: yes}]\n").exit()).isZero();
+        nodes.reboot(HOST);
+        assertThat(nodes.shell(HOST, "systemctl is-active half || :")).isEqualTo("active");
+        assertThat(apply("resources: [{service: other, enabled: yes}]\n").all()).contains("nothing to do");
+
+        nodes.shell(HOST, halfEnabled);
+        assertThat(apply("resources: [{service: half, enabled: no}]\n").exit()).isZero();
+        assertThat(nodes.shell(HOST, "systemctl is-enabled half || :")).isEqualTo("disabled");
+    }
+
     /** Applies in a new workspace, so that only the host has state from earlier runs. */
     private SuilCommand.Result apply(String module) {
         return ExampleSite.in(scratch.resolve("run" + ++runs), nodes.host(HOST))

@@ -35,6 +35,14 @@ suil_is_unwanted() {
   done
   grep -qsE '^\[X-(Container|Kube)\]' "/run/systemd/generator/$1"
 }
+# systemd calls a unit enabled if only its alias is there, although nothing starts it at boot then.
+suil_lacks_link() {
+  case $1 in *@*) return 1 ;; esac
+  for folder in /etc/systemd/system /usr/lib/systemd/system /lib/systemd/system; do
+    for link in "$folder/$1" "$folder"/*.wants/"$1" "$folder"/*.requires/"$1"; do [ ! -L "$link" ] || return 1; done
+  done
+  systemctl cat -- "$1" 2>/dev/null | grep '^WantedBy=' | tail -n 1 | grep -q '=[[:space:]]*[[:alnum:]]'
+}
 units=$(systemctl show --no-pager -p LoadState,ActiveState,SubState,UnitFileState -- "$@") || exit 1
 printf '%s\n\n' "$units" | while IFS= read -r line; do
   case $line in
@@ -43,6 +51,7 @@ printf '%s\n\n' "$units" | while IFS= read -r line; do
     UnitFileState=generated)
       line=UnitFileState=$(systemctl is-enabled -- "$1" 2>/dev/null) || :
       ! suil_is_unwanted "$1" || line=UnitFileState=generated-unwanted;;
+    UnitFileState=enabled) ! suil_lacks_link "$1" || line=UnitFileState=enabled-partly;;
     UnitFileState=indirect) line=UnitFileState=$(suil_also "$1");;
   esac
   printf '%s\n' "$line"
