@@ -23,7 +23,7 @@ steps:
           services:
             setup: {image: registry.example.com/shop:1.4, command: [busybox, "true"], network_mode: none}
             web: {image: registry.example.com/shop:1.4, secrets: [key], network_mode: none, stop_signal: KILL}
-          secrets: {key: {file: secrets/key}}
+          secrets: {key: {file: ./secrets/key}}
     state: &state |
       podman ps -a --format '{{.Names}} {{.Status}}' | sort | cut -d ' ' -f 1,2 | tr A-Z a-z
       podman exec types_web_1 busybox cat /run/secrets/key

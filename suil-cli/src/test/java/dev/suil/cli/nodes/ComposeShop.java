@@ -35,7 +35,7 @@ final class ComposeShop {
                       volumes: [data:/data]
                       secrets: [password]
                   volumes: {data: }
-                  secrets: {password: {file: secrets/password}}
+                  secrets: {password: {file: ./secrets/password}}
               - http: http://127.0.0.1:8080/{{ page }}
                 timeout: "{{ seconds }}"
             """;

@@ -61,6 +61,7 @@ final class ExampleSite {
 
     /** Adds {@code host} as a node, with extra lines for its file. */
     ExampleSite node(Host host, String role, String user, String... more) {
+        boolean emulated = host.name().startsWith("vm-");
         String text = """
                 role: %s
                 deployment:
@@ -69,9 +70,10 @@ final class ExampleSite {
                   ssh_key: %s
                   ssh_known_hosts_file: %s
                   ssh_accept_unknown_hosts: no
-                  ssh_connect_timeout: 5
-                  ssh_keepalive: 2
-                """.formatted(role, host.address(), user, host.identityFile(), knownHosts);
+                  ssh_connect_timeout: %d
+                  ssh_keepalive: %d
+                """.formatted(
+                role, host.address(), user, host.identityFile(), knownHosts, emulated ? 120 : 5, emulated ? 120 : 2);
         return file("data/nodes/" + host.name() + ".yaml", text + String.join("\n", more) + "\n");
     }
 

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Applications of containers, with each engine and compose program of Debian. Docker needs a host with its own kernel.
@@ -14,9 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 final class RealNodesComposeTest {
 
-    private static final String SHOP = "modules: [base, nginx, shop]\n"
-            + "nginx: {sites: {localhost: {proxy: '127.0.0.1:8080'}}}\n"
-            + "firewall: {open: {shop: {ports: 8080, from: %s}}}\nshop: {restart: unless-stopped, web: '%s'}";
+    private static final String SHOP = """
+            modules: [base, nginx, shop]
+            nginx: {sites: {localhost: {proxy: '127.0.0.1:8080'}}}
+            firewall: {open: {shop: {ports: 8080, from: %s}}}
+            shop: {restart: unless-stopped, web: '%s'}""";
 
     private static final String REGISTRY = """
             set -e
@@ -46,14 +51,17 @@ final class RealNodesComposeTest {
         return new ComposeShop(nodes, host, engine, packages + ", " + program, scratch);
     }
 
+    static Stream<Arguments> engines() {
+        return Stream.of(
+                Arguments.of("web-03", "podman", "podman-compose"),
+                Arguments.of("web-03", "podman", "docker-compose"),
+                Arguments.of("web-01", "podman", "podman-compose"),
+                Arguments.of("web-01", "podman", "docker-compose"),
+                Arguments.of("vm-01", "docker", "docker-compose"));
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "web-03, podman, podman-compose",
-        "web-03, podman, docker-compose",
-        "web-01, podman, podman-compose",
-        "web-01, podman, docker-compose",
-        "vm-01, docker, docker-compose"
-    })
+    @MethodSource("engines")
     void applicationFollowsItsFileAndKeepsItsData(String node, String engine, String program) {
         ComposeShop shop = shop(node, engine, program);
 
@@ -66,6 +74,15 @@ final class RealNodesComposeTest {
         repairsDrift(shop);
         goesBack(shop);
         staysWithNewDataImage(shop);
+        assertThat(shop.engine("exec DB cat /data/orders")).isEqualTo("orders");
+    }
+
+    @ParameterizedTest
+    @MethodSource("engines")
+    void prunedApplicationComesBackFromARegistryWithItsData(String node, String engine, String program) {
+        ComposeShop shop = shop(node, engine, program);
+        shop.applyShop(0, "");
+        shop.engine("exec DB sh -c 'echo orders >/data/orders'");
 
         nodes.shell(node, REGISTRY);
         shop.engine("tag localhost/shop:2 localhost:5000/shop:3");
