@@ -68,6 +68,7 @@ final class Rehearsal {
             Path fresh = ExampleWorkspace.copyTo(scratch.resolve("demo"));
             new Demo(fresh, arguments -> Main.run(arguments, quiet.in(fresh)), nowhere).run(scratch.resolve("host"));
             logIn(scratch, quiet);
+            commonTypes(scratch.resolve("types"), quiet);
             readyModules(scratch.resolve("ready"), quiet);
         } finally {
             FileTrees.delete(scratch);
@@ -85,17 +86,36 @@ final class Rehearsal {
         }
     }
 
+    /** Plans types that the demo cannot apply to a folder. The dry run only reads this machine. */
+    private static void commonTypes(Path workspace, ProcessContext quiet) throws IOException {
+        write(workspace.resolve("data/common.yaml"), "deployment: {connector: local, sudo: false}");
+        write(workspace.resolve("data/nodes/types.yaml"), "role: types");
+        write(workspace.resolve("data/roles/types.yaml"), "modules: [types]");
+        write(workspace.resolve("modules/types/module.yaml"), """
+                resources:
+                  - group: suil-rehearsal
+                  - {user: suil-rehearsal, group: suil-rehearsal}
+                  - {directory: /suil-rehearsal, owner: root, group: root}
+                  - {line: /suil-rehearsal/lines, text: one, create: true}
+                  - {cron: suil-rehearsal, user: suil-rehearsal, minute: "0", command: /bin/true}
+                """);
+        knowOs(workspace);
+        int ignored = Main.run(List.of("apply", "--all", "--dry-run"), quiet.in(workspace));
+    }
+
     /** Most real workspaces use these modules, whose templates and types the example does not load. */
     private static void readyModules(Path workspace, ProcessContext quiet) throws IOException {
-        Files.createDirectories(workspace.resolve("data/nodes"));
-        Files.createDirectories(workspace.resolve("data/roles"));
-        Files.writeString(workspace.resolve("data/common.yaml"), "deployment: {workspace: ready}");
-        Files.writeString(workspace.resolve("data/nodes/ready.yaml"), "role: ready");
-        Files.writeString(workspace.resolve("data/roles/ready.yaml"), "modules: [base, nginx]");
-        Files.writeString(
-                workspace.resolve("modules.yaml"), "modules: {base: {builtin: true}, nginx: {builtin: true}}");
+        write(workspace.resolve("data/common.yaml"), "deployment: {workspace: ready}");
+        write(workspace.resolve("data/nodes/ready.yaml"), "role: ready");
+        write(workspace.resolve("data/roles/ready.yaml"), "modules: [base, nginx]");
+        write(workspace.resolve("modules.yaml"), "modules: {base: {builtin: true}, nginx: {builtin: true}}");
         knowOs(workspace);
         int ignored = Main.run(List.of("test"), quiet.in(workspace));
+    }
+
+    private static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
     }
 
     /** Saves an OS for every node, because suil checks module declarations only for nodes with a known OS. */

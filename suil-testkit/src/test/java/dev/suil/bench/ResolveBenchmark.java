@@ -43,7 +43,7 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 @Measurement(iterations = 5, time = 2)
 @Fork(
         value = 2,
-        jvmArgs = {"-Xmx2g", "-XX:+UseSerialGC", "-Xmn32m", "-XX:+UseTransparentHugePages"})
+        jvmArgs = {"-Xmx2g", "-XX:+UseSerialGC", "-Xmn48m", "-XX:+UseTransparentHugePages"})
 public class ResolveBenchmark {
 
     /** The workspace folder. If it is not set, a fleet of size {@link #nodes} is written to a temporary folder. */
