@@ -100,6 +100,9 @@ final class Confirmation {
         if (channel.isLost() && context.interruption().asked()) {
             throw alone("");
         }
+        if (!channel.isLost()) {
+            channel.flushAhead();
+        }
         Login login = login(false);
         if (login.refusal() != null) {
             context.stop();

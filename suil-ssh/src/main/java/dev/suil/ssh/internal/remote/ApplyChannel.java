@@ -180,6 +180,15 @@ public final class ApplyChannel implements AutoCloseable {
         return lost;
     }
 
+    /** Makes the host start to put the changes on its disk, which {@link #confirm} would otherwise wait for. */
+    public void flushAhead() {
+        try {
+            send("flush_ahead\n");
+        } catch (TransportException e) {
+            // The channel now counts as lost.
+        }
+    }
+
     /**
      * Confirms the changes, so that the host keeps them. Call this only while no operation is running.
      *

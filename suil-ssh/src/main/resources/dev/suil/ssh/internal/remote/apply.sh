@@ -15,6 +15,7 @@ c=
 undo=
 saves=0
 unsaved=
+flushed=
 nl='
 '
 end="suil: end of output $$"
@@ -97,12 +98,26 @@ save() {
   printf '%s\n' "$b" | /bin/sh "$undo/undo.sh" save "$saves" >/dev/null 9>&-
 } 2>/dev/null
 
+# Puts the changes on the disk while suil logs in again. A disk reports an error only once, so confirm gets the result.
+flush_ahead() {
+  busy
+  flushed=$(suil_flush_all </dev/null 9>&- && echo yes)
+  idle
+}
+flush() {
+  case $flushed in
+    '') suil_flush_all </dev/null 9>&- ;;
+    yes) ;;
+    *) printf '%s\n' "$flushed"; return 1 ;;
+  esac
+}
+
 # Deletes what was saved to undo an apply. A new login has worked, so the next apply can log in too. The changes
 # reach the disk first.
 confirm() {
   set -- "$state"/undo.??????
   busy
-  [ -z "$unsaved" ] && [ ! -e "$1" ] || suil_flush_all </dev/null 9>&- || { idle; return 1; }
+  [ -z "$unsaved" ] && [ ! -e "$1" ] || flush || { idle; return 1; }
   for folder; do
     [ ! -e "$folder/undo.sh" ] || /bin/sh "$folder/undo.sh" forget </dev/null >/dev/null 2>&1 9>&-
     # A power failure can leave an empty script and an empty unit.
@@ -270,6 +285,7 @@ run() {
     return
   fi
   say started "$i"
+  flushed=
   # When the connection ends, this shell may get these signals. It must still record how the operation ends.
   trap '' HUP INT TERM
   busy
