@@ -41,6 +41,9 @@ public final class Harmless {
 
     /** Makes text safe and joins it into one line, so that it can follow other text. */
     public static String inLine(String text) {
+        if (isPlain(text) && text.indexOf('\n') < 0 && text.indexOf('\t') < 0 && !text.contains("##")) {
+            return text;
+        }
         return split(COMMAND, onTerminal(WHITE_SPACE.matcher(text).replaceAll(" ")));
     }
 

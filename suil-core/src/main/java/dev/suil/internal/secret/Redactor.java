@@ -61,7 +61,7 @@ public final class Redactor {
 
     /** Returns {@code text} with secrets redacted. Overlapping secrets are replaced by a single mark. */
     public String redact(String text) {
-        return marked(text, patterns.find(text));
+        return texts.isEmpty() ? text : marked(text, patterns.find(text));
     }
 
     /**

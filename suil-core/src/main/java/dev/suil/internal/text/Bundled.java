@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Scripts, templates and other text files in suil's jars. */
 public final class Bundled {
@@ -52,7 +53,7 @@ public final class Bundled {
 
     /** Reads a file. A relative {@code name} is resolved against the package of {@code owner}. */
     public static String text(Class<?> owner, String name) {
-        try (InputStream in = open(owner, name)) {
+        try (InputStream in = Objects.requireNonNull(find(owner, name), name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -60,9 +61,9 @@ public final class Bundled {
     }
 
     /** Asks the owner's module first. That takes half the time, because it does not search the JDK's modules. */
-    private static InputStream open(Class<?> owner, String name) throws IOException {
+    static @Nullable InputStream find(Class<?> owner, String name) throws IOException {
         String path = name.startsWith("/") ? name : owner.getPackageName().replace('.', '/') + "/" + name;
         InputStream in = owner.getModule().getResourceAsStream(path);
-        return in != null ? in : Objects.requireNonNull(owner.getResourceAsStream(name), name);
+        return in != null ? in : owner.getResourceAsStream(name);
     }
 }

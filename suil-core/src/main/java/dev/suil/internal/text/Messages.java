@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Messages {
 
     private static final List<String> FILES = List.of(
-            "dev/suil/messages.properties", "dev/suil/ssh/messages.properties", "dev/suil/cli/messages.properties");
+            "/dev/suil/messages.properties", "/dev/suil/ssh/messages.properties", "/dev/suil/cli/messages.properties");
 
     private Messages() {}
 
@@ -36,7 +36,7 @@ public final class Messages {
 
         static {
             for (String file : FILES) {
-                try (InputStream in = Messages.class.getClassLoader().getResourceAsStream(file)) {
+                try (InputStream in = Bundled.find(Messages.class, file)) {
                     if (in != null) { // a program can use suil without the command line
                         index(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
                     }

@@ -92,7 +92,9 @@ record GitProgram(Map<String, String> environment) {
             Thread.currentThread().interrupt();
             throw new GitException(Messages.text("GitProgram.interrupted"));
         } finally {
-            process.descendants().forEach(ProcessHandle::destroy);
+            if (process.isAlive()) { // finding them reads every process of this machine
+                process.descendants().forEach(ProcessHandle::destroy);
+            }
             process.destroy();
         }
     }

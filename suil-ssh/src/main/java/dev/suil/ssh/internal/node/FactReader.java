@@ -52,11 +52,23 @@ public final class FactReader {
      * @param expected the facts that the modules will read if the node has not changed; empty if unknown
      */
     public Probe probe(Set<Fact<?, ?>> expected) throws TransportException {
-        List<Section> sections = new ArrayList<>(Probe.sections());
-        int before = sections.size();
-        List<FactBatch<?, ?>> batches = FactBatch.of(expected);
-        batches.forEach(batch -> sections.add(batch.section()));
-        List<Answer> answers = read(sections);
+        return probe(Prefetch.of(expected));
+    }
+
+    /** The sections of a probe, which end with those of {@code batches}. They can be made during the login. */
+    record Prefetch(List<Section> sections, List<FactBatch<?, ?>> batches) {
+        static Prefetch of(Set<Fact<?, ?>> expected) {
+            List<Section> sections = new ArrayList<>(Probe.sections());
+            List<FactBatch<?, ?>> batches = FactBatch.of(expected);
+            batches.forEach(batch -> sections.add(batch.section()));
+            return new Prefetch(sections, batches);
+        }
+    }
+
+    Probe probe(Prefetch prefetch) throws TransportException {
+        List<FactBatch<?, ?>> batches = prefetch.batches();
+        int before = prefetch.sections().size() - batches.size();
+        List<Answer> answers = read(prefetch.sections());
         for (int i = 0; i < batches.size(); i++) {
             keep(batches.get(i), answers.get(before + i));
         }

@@ -50,13 +50,15 @@ final class NodeModules {
     }
 
     /** Starts to find the {@link #expected} facts, so that this happens during the login. */
-    Supplier<Set<Fact<?, ?>>> expecting() {
-        CompletableFuture<Set<Fact<?, ?>>> expected = CompletableFuture.supplyAsync(this::expected, task -> {
-            Thread thread = new Thread(task, "suil-expect");
-            thread.setDaemon(true);
-            thread.start();
-        });
-        return () -> expected.exceptionally(again -> Set.of()).join();
+    Supplier<FactReader.Prefetch> expecting() {
+        CompletableFuture<FactReader.Prefetch> expected =
+                CompletableFuture.supplyAsync(() -> FactReader.Prefetch.of(expected()), task -> {
+                    Thread thread = new Thread(task, "suil-expect");
+                    thread.setDaemon(true);
+                    thread.start();
+                });
+        return () -> expected.exceptionally(again -> FactReader.Prefetch.of(Set.of()))
+                .join();
     }
 
     /**

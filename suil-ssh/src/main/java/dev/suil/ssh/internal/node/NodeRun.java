@@ -11,7 +11,6 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
-import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
@@ -133,7 +132,7 @@ public final class NodeRun {
             throw before;
         }
         Deployment deployment = context.links().deployment(state.node);
-        Supplier<Set<Fact<?, ?>>> expected = modules.expecting();
+        Supplier<FactReader.Prefetch> expected = modules.expecting();
         timeline.step(Step.CONNECT, () -> {
             link.open(deployment);
             return link;
@@ -145,7 +144,7 @@ public final class NodeRun {
         return result;
     }
 
-    private NodeResult steps(NodeLink link, Deployment deployment, Set<Fact<?, ?>> expected)
+    private NodeResult steps(NodeLink link, Deployment deployment, FactReader.Prefetch expected)
             throws NodeFailure, TransportException {
         FactReader factReader = new FactReader(link, context.settings().timeout());
         state.probe = timeline.step(Step.PROBE, () -> factReader.probe(expected));

@@ -27,6 +27,14 @@ public final class SafeText {
     private static final Set<String> WORDS = Set.of(
             "node", "module", "phase", "role", "place", "when", "outcome", "result", "time", "by", "machine", "commit");
 
+    /** Java makes new components, with new accessors, each time it is asked for them. */
+    private static final ClassValue<List<RecordComponent>> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected List<RecordComponent> computeValue(Class<?> type) {
+            return List.of(type.getRecordComponents());
+        }
+    };
+
     private final List<Revealer> revealers;
     private final @Nullable String sudoPassword;
     private int known = -1;
@@ -79,15 +87,15 @@ public final class SafeText {
     }
 
     private Record ofRecord(Record record) {
-        RecordComponent[] components = record.getClass().getRecordComponents();
-        Class<?>[] types = new Class<?>[components.length];
-        @Nullable Object[] values = new @Nullable Object[components.length];
+        List<RecordComponent> components = COMPONENTS.get(record.getClass());
+        Class<?>[] types = new Class<?>[components.size()];
+        @Nullable Object[] values = new @Nullable Object[components.size()];
         boolean changed = false;
         try {
-            for (int i = 0; i < components.length; i++) {
-                types[i] = components[i].getType();
-                @Nullable Object value = components[i].getAccessor().invoke(record);
-                boolean word = WORDS.contains(components[i].getName());
+            for (int i = 0; i < components.size(); i++) {
+                types[i] = components.get(i).getType();
+                @Nullable Object value = components.get(i).getAccessor().invoke(record);
+                boolean word = WORDS.contains(components.get(i).getName());
                 values[i] = value == null
                         ? null
                         : word && value instanceof String text ? Harmless.inLine(text) : all(value);
