@@ -181,6 +181,17 @@ final class ApplyTest {
     }
 
     @Test
+    void brokenModuleThatNoNodeUsesStopsTheRunBeforeConnecting() {
+        workspace = workspace
+                .knownOs(NODE, "debian", "12")
+                .module("spare", "module.yaml", "resources:", "  - flie: /a")
+                .file("modules.yaml", "modules:", "  site:", "  spare:");
+
+        assertThatThrownBy(this::apply).isInstanceOf(SuilException.class).hasMessageContaining("flie");
+        assertThat(node.connections()).isZero();
+    }
+
+    @Test
     void anOsLayerIsUsedOnceTheOsIsKnown() {
         workspace = workspace
                 .node(NODE, lines("role: web", "site: {greeting: !replace provisional}"))

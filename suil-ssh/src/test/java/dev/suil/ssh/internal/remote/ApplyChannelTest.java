@@ -500,6 +500,34 @@ final class ApplyChannelTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"/bin/sh", "/bin/bash"}) // busybox would use its own sync
+    void aDiskErrorDuringTheLoginFailsTheConfirmation(String shell) throws Exception {
+        Path file = Files.writeString(folder.resolve("file"), "old\n");
+        String error = quote(folder.resolve("error"));
+        // Like Linux, it reports an error only to the first caller.
+        Path sync =
+                Files.writeString(Files.createDirectory(folder.resolve("bin")).resolve("sync"), """
+                #!/bin/sh
+                rm %s 2>/dev/null || exit 0
+                echo "sync: error syncing '/': Input/output error" >&2
+                exit 1
+                """.formatted(error));
+        Files.setPosixFilePermissions(sync, PosixFilePermissions.fromString("rwx------"));
+        ShellConnection connection = connection(shell).with("PATH", sync.getParent() + ":" + System.getenv("PATH"));
+        try (ApplyChannel channel = ApplyChannel.open(connection, NONE, "me")) {
+            channel.protect(LIMIT);
+            channel.send(saving("echo new >" + quote(file) + "; : >" + error, "file " + quote(file)));
+            assertThat(channel.await(started -> {}).status()).isZero();
+
+            channel.flushAhead();
+
+            assertThatThrownBy(channel::confirm).hasMessageContaining("did not reach the disk");
+            assertThat(channel.undo().status()).isZero();
+        }
+        assertThat(file).hasContent("old");
+    }
+
+    @ParameterizedTest
     @MethodSource(SHELLS)
     void withoutALimitTheHostKeepsTheChangesAndDeletesItsCopies(String shell) throws Exception {
         Path file = Files.writeString(folder.resolve("file"), "old\n");
