@@ -49,6 +49,16 @@ class ModuleTestsTest {
         assertThat(suil.run("validate").exit()).isZero();
     }
 
+    @Test
+    void withoutTestsNothingIsSaidToHavePassed() {
+        module("resources:", "  - flie: /a");
+
+        Result result = suil.run("test");
+
+        assertThat(result.exit()).isZero();
+        assertThat(result.out()).contains("no tests", "suil validate").doesNotContain("passed");
+    }
+
     /** Tests every built-in module, both under its own name and as a renamed copy. */
     @Test
     void copyOfAReadyModulePassesItsTests() throws IOException {

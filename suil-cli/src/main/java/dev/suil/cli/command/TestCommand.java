@@ -52,6 +52,8 @@ final class TestCommand implements Subcommand {
                 results(invocation, Run.all(), names.isEmpty() ? known : names, invocation.has(UPDATE));
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, json -> write(results, json)));
+        } else if (results.isEmpty()) {
+            invocation.text().println(Messages.text("TestCommand.noTests"));
         } else {
             show(results, invocation.text(), invocation.verbosity() > 0);
         }
