@@ -1,5 +1,5 @@
 before_example: &engine |
-  apt-get install -y -q --no-install-recommends podman podman-compose crun netavark aardvark-dns busybox-static >/dev/null
+  apt-get install -y -q --no-install-recommends podman podman-compose crun netavark aardvark-dns iptables busybox-static >/dev/null
   mkdir -p /etc/containers/containers.conf.d /tmp/image/bin
   printf '%s\n' '[storage]' 'driver = "vfs"' 'runroot = "/run/containers/storage"' \
     'graphroot = "/var/lib/containers/storage"' >/etc/containers/storage.conf
