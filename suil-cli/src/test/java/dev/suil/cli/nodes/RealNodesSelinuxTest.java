@@ -173,8 +173,11 @@ final class RealNodesSelinuxTest {
     @Test
     @Order(7)
     void readyModuleMovesSshdToAPortThatThePolicyDidNotAllow() {
-        site.file("modules.yaml", "modules: {sshd: {builtin: true}}\n").file("data/roles/test.yaml", """
-                modules: [sshd]
+        // The firewall of the first test is still on.
+        site.file("modules/door/module.yaml", "resources: [{firewall: moved, ports: 2200}]\n");
+        site.file("modules.yaml", "modules: {door: {}, sshd: {builtin: true}}\n");
+        site.file("data/roles/test.yaml", """
+                modules: [door, sshd]
                 sshd: {port: 2200}
                 deployment: {ssh_port: 2200, bootstrap: {ssh_port: 22}}
                 """);
