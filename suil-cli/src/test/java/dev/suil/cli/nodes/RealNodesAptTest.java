@@ -196,6 +196,18 @@ final class RealNodesAptTest {
     }
 
     @Test
+    void aJournalThatDpkgLeftIsCompletedBeforeAnInstall() {
+        nodes.shell(HOST, ": >/var/lib/dpkg/updates/0000");
+
+        SuilCommand.Result result = apply("resources: [{package: tree}]\n");
+
+        assertThat(result.exit()).as(result.all()).isZero();
+        assertThat(result.all()).contains("interrupted");
+        assertThat(nodes.shell(HOST, "ls /var/lib/dpkg/updates; dpkg-query -Wf '${db:Status-Status}' tree"))
+                .isEqualTo("installed");
+    }
+
+    @Test
     void aPackageThatCannotBeConfiguredIsNamedAndCanBeRemoved() {
         nodes.shell(HOST, packageWith("broken", "exit 7") + "; dpkg -i /tmp/broken.deb || :");
 
