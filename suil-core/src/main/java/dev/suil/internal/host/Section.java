@@ -12,4 +12,9 @@ public record Section(String name, String script, boolean aside) {
     public Section(String name, String script) {
         this(name, script, false);
     }
+
+    /** Returns a copy that does not wait for the sections before it. */
+    public Section startingAtOnce() {
+        return new Section(name, script, true);
+    }
 }

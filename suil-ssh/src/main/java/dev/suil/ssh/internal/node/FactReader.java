@@ -46,26 +46,24 @@ public final class FactReader {
 
     private record Unread<K, V>(FactBatch<K, V> batch, Answer answer) {}
 
-    /**
-     * Probes the node, and uses the same exec to prefetch the facts that the run will probably need.
-     *
-     * @param expected the facts that the modules will read if the node has not changed; empty if unknown
-     */
-    public Probe probe(Set<Fact<?, ?>> expected) throws TransportException {
-        return probe(Prefetch.of(expected));
-    }
-
     /** The sections of a probe, which end with those of {@code batches}. They can be made during the login. */
-    record Prefetch(List<Section> sections, List<FactBatch<?, ?>> batches) {
-        static Prefetch of(Set<Fact<?, ?>> expected) {
+    public record Prefetch(List<Section> sections, List<FactBatch<?, ?>> batches) {
+
+        /** @param expected the facts that the modules will read if the node has not changed; empty if unknown */
+        public static Prefetch of(Set<Fact<?, ?>> expected) {
             List<Section> sections = new ArrayList<>(Probe.sections());
+            int probing = sections.size();
             List<FactBatch<?, ?>> batches = FactBatch.of(expected);
-            batches.forEach(batch -> sections.add(batch.section()));
+            for (FactBatch<?, ?> batch : batches) {
+                // The probe takes no lock, so the facts need not wait for it.
+                sections.add(sections.size() == probing ? batch.section().startingAtOnce() : batch.section());
+            }
             return new Prefetch(sections, batches);
         }
     }
 
-    Probe probe(Prefetch prefetch) throws TransportException {
+    /** Probes the node, and uses the same exec to prefetch the facts that the run will probably need. */
+    public Probe probe(Prefetch prefetch) throws TransportException {
         List<FactBatch<?, ?>> batches = prefetch.batches();
         int before = prefetch.sections().size() - batches.size();
         List<Answer> answers = read(prefetch.sections());

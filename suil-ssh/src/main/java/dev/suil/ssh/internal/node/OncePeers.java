@@ -115,7 +115,7 @@ final class OncePeers {
         try (link) {
             link.open(context.links().deployment(listed));
             FactReader reader = new FactReader(link, context.settings().timeout());
-            Probe probe = reader.probe(Set.of(HostSteps.FACT));
+            Probe probe = reader.probe(FactReader.Prefetch.of(Set.of(HostSteps.FACT)));
             Node node = directory.probed(listed.name(), probe.os());
             Declarer declarer = hosts.declarer(node);
             NodeContext host =

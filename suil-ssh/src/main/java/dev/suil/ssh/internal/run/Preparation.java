@@ -61,7 +61,7 @@ public record Preparation(
     /** Reads the OS of {@code nodes}. */
     void probe(RunContext context, List<Node> nodes) {
         each(context, nodes, Step.PROBE, (node, link) -> {
-            Probe probe = new FactReader(link, context.settings().timeout()).probe(Set.of());
+            Probe probe = new FactReader(link, context.settings().timeout()).probe(FactReader.Prefetch.of(Set.of()));
             context.cache(node, probe);
             os.put(node, probe.os());
             hosts.put(node, probe.host());
