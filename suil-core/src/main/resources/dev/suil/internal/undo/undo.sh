@@ -515,7 +515,7 @@ readonly units boot_unit=$units/suil-undo.service boot_link=$units/sysinit.targe
 # Makes the host undo the apply before its services start, if it restarts before the apply is confirmed.
 at_start() {
   [ -d "$units" ] && [ -w "$units" ] && { has_systemd || [ "$units" = "$state" ]; } || return 0
-  mkdir -p "${boot_link%/*}"
+  [ -d "${boot_link%/*}" ] || mkdir -p "${boot_link%/*}"
   cat >"$boot_unit" <<EOF
 [Unit]
 Description=Undo an apply of suil that was not confirmed
@@ -616,8 +616,9 @@ later= nl='
 '
 case $1 in
   save)
-    n=$2 k=0 unflushed= copied=
-    eval "$(cat)"
+    n=$2 k=0 unflushed= copied= calls=
+    while IFS= read -r line; do calls=$calls$line$nl; done
+    eval "$calls$line"
     saved_all
     ;;
   put | put_alone)

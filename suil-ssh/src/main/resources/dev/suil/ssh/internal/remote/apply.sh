@@ -20,6 +20,7 @@ nl='
 '
 end="suil: end of output $$"
 has() { command -v "$1" >/dev/null 2>&1; }
+folder() { [ -d "$1" ] || mkdir -p "$1"; }
 
 # Sends a line to suil. If the connection is closed, the shell ends, so that nothing more is changed.
 say() { printf '\n%s %s\n' "$m" "$*" || exit 1; }
@@ -61,7 +62,7 @@ trap 'kill "$pulse"; [ "$c" != 0 ] || [ -z "$undo" ] || confirm' EXIT
 lock() {
   has base64 || { say broken "there is no base64 on the node"; exit 1; }
   has flock || { say broken "there is no flock on the node"; exit 1; }
-  e=$( { ( umask 077; mkdir -p "$locks" ) && : >>"$locks/lock"; } 2>&1 ) || { say broken "$e"; exit 1; }
+  e=$( { ( umask 077; folder "$locks" ) && : >>"$locks/lock"; } 2>&1 ) || { say broken "$e"; exit 1; }
   exec 9>>"$locks/lock"
   flock -n 9 || { say held "$(head -c 1000 "$locks/lock")"; exit 1; }
   printf '%s\n' "$holder" >"$locks/lock" || { say broken "cannot write $locks/lock"; exit 1; }
@@ -75,7 +76,7 @@ lock() {
 # host undoes it by itself, unless $c is 0. The script $undo_script saves and undoes changes; its folder is created before the first
 # change.
 protect() {
-  undo=$(umask 077; mkdir -p "$state" && mktemp -d "$state/undo.XXXXXX") &&
+  undo=$(umask 077; folder "$state" && mktemp -d "$state/undo.XXXXXX") &&
     printf '%s' "$undo_script" | cat >"$undo/undo.sh" &&
     (become /bin/sh "$undo/undo.sh" begin "$$" "$c" </dev/null >/dev/null 9>&-) ||
     { /bin/sh "$undo/undo.sh" forget </dev/null >/dev/null 9>&-; rm -rf "$undo"; undo=; }
@@ -142,7 +143,7 @@ alive() { [ -z "$undo" ] || true >"$undo/silent"; } 2>/dev/null
 owe() {
   [ -n "$o" ] || return 0
   ( umask 077
-    mkdir -p "$state" || exit 1
+    folder "$state" || exit 1
     printf '%s\n' "$o" | while IFS= read -r line; do
       grep -qxF -e "$line" "$state/owed" 2>/dev/null || printf '%s\n' "$line" >>"$state/owed" || exit 1
     done
@@ -171,7 +172,7 @@ drop() { e=$(pay "$1" 2>&1) && say kept || say broken "$e"; }
 # Replaces the memory of this host with $1. The file state.json is always complete: the old one or the new one.
 remember() {
   e=$( { umask 077
-    mkdir -p "$state" && printf '%s\n' "$1" | cat >"$state/state.json.new" &&
+    folder "$state" && printf '%s\n' "$1" | cat >"$state/state.json.new" &&
       suil_flush_files "$state/state.json.new" && mv -f "$state/state.json.new" "$state/state.json"
   } 2>&1 </dev/null 9>&- ) && say kept || say broken "$e"
 }
@@ -182,7 +183,7 @@ remember() {
 log() {
   [ -z "$2" ] || ! has logger || logger -t suil "$2" </dev/null >/dev/null 2>&1 9>&-
   e=$( { umask 077
-    mkdir -p "$state" && : >>"$state/log" || exit 1
+    folder "$state" && : >>"$state/log" || exit 1
     if [ $(($(wc -c <"$state/log") + ${#1} + 2)) -gt 1048576 ]; then
       tail -c 786432 "$state/log" | sed 1d >"$state/log.new" && mv -f "$state/log.new" "$state/log" || exit 1
     fi
@@ -201,7 +202,7 @@ log() {
 record_trigger() {
   [ -n "$g" ] || return 0
   ( umask 077
-    mkdir -p "$state" || exit 1
+    folder "$state" || exit 1
     { grep -v "^${g%% *} " "$state/triggers" 2>/dev/null
       printf '%s\n' "$g"
     } >"$state/triggers.new" && suil_flush_files "$state/triggers.new" && mv -f "$state/triggers.new" "$state/triggers"
