@@ -377,6 +377,18 @@
       </build>
     </profile>
     <profile>
+      <!-- Active unless -Dtest names tests, or -P-brief is given: skips the few slow tests that take longest. -->
+      <id>brief</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>lengthy</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
       <!-- -Dquick: skips slow tests and tests that start other programs, tries fewer random inputs, and tunes the
            JVM for short runs. -->
       <id>quick</id>

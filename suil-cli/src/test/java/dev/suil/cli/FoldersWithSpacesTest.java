@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the start script with a real Java, while every folder that suil uses has a space in its path. */
 @Tag("slow")
+@Tag("lengthy")
 final class FoldersWithSpacesTest {
 
     @Test

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A host that an attacker controls can make its own apply fail, but do nothing else. */
 @Tag("slow")
+@Tag("lengthy")
 final class HostileHostTest {
 
     private static final int HOSTS = 10;

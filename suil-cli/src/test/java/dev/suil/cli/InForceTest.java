@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code override} if that exists, or else of {@code conf}.
  */
 @Tag("slow")
+@Tag("lengthy")
 final class InForceTest {
 
     private static final String SERVICE = """

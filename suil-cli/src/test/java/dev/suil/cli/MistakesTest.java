@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the test has followed that advice. {@code mistakes.txt} lists the mistakes in commands and files.
  */
 @Tag("slow")
+@Tag("lengthy")
 final class MistakesTest {
     private static final String NODE = "web-01.example.com";
     private static final String APPLY = "suil apply --all --confirm";

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code suil rekey} on 500 secrets in 100 files and kills it at random moments. */
 @Tag("slow")
+@Tag("lengthy")
 final class RekeyKilledTest {
 
     private static final int FILES = 100;

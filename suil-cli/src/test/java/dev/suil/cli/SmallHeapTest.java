@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs suil with a heap that is smaller than the files of its modules. */
 @Tag("slow")
+@Tag("lengthy")
 final class SmallHeapTest {
 
     private static final int HEAP = 56 << 20;

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the commands in the text of the documentation, outside the examples that other tests follow. */
 @Tag("slow")
+@Tag("lengthy")
 final class CommandsInDocumentsTest {
 
     private static final Pattern INDENTED = Pattern.compile("(?m)^    (suil [^\\[\n][^\n]*?)(?:  [^\n]*)?$");

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs every example in each command's help, in a workspace whose last runs failed. */
 @Tag("slow")
+@Tag("lengthy")
 final class HelpExamplesTest {
 
     @TempDir

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("lengthy")
 final class ApplyChannelTest {
 
     private static final String SHELLS = "dev.suil.ssh.internal.remote.ShellConnection#shells";

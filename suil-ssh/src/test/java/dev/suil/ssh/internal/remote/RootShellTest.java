@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
+@Tag("lengthy")
 final class RootShellTest {
 
     private static final Elevation NONE = new Elevation(false, null, null);
