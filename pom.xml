@@ -348,6 +348,8 @@
             <version>3.11.2</version>
             <configuration>
               <quiet>true</quiet>
+              <!-- The jars are only automatic modules. As a module, Javadoc would see nothing but java.base. -->
+              <legacyMode>true</legacyMode>
               <detectOfflineLinks>false</detectOfflineLinks>
               <doclint>all,-missing</doclint>
               <sourceFileExcludes>
