@@ -21,8 +21,8 @@ steps:
         irreversible: no
         content: |
           services:
-            setup: {image: registry.example.com/shop:1.4, command: [busybox, "true"], network_mode: none}
-            web: {image: registry.example.com/shop:1.4, secrets: [key], network_mode: none, stop_signal: KILL}
+            setup: {image: registry.example.com/shop:1.4, command: [busybox, "true"]}
+            web: {image: registry.example.com/shop:1.4, secrets: [key], stop_signal: KILL}
           secrets: {key: {file: ./secrets/key}}
     state: &state |
       podman ps -a --format '{{.Names}} {{.Status}}' | sort | cut -d ' ' -f 1,2 | tr A-Z a-z

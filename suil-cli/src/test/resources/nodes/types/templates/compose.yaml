@@ -1,2 +1,2 @@
 services:
-  template: {image: registry.example.com/shop:1.4, network_mode: none, stop_signal: KILL}
+  template: {image: registry.example.com/shop:1.4, stop_signal: KILL}
