@@ -25,10 +25,14 @@ record ComposeType(
         @Description("Secrets by name. Each becomes the file `secrets/NAME` beside the compose file. Default: none.")
         Optional<Map<String, String>> secrets,
 
-        @Description("The folder of the compose file. Only root may write to it. Default: `/opt/compose/NAME`.")
+        @Description(
+                value = "The folder of the compose file. Only root may write to it. Default: `/opt/compose/NAME`.",
+                withAbsent = true)
         Optional<String> folder,
 
-        @Description("`docker` or `podman`. Default: the one that is installed, or `docker` if both are.")
+        @Description(
+                value = "`docker` or `podman`. Default: the one that is installed, or `docker` if both are.",
+                withAbsent = true)
         Optional<String> engine,
 
         @Description("Services that end when their work is done. Default: those that another service waits for with"

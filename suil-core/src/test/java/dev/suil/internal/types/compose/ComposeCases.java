@@ -34,7 +34,12 @@ final class ComposeCases implements TypeCases {
     public List<Good> good() {
         ComposeProject project = new ComposeProject("shop", "/opt/compose/shop", "");
         return List.of(
-                new Good("compose", List.of("shop"), Map.of("absent", "true"), List.of(new ComposeAbsent(project))));
+                new Good("compose", List.of("shop"), Map.of("absent", "true"), List.of(new ComposeAbsent(project))),
+                new Good(
+                        "compose",
+                        List.of("shop"),
+                        Map.of("absent", "true", "folder", "/srv/shop", "engine", "podman"),
+                        List.of(new ComposeAbsent(new ComposeProject("shop", "/srv/shop", "podman")))));
     }
 
     @Override
