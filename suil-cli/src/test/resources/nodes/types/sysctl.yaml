@@ -6,7 +6,7 @@ steps:
       - sysctl: net.ipv4.ip_local_port_range
         value: 20000 60000
         file: /etc/sysctl.d/types.conf
-      - sysctl: net/ipv4/conf/lo/forwarding
+      - sysctl: net/ipv4/conf/lo/log_martians
         value: 1
         file: /etc/sysctl.d/types.conf
       - file: /etc/sysctl.d/types.conf
@@ -16,7 +16,7 @@ steps:
         optional: true
     state: |
       cd /proc/sys/net/ipv4
-      cat ip_default_ttl ip_local_port_range conf/lo/forwarding /etc/sysctl.d/99-zz-suil.conf /etc/sysctl.d/types.conf
+      cat ip_default_ttl ip_local_port_range conf/lo/log_martians /etc/sysctl.d/99-zz-suil.conf /etc/sysctl.d/types.conf
       stat -c %a /etc/sysctl.d/types.conf
     expected: |
       63
@@ -25,7 +25,7 @@ steps:
       net/ipv4/ip_default_ttl = 63
       # ours
       net/ipv4/ip_local_port_range = 20000 60000
-      net/ipv4/conf/lo/forwarding = 1
+      net/ipv4/conf/lo/log_martians = 1
       440
   - before: |
       echo 64 >/proc/sys/net/ipv4/ip_default_ttl
@@ -38,7 +38,7 @@ steps:
         file: /etc/sysctl.d/types.conf
     state: |
       cd /proc/sys/net/ipv4
-      cat ip_default_ttl ip_local_port_range conf/lo/forwarding /etc/sysctl.d/99-zz-suil.conf /etc/sysctl.d/types.conf
+      cat ip_default_ttl ip_local_port_range conf/lo/log_martians /etc/sysctl.d/99-zz-suil.conf /etc/sysctl.d/types.conf
       stat -c %a /etc/sysctl.d/types.conf
     expected: |
       63
@@ -47,12 +47,12 @@ steps:
       net/ipv4/ip_default_ttl = 63
       # ours
       net/ipv4/ip_local_port_range = 20000 60000
-      net/ipv4/conf/lo/forwarding = 1
+      net/ipv4/conf/lo/log_martians = 1
       440
   - resources:
       - sysctl: net.ipv4.ip_default_ttl
         absent: true
-      - sysctl: [net.ipv4.ip_local_port_range, net.ipv4.conf.lo.forwarding]
+      - sysctl: [net.ipv4.ip_local_port_range, net.ipv4.conf.lo.log_martians]
         file: /etc/sysctl.d/types.conf
         absent: true
     state: cat /etc/sysctl.d/99-zz-suil.conf /etc/sysctl.d/types.conf
