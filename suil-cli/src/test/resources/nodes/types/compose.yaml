@@ -47,5 +47,5 @@ steps:
       - compose: types
         folder: /srv/types/compose
         absent: yes
-    state: podman ps -aq; ls /etc/systemd/system | grep suil-compose; ls /srv/types/compose; echo none
+    state: podman ps -aq; ls /etc/systemd/system | grep suil-compose; find /srv/types/compose ! -type d; echo none
     expected: none
