@@ -26,7 +26,7 @@ final class NewlyReadFilesTest {
     Path folder;
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"FIRST", "SECOND"})
     void asksOnceForAReviewedPlan(Release release) throws IOException {
         try (UpgradedSite site = new UpgradedSite(release, folder)) {
             UpgradedSite.write(site.workspace.resolve("modules/site/data/more.yml"), "site: {names: [more]}\n");

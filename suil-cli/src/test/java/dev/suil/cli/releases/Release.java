@@ -7,7 +7,8 @@ import java.nio.file.Path;
 /** The files that a release wrote. {@code src/test/releases/record} creates them. */
 enum Release {
     FIRST("5ae3d9c5"),
-    SECOND("325a8d5d");
+    SECOND("325a8d5d"),
+    THIRD("93f00bfb");
 
     private final String commit;
 

@@ -53,9 +53,9 @@ final class ReleasedFilesTest {
         assertThat(runs).extracting(PastRun::failed).containsExactly(List.of(), List.of("web"));
         for (PastRun run : runs) {
             Path stored = run.folders().get(0);
-            assertThat(values(RecordJson.line(run.record()))).containsAllEntriesOf(values(stored.resolve("run.json")));
+            assertThat(values(RecordJson.line(run.record()))).containsAllEntriesOf(content(stored.resolve("run.json")));
             assertThat(values(RecordJson.line(run.node("web").orElseThrow())))
-                    .containsAllEntriesOf(values(stored.resolve("web/record.json")));
+                    .containsAllEntriesOf(content(stored.resolve("web/record.json")));
             assertThat(run.config("web")).contains("port: 80");
         }
         assertThat(new FactsFolder(release.file("workspace")).host("web")).containsEntry("hostname", "web");
@@ -92,7 +92,10 @@ final class ReleasedFilesTest {
 
             assertThat(site.apply("--confirm"))
                     .doesNotContain("old-Secret-123")
-                    .contains("/greeting (stays: the state on the host does not say who created it)");
+                    .contains(
+                            release == Release.THIRD
+                                    ? "/greeting (can be pruned)"
+                                    : "/greeting (stays: the state on the host does not say who created it)");
             assertThat(lastRun(site.workspace).resolve("web/record.json"))
                     .content()
                     .doesNotContain("old-Secret-123");
@@ -141,6 +144,13 @@ final class ReleasedFilesTest {
             assertThat(lines).hasToString("[problems [], port 80, explained 1, CHANGED null, recorded 3, logged 3]");
             assertThat(marks.toFile().list()).containsOnly("file", "item", "added", "handler");
         }
+    }
+
+    /** The values of a stored file, without those that state its format. */
+    private static Map<String, String> content(Path file) throws IOException {
+        Map<String, String> values = values(file);
+        values.keySet().removeAll(List.of("/format", "/suil"));
+        return values;
     }
 
     private static Path lastRun(Path workspace) {

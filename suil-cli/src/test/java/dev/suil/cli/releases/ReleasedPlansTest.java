@@ -2,32 +2,35 @@ package dev.suil.cli.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.Suil;
 import dev.suil.internal.workspace.FileTrees;
-import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.SuilRun;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Saved plans of the last release still apply. Their digests cover the scripts that suil sends, so these tests fail if
- * such a script changes. {@code OlderPlan} lists the scripts that may differ.
- */
+/** The saved plans of each release still apply, whatever has happened to the scripts of suil since. */
 final class ReleasedPlansTest {
 
     @TempDir
     Path folder;
 
-    @Test
-    void planApplies() throws IOException {
-        try (UpgradedSite site = site()) {
+    @ParameterizedTest
+    @EnumSource(names = {"SECOND", "THIRD"})
+    void planApplies(Release release) throws IOException {
+        try (UpgradedSite site = site(release)) {
             site.run("apply --plan steps.json --confirm");
 
             assertThat(site.host.resolve("word")).hasContent("reviewed");
@@ -37,9 +40,14 @@ final class ReleasedPlansTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"reviewed, other", "echo ran, echo other"})
-    void changeThatThePlanDoesNotShowIsRefused(String reviewed, String other) throws IOException {
-        try (UpgradedSite site = site()) {
+    @CsvSource({
+        "SECOND, reviewed, other",
+        "SECOND, echo ran, echo other",
+        "THIRD, reviewed, other",
+        "THIRD, echo ran, echo other"
+    })
+    void changeThatThePlanDoesNotShowIsRefused(Release release, String reviewed, String other) throws IOException {
+        try (UpgradedSite site = site(release)) {
             site.edit("modules/steps/module.yaml", reviewed, other);
 
             assertThat(site.suil.line("suil apply --plan steps.json --confirm").all())
@@ -48,15 +56,24 @@ final class ReleasedPlansTest {
         }
     }
 
-    @Test
-    void filesHaveTheSameStepsAndDigests() throws IOException {
-        try (UpgradedSite site = site()) {
-            site.run("apply --node files --dry-run --out today.json");
+    @ParameterizedTest
+    @CsvSource({
+        "SECOND, files, test -s, test -e, file /suil-released/checked",
+        "THIRD, files, test -s, test -e, file /suil-released/checked",
+        "THIRD, sources, 'strip: 1', 'strip: 2', archive /suil-released/app",
+        "THIRD, sources, 'depth: 1', 'depth: 2', git /suil-released/tree"
+    })
+    void onlyAStepThatDiffersIsRefused(Release release, String module, String reviewed, String other, String step)
+            throws IOException {
+        try (UpgradedSite site = site(release)) {
+            assertThat(refusals(site, release, module)).isEmpty();
 
-            PlannedNode reviewed = node(site.workspace.resolve("files.json"));
-            assertThat(reviewed.resources()).hasSize(7).allMatch(resource -> resource.digest() != null);
-            assertThat(reviewed.differences(node(site.workspace.resolve("today.json"))))
-                    .isEmpty();
+            site.edit("modules/" + module + "/module.yaml", reviewed, other);
+
+            assertThat(refusals(site, release, module))
+                    .singleElement()
+                    .asString()
+                    .endsWith("plan: " + step + " would do something else");
         }
     }
 
@@ -70,13 +87,24 @@ final class ReleasedPlansTest {
         assertThat(SavedPlan.read(json.toByteArray())).isEqualTo(plan);
     }
 
-    private static PlannedNode node(Path plan) throws IOException {
-        return SavedPlan.read(Files.readAllBytes(plan)).nodes().get(0);
+    /** Compares the node with its plan in a dry run. */
+    private List<String> refusals(UpgradedSite site, Release release, String node) throws IOException {
+        SavedPlan plan = SavedPlan.read(Files.readAllBytes(site.workspace.resolve(node + ".json")));
+        RunSettings settings =
+                RunSettings.defaults().withAgeKeys(List.of(release.key())).withDryRun(true);
+        List<String> refusals = new ArrayList<>();
+        SuilRun.of(Suil.open(site.workspace, folder.resolve("cache")), plan.applied(), plan.settings(settings))
+                .apply(event -> {
+                    if (event instanceof RunEvent.NodeEnded ended && ended.message() != null) {
+                        refusals.add(ended.message());
+                    }
+                });
+        return refusals;
     }
 
     /** A new host, whose service managers only record their arguments. */
-    private UpgradedSite site() throws IOException {
-        UpgradedSite site = new UpgradedSite(Release.SECOND, folder);
+    private UpgradedSite site(Release release) throws IOException {
+        UpgradedSite site = new UpgradedSite(release, folder);
         site.copy("plans", site.workspace);
         FileTrees.delete(site.host.resolve("var/lib/suil"));
         for (String name : List.of("systemctl", "rc-service")) {

@@ -21,11 +21,16 @@ final class UpgradedSite implements AutoCloseable {
     private final Release release;
 
     UpgradedSite(Release release, Path folder) throws IOException {
+        this(release, folder, "");
+    }
+
+    /** @param part the folder of the release that has the workspace and the host, with a slash; empty for its top */
+    UpgradedSite(Release release, Path folder, String part) throws IOException {
         this.release = release;
         workspace = folder.resolve("workspace");
         host = folder.resolve("host");
-        copy("workspace", workspace);
-        copy("host", host);
+        copy(part + "workspace", workspace);
+        copy(part + "host", host);
         node = EmbeddedNode.builder()
                 .root(host)
                 .environment("HOST", host.toString())
@@ -36,18 +41,22 @@ final class UpgradedSite implements AutoCloseable {
                 "deployment: .*",
                 "deployment: " + new ObjectMapper().writeValueAsString(node.deployment()));
         // The tests may run on another OS family, and suil refuses a host whose family has changed.
-        Files.delete(workspace.resolve("facts/web/suil.yaml"));
+        Files.deleteIfExists(workspace.resolve("facts/web/suil.yaml"));
         suil = SuilCommand.in(workspace, folder).with("SUIL_AGE_KEY", release.key());
     }
 
-    /** Copies a file or folder of the release. Only the path of the host's folder changes. */
+    /** Copies a file or folder of the release. Only the path and the owner of the host's folder change. */
     void copy(String name, Path target) throws IOException {
         Path source = release.file(name);
+        Path own = host.resolveSibling("");
+        String owners = ":" + Files.getOwner(own) + ":" + Files.getAttribute(own, "posix:group") + ":";
         try (Stream<Path> files = Files.walk(source)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 write(
-                        target.resolve(source.relativize(file)),
-                        Files.readString(file).replace("/srv/host", host.toString()));
+                        target.resolve(source.relativize(file).toString().replace("/srv/host", host.toString())),
+                        Files.readString(file)
+                                .replace("/srv/host", host.toString())
+                                .replace(":root:root:", owners));
             }
         }
     }

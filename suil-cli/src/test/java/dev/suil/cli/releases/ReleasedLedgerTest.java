@@ -1,0 +1,66 @@
+package dev.suil.cli.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.suil.Shell;
+import dev.suil.Suil;
+import dev.suil.internal.host.LinuxTools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Today's suil continues with the ledger, the originals and the compose state of a release. */
+final class ReleasedLedgerTest {
+    private static final String APPLY = "apply --node kept --confirm --set deployment.workspace=released";
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void hostHasNothingToDo() throws IOException {
+        try (UpgradedSite site = new UpgradedSite(Release.THIRD, folder, "ledger/")) {
+            assertThat(site.run(APPLY)).contains("nothing to do");
+            assertThat(site.host.resolve("built")).hasContent("ran");
+        }
+    }
+
+    @Test
+    void pruningRestoresTheOriginalsAndKeepsTheFolder() throws IOException {
+        try (UpgradedSite site = new UpgradedSite(Release.THIRD, folder, "ledger/")) {
+            site.edit("data/roles/kept.yaml", "kept", "");
+
+            assertThat(site.run(APPLY + " --prune")).contains("/app (stays");
+            assertThat(site.host.resolve("created")).doesNotExist();
+            assertThat(site.host.resolve("replaced")).hasContent("old");
+            assertThat(site.host.resolve("edited")).hasContent("k=old\nother");
+            assertThat(site.host.resolve("handled")).hasContent("ran\nran");
+            assertThat(site.host.resolve("app/replaced")).hasContent("old");
+        }
+    }
+
+    @Test
+    void composeApplicationHasNothingToDo() throws IOException {
+        assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
+        Path stored = Release.THIRD.file("ledger").toAbsolutePath();
+        Path engine = Path.of("src/test/releases/source/engine").toAbsolutePath();
+        // The paths of the release lead to its files here. The stored settings name their folder themselves.
+        Shell shell = script -> {
+            Path file = Files.writeString(
+                    folder.resolve("script"),
+                    script.replace("/var/lib/suil/compose", stored + "/compose")
+                            .replace("/etc/systemd/system", stored + "/system")
+                            .replace("/srv/host", stored + "/host")
+                            .replace("cd \"$folder\" &&", "cd " + stored + "/host/shop &&"));
+            ProcessBuilder builder = new ProcessBuilder("sh", file.toString());
+            builder.environment().put("PATH", engine + ":/usr/bin:/bin");
+            builder.environment().put("SUIL_NODE_STATE", folder.toString());
+            return builder.start().getInputStream().readAllBytes();
+        };
+
+        assertThat(Suil.open(stored.resolve("workspace"), folder).plan("shop", shell))
+                .hasToString("nothing to do\n");
+    }
+}

@@ -1,0 +1,8 @@
+hostname: web
+kernel: 7.3.0-fc-v793
+cpus: 2
+memory: 24102
+virtualisation: docker
+mounts:
+  - /
+  - /run/netns
