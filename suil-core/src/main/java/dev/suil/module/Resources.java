@@ -20,6 +20,16 @@ public interface Resources extends TypedResources, ModuleFiles {
     void handler(String name, Operation operation);
 
     /**
+     * Defines a handler, and says what its failure means.
+     *
+     * @param goBack whether suil then restores the files that notified it, and runs it again. Without this argument, it
+     *     does if the name has the word {@code reload} or {@code restart}
+     */
+    default void handler(String name, Operation operation, boolean goBack) {
+        handler(name, operation);
+    }
+
+    /**
      * Reports a problem that the module has found in its configuration. Nothing will be applied, but suil still looks
      * for other problems.
      *

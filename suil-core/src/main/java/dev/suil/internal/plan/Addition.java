@@ -53,4 +53,9 @@ record Addition(Resource resource, ResourceId id) implements BuiltInResource {
     public Resource confidential() {
         return new Addition(resource.confidential(), id);
     }
+
+    @Override
+    public Resource adapted() {
+        return BuiltInResource.innermost(resource);
+    }
 }

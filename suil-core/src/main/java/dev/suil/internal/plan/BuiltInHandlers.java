@@ -4,6 +4,7 @@ import dev.suil.internal.types.service.SystemdScripts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The handlers that every module has: {@code reload SERVICE}, {@code restart SERVICE} and {@code reboot}. */
@@ -12,7 +13,14 @@ public final class BuiltInHandlers {
     /** The name of the handler that reboots the node. */
     public static final String REBOOT = "reboot";
 
+    private static final Pattern SERVING = Pattern.compile("(?i)(?<![a-z])(reload|restart)(?![a-z])");
+
     private BuiltInHandlers() {}
+
+    /** Whether the failure of a handler with this name makes suil go back, unless its definition says otherwise. */
+    public static boolean goesBack(String name) {
+        return SERVING.matcher(name).find();
+    }
 
     /** The operation of the built-in handler {@code notify}; empty if there is no such handler. */
     public static Optional<Operation> find(String notify) {

@@ -16,9 +16,17 @@ import java.util.function.UnaryOperator;
  * @param resources in order
  * @param handlers the module's own handlers by name, in definition order; {@code reload X}, {@code restart X} and
  *     {@code reboot} are built in
+ * @param goesBack for the handlers that say so, whether their failure makes suil go back
  */
-public record Declarations(List<DeclaredResource> resources, Map<String, Operation> handlers) {
+public record Declarations(
+        List<DeclaredResource> resources, Map<String, Operation> handlers, Map<String, Boolean> goesBack) {
+
+    public Declarations(List<DeclaredResource> resources, Map<String, Operation> handlers) {
+        this(resources, handlers, Map.of());
+    }
+
     public Declarations {
+        goesBack = Map.copyOf(goesBack);
         resources = List.copyOf(resources);
         Map<String, Operation> all = new LinkedHashMap<>();
         for (DeclaredResource declared : resources) {
@@ -42,6 +50,6 @@ public record Declarations(List<DeclaredResource> resources, Map<String, Operati
                 all.add(declared);
             }
         }
-        return new Declarations(all, handlers);
+        return new Declarations(all, handlers, goesBack);
     }
 }

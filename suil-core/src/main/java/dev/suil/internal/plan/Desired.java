@@ -67,8 +67,12 @@ public record Desired(
         }
     }
 
-    /** The operation of a handler, in both renderings. */
-    public record Handler(Operation shown, Operation applied) {}
+    /**
+     * The operation of a handler, in both renderings.
+     *
+     * @param goesBack whether its failure makes suil restore the files that notified it, and run it again
+     */
+    public record Handler(Operation shown, Operation applied, boolean goesBack) {}
 
     /** A module without secrets. */
     public static Desired open(String module, Declarations declarations) {
@@ -120,7 +124,12 @@ public record Desired(
         SuilException.throwIfAny(problems);
         Map<String, Handler> handlers = new LinkedHashMap<>();
         shown.handlers().forEach((name, operation) -> {
-            handlers.put(name, new Handler(operation, applied.handlers().getOrDefault(name, operation)));
+            handlers.put(
+                    name,
+                    new Handler(
+                            operation,
+                            applied.handlers().getOrDefault(name, operation),
+                            shown.goesBack().getOrDefault(name, BuiltInHandlers.goesBack(name))));
         });
         return new Desired(module, items, handlers, true, false);
     }
@@ -140,9 +149,10 @@ public record Desired(
     }
 
     /** Returns a copy that uses the public rendering as the private one too, so each secret is a digest. */
-    Desired publicly() {
+    public Desired publicly() {
         Map<String, Handler> open = new LinkedHashMap<>();
-        handlers.forEach((name, handler) -> open.put(name, new Handler(handler.shown(), handler.shown())));
+        handlers.forEach(
+                (name, handler) -> open.put(name, new Handler(handler.shown(), handler.shown(), handler.goesBack())));
         return new Desired(
                 module,
                 resources.stream()
@@ -151,6 +161,14 @@ public record Desired(
                 open,
                 touched,
                 force);
+    }
+
+    /** The definition of {@code handler}; empty for a built-in one. */
+    public static Optional<Handler> handler(Collection<Desired> modules, HandlerRef handler) {
+        return modules.stream()
+                .filter(module -> module.module.equals(handler.module()))
+                .findFirst()
+                .map(module -> module.handlers.get(handler.name()));
     }
 
     /** The resource that added {@code handler} to its module; empty for any other handler. */

@@ -114,7 +114,7 @@ public final class RemovalOrder {
         }
 
         String define(String name, Operation operation) {
-            handlers.putIfAbsent(name, new Desired.Handler(operation, operation));
+            handlers.putIfAbsent(name, new Desired.Handler(operation, operation, BuiltInHandlers.goesBack(name)));
             return name;
         }
 

@@ -226,6 +226,7 @@ final class ModuleYamlSchema {
                     switch (key) {
                         case "command" -> SchemaParts.scalars();
                         case "environment" -> SchemaParts.value(variables());
+                        case "go_back" -> of(Boolean.class);
                         default -> SchemaParts.value(SchemaParts.scalar());
                     });
         }

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Scripts, templates and other text files in suil's jars. */
@@ -23,7 +26,7 @@ public final class Bundled {
      *
      * <p>The header, which ends with the line {@code # shellcheck shell=sh}, is left out. So are lines of the form
      * {@code # shellcheck disable=CODE # reason}. Everything else is sent, including other comments and directives
-     * without a reason. Saved plans hold a digest of each operation's script, so a change there invalidates them.
+     * without a reason.
      *
      * @param name the file name, which is unique in the project
      */
@@ -36,7 +39,45 @@ public final class Bundled {
         return script;
     }
 
-    private static String sent(String name, String file) {
+    /**
+     * Replaces each bundled script that is a part of {@code text}, also inside shell quotes.
+     *
+     * @param instead gets the file name of the script
+     */
+    public static String replacingScripts(String text, UnaryOperator<String> instead) {
+        return text.indexOf('\n') < 0
+                ? text
+                : replacing(
+                        text,
+                        instead,
+                        SCRIPTS.entrySet().stream()
+                                .sorted(Comparator.comparingInt(
+                                        script -> -script.getValue().length()))
+                                .toList());
+    }
+
+    private static String replacing(
+            String text, UnaryOperator<String> instead, List<Map.Entry<String, String>> scripts) {
+        for (Map.Entry<String, String> script : scripts) {
+            for (int depth = 0; depth < 3; depth++) {
+                String part = quoted(script.getValue(), depth);
+                int at = text.indexOf(part);
+                if (at >= 0) {
+                    return replacing(text.substring(0, at), instead, scripts)
+                            + quoted(instead.apply(script.getKey()), depth)
+                            + replacing(text.substring(at + part.length()), instead, scripts);
+                }
+            }
+        }
+        return text;
+    }
+
+    private static String quoted(String text, int depth) {
+        return depth == 0 ? text : quoted(text.replace("'", "'\\''"), depth - 1);
+    }
+
+    /** The part of a script file that {@link #script} returns. */
+    public static String sent(String name, String file) {
         int header = file.indexOf(HEADER_END);
         if (header < 0) {
             throw new IllegalStateException(name + " lacks " + HEADER_END);

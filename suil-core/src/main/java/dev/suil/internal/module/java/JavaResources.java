@@ -29,6 +29,7 @@ import dev.suil.resource.Resource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,6 +51,7 @@ final class JavaResources implements Resources {
     private final Problems problems;
     private final List<Consumer<ResourceList>> declared = new ArrayList<>();
     private final Map<String, Operation> handlers = new LinkedHashMap<>();
+    private final Map<String, Boolean> goesBack = new HashMap<>();
 
     JavaResources(
             JavaModule module,
@@ -88,6 +90,12 @@ final class JavaResources implements Resources {
         Objects.requireNonNull(resource, "a resource to add");
         @Nullable Origin place = here();
         declared.add(list -> list.resources().add(new DeclaredResource(resource, List.of(notify), place)));
+    }
+
+    @Override
+    public void handler(String name, Operation operation, boolean goBack) {
+        handler(name, operation);
+        goesBack.put(name, goBack);
     }
 
     @Override
@@ -155,7 +163,7 @@ final class JavaResources implements Resources {
         ResourceList list = new ResourceList(node, content, resources, problems, null);
         declared.forEach(one -> one.accept(list));
         checkHandlers(resources);
-        return new Declarations(resources, handlers);
+        return new Declarations(resources, handlers, goesBack);
     }
 
     /** Checks that all notified handlers exist. A module may add a handler after the resources that notify it. */

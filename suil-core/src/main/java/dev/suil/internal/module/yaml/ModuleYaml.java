@@ -7,6 +7,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.data.Kinds;
+import dev.suil.internal.data.Truth;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.Notifications;
@@ -65,13 +66,15 @@ record ModuleYaml(
      * @param environment its environment variables; null for none
      * @param stdin its standard input; null for none
      * @param chdir the folder that it runs in; null for /
+     * @param goBack whether its failure makes suil go back; null if its name decides
      */
     record Handler(
             Texts command,
             @Nullable Texts as,
             @Nullable Texts environment,
             @Nullable Texts stdin,
-            @Nullable Texts chdir) {}
+            @Nullable Texts chdir,
+            @Nullable Boolean goBack) {}
 
     /**
      * Reads the file. If there are problems, it returns everything that could be read.
@@ -186,7 +189,18 @@ record ModuleYaml(
                         fields.texts(entries, "as", path).orElse(null),
                         fields.variables(entries, "environment", path).orElse(null),
                         fields.texts(entries, "stdin", path).orElse(null),
-                        fields.texts(entries, "chdir", path).orElse(null));
+                        fields.texts(entries, "chdir", path).orElse(null),
+                        goBack(entries.get("go_back"), path, problems));
+    }
+
+    private static @Nullable Boolean goBack(@Nullable Value value, KeyPath path, Problems problems) {
+        Boolean goBack = value instanceof Scalar scalar ? Truth.ofWord(scalar.text()) : null;
+        if (value != null && goBack == null) {
+            problems.add(
+                    Problem.of(ProblemCode.MODULE_RESOURCE, value.origin(), Messages.text("ModuleYaml.invalidGoBack"))
+                            .withPath(path));
+        }
+        return goBack;
     }
 
     static boolean isNull(Value value) {

@@ -32,6 +32,7 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -240,7 +241,12 @@ record YamlModule(
         if (!all.isEmpty()) {
             throw new SuilException(ofNode(all, node));
         }
-        return new Declarations(resources, handlers).withPrepared(resource -> resource.configured(configuration));
+        Map<String, Boolean> goesBack = new HashMap<>();
+        yaml.handlers()
+                .forEach((handler, definition) ->
+                        Optional.ofNullable(definition.goBack()).ifPresent(stated -> goesBack.put(handler, stated)));
+        return new Declarations(resources, handlers, goesBack)
+                .withPrepared(resource -> resource.configured(configuration));
     }
 
     /** Adds the node to problems. A repeated item can have the same problem several times; it is reported once. */

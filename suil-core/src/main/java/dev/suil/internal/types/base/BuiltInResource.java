@@ -20,6 +20,16 @@ public interface BuiltInResource extends Resource {
         return List.of();
     }
 
+    /** The resource whose work it does, if it only adapts another one; otherwise itself. */
+    default Resource adapted() {
+        return this;
+    }
+
+    /** Returns {@code resource} without the resources that only adapt it. */
+    static Resource innermost(Resource resource) {
+        return resource instanceof BuiltInResource own ? own.adapted() : resource;
+    }
+
     @Override
     default Set<String> fills() {
         return paths(Claim.Share.WHOLE);

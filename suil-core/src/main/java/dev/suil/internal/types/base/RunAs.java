@@ -87,4 +87,9 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
     public Resource confidential() {
         return new RunAs(resource.confidential(), user);
     }
+
+    @Override
+    public Resource adapted() {
+        return BuiltInResource.innermost(resource);
+    }
 }

@@ -132,12 +132,4 @@ public final class AptScripts {
     private static String current() {
         return Bundled.script(AptScripts.class, "apt-install-current.sh");
     }
-
-    /**
-     * Returns any script as saved plans digest it. Released plans have a slower ending of the install script with the
-     * same effect. They stay valid, and their digests still cover every option of a package.
-     */
-    public static String digested(String script) {
-        return script.replace(current(), Bundled.script(AptScripts.class, "apt-install-digested.sh"));
-    }
 }

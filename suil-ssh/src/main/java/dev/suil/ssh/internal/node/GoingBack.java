@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -37,9 +36,6 @@ import java.util.stream.Stream;
  * or restarts it again. Each method gets the failure, and returns it with what was done about it.
  */
 final class GoingBack {
-
-    /** Handlers with such a name make a service use its files, so it is safe to run them again. */
-    private static final Pattern SERVING = Pattern.compile("(?i)(?<![a-z])(reload|restart)(?![a-z])");
 
     private final NodeState state;
     private final OperationLog log;
@@ -78,7 +74,9 @@ final class GoingBack {
     }
 
     void sent(PlannedHandler handler) {
-        if (SERVING.matcher(handler.handler().name()).find()
+        if (Desired.handler(state.desired, handler.handler())
+                        .map(Desired.Handler::goesBack)
+                        .orElse(true)
                 && Desired.owner(state.desired, handler.handler()).isEmpty()) {
             ran.put(handler.handler(), handler);
         }

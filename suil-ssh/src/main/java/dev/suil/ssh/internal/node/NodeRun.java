@@ -4,7 +4,6 @@ import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.internal.check.UpgradeWarnings;
 import dev.suil.internal.module.ModuleSupport;
-import dev.suil.internal.plan.PlanDigests;
 import dev.suil.internal.prune.Ledger;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.text.Messages;
@@ -201,7 +200,7 @@ public final class NodeRun {
         new PlanReporter(review.context(), safe, probe.memory()).report(state, whole, modules.changedCode());
         if (!plan.isEmpty() || state.afterPending) {
             around.reportAfter();
-            review.check(whole, () -> PlanDigests.of(state.desired, facts, probe.pending()));
+            review.check(whole, state.desired, facts, probe.pending());
         }
         if (!plan.isEmpty()) {
             SuilException.throwIfAny(new Narrowed(context.directory(), context.declarer())

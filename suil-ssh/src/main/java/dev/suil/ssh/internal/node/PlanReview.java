@@ -1,18 +1,25 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.Node;
-import dev.suil.internal.plan.PlanDigests;
+import dev.suil.internal.plan.Desired;
 import dev.suil.internal.problem.StoredFormat;
+import dev.suil.internal.review.PlanDigests;
+import dev.suil.internal.review.ScriptDigests;
 import dev.suil.internal.text.Messages;
+import dev.suil.plan.HandlerRef;
+import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Operation;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.record.OlderPlan;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Compares a node's planned changes with the reviewed plan. */
@@ -44,22 +51,26 @@ final class PlanReview {
      *
      * @throws NodeFailure if they differ from the reviewed plan
      */
-    void check(NodePlan planned, Supplier<Map<String, String>> digests) throws NodeFailure {
+    void check(NodePlan planned, List<Desired> desired, Facts facts, Set<HandlerRef> pending) throws NodeFailure {
         @Nullable SavedPlan plan = context.settings().plan();
         if (plan == null && !context.settings().dryRun()) {
             return;
         }
-        Map<String, String> current = digests.get();
+        Map<String, String> current = PlanDigests.of(planned, desired, facts);
         context().listener().on(new RunEvent.NodePlanned(node.name(), current));
         if (plan == null) {
             return;
         }
         PlannedNode now = PlannedNode.of(node.name(), node.phase(), "", null, reported);
         List<String> differences = plan.node(node.name())
-                .map(reviewed -> plan.format() == 1
-                        ? OlderPlan.updated(reviewed, current, PlanDigests.streamed(planned), now.risks())
-                        : reviewed)
-                .map(reviewed -> reviewed.differences(now))
+                .map(reviewed -> reviewed.differences(
+                        OlderPlan.is(plan)
+                                ? new OlderPlan(
+                                                plan.format(),
+                                                ScriptDigests.released(desired, facts, pending),
+                                                shownInFull(planned, desired))
+                                        .asSaved(now, reviewed, risk -> false)
+                                : now))
                 .orElse(List.of(Messages.text("PlanReview.nodeNotInPlan")));
         if (!differences.isEmpty()) {
             int more = differences.size() - SHOWN;
@@ -73,5 +84,22 @@ final class PlanReview {
                             ? hint
                             : Messages.text("PlanReview.otherVersionHint", hint));
         }
+    }
+
+    /** The built-in handlers, and the resources whose content is sent as a stream: a plan shows its digest. */
+    private static Set<String> shownInFull(NodePlan plan, List<Desired> desired) {
+        Set<String> steps = new HashSet<>();
+        for (ModulePlan module : plan.modules()) {
+            module.resources().stream()
+                    .filter(resource -> resource.operations().stream()
+                            .map(Operation::inputBytes)
+                            .anyMatch(input -> input != null && !input.isInMemory()))
+                    .forEach(resource -> steps.add(resource.id().toString()));
+            module.handlers().stream()
+                    .filter(handler ->
+                            Desired.handler(desired, handler.handler()).isEmpty())
+                    .forEach(handler -> steps.add("handler " + handler.handler()));
+        }
+        return steps;
     }
 }

@@ -2,24 +2,17 @@ package dev.suil.ssh.internal.steps;
 
 import dev.suil.Node;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.ValueDigest;
 import dev.suil.internal.types.base.RunAs;
 import dev.suil.internal.types.command.CommandResource;
-import dev.suil.resource.Bytes;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A {@code once} item or an irreversible command, as one node declares it. It has digests in place of secrets.
@@ -54,9 +47,16 @@ public record StepItem(
                         == 1;
         // The conditions of a command say if it is done. Its variables, such as a new password, do not.
         Object content = command(resource).<Object>map(CommandResource::when).orElse(resource);
-        String key = digest(List.of(node.role(), module.module(), resource.id().toString()));
+        String key = ValueDigest.EXACT.of(
+                List.of(node.role(), module.module(), resource.id().toString()));
         return new StepItem(
-                node.name(), node.role(), module.module(), declared.with(resource), alone, key, digest(content));
+                node.name(),
+                node.role(),
+                module.module(),
+                declared.with(resource),
+                alone,
+                key,
+                ValueDigest.EXACT.of(content));
     }
 
     public static boolean isStep(DeclaredResource declared) {
@@ -115,47 +115,5 @@ public record StepItem(
                 .map(command -> command.when().triggers())
                 .map(triggers -> new String(triggers.toArray(), StandardCharsets.UTF_8))
                 .orElse("");
-    }
-
-    /** A digest that is the same in every process, which the text of a record is not. */
-    private static String digest(@Nullable Object value) {
-        String text;
-        if (value instanceof Bytes bytes) {
-            text = bytes.sha256();
-        } else if (value instanceof byte[] bytes) {
-            text = Bytes.of(bytes).sha256();
-        } else if (value instanceof Optional<?> optional) {
-            text = digest(optional.orElse(null));
-        } else if (value instanceof Map<?, ?> map) {
-            text = digest(map.entrySet());
-        } else if (value instanceof Map.Entry<?, ?> entry) {
-            text = digest(entry.getKey()) + digest(entry.getValue());
-        } else if (value instanceof Collection<?> all) {
-            Stream<String> parts = all.stream().map(StepItem::digest);
-            text = String.join(" ", (all instanceof Set ? parts.sorted() : parts).toList());
-        } else if (value instanceof Record record) {
-            text = digest(components(record));
-        } else {
-            // The default text of an object ends with a number that differs in each process.
-            text = value instanceof String string ? string : withoutIdentity(value);
-        }
-        return Bytes.of(text).sha256().substring(0, 32);
-    }
-
-    private static String withoutIdentity(@Nullable Object value) {
-        return String.valueOf(value).replaceFirst("(\\$\\$Lambda.*|@[0-9a-f]+)$", "");
-    }
-
-    private static List<@Nullable Object> components(Record record) {
-        List<@Nullable Object> values = new ArrayList<>();
-        for (RecordComponent component : record.getClass().getRecordComponents()) {
-            Method accessor = component.getAccessor();
-            try {
-                values.add(accessor.trySetAccessible() ? accessor.invoke(record) : record.toString());
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException(e);
-            }
-        }
-        return values;
     }
 }

@@ -14,24 +14,25 @@ final class OlderPlanTest {
 
     @ParameterizedTest
     @CsvSource({
-        "service a.service, running, false, new",
-        "firewall default, rules content, false, new",
-        "postgresql_database a, database, false, new",
-        "mariadb_user a@b, password, false, old",
-        "firewall a, content, true, old",
-        "file /a, content, false, old",
-        "file /large, content, false, new",
-        "file /large, content, true, old",
-        "command service a, command, false, old"
+        "service a.service, running, false, true",
+        "firewall default, rules content, false, true",
+        "postgresql_database a, database, false, true",
+        "mariadb_user a@b, password, false, false",
+        "firewall a, content, true, false",
+        "file /a, content, false, false",
+        "file /large, content, false, true",
+        "file /large, content, true, false",
+        "command service a, command, false, false"
     })
-    void onlyCorrectedScriptsWithoutHiddenValuesMayDiffer(String id, String what, boolean secret, String digest) {
+    void onlyCorrectedScriptsWithoutHiddenValuesMayDiffer(String id, String what, boolean secret, boolean mayDiffer) {
         List<ShownChange> changes = List.of(new ShownChange(what, null, null, null, secret));
         PlannedNode.Resource resource = new PlannedNode.Resource("m", id, null, changes, List.of(), false, "old");
         PlannedNode node = new PlannedNode("n", "main", "would_change", null, List.of(), List.of(resource), List.of());
 
-        assertThat(OlderPlan.updated(node, Map.of(id, "new"), Set.of("file /large"), List.of())
+        assertThat(new OlderPlan(1, Map.of(id, "new"), Set.of("file /large"))
+                        .asSaved(node, node, risk -> false)
                         .resources())
                 .extracting(PlannedNode.Resource::digest)
-                .containsExactly(digest);
+                .containsExactly(mayDiffer ? "old" : "new");
     }
 }
