@@ -2,6 +2,7 @@ package dev.suil.internal.host;
 
 import dev.suil.Node;
 import dev.suil.OsFacts;
+import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.OsRelease;
@@ -41,7 +42,7 @@ public record Machine(OsFacts os, Map<String, Object> host, Set<HandlerRef> pend
 
     /** The script that reads the pending handlers. {@link #handlers} parses the answer. */
     public static Section pendingHandlers() {
-        return new Section(Messages.text("Machine.pendingHandlers"), script("owed.sh"));
+        return new Section(Messages.text("Machine.pendingHandlers"), StateFolder.reading("read_pending"));
     }
 
     /**

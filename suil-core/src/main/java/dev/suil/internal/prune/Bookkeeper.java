@@ -276,7 +276,7 @@ public final class Bookkeeper {
         if (thing.acceptsOthers() && sighting == null) {
             return earlier;
         }
-        boolean untouched = thing.acceptsOthers() && sighting != null && thing.isUntouched(sighting.note, earlier);
+        boolean untouched = thing.acceptsOthers() && sighting != null && sighting.note.equals(earlier);
         if (thing.acceptsOthers() && sighting != null && !untouched && isUnrecorded(claim.key(), sighting)) {
             return UNRECORDED;
         }

@@ -255,7 +255,13 @@ public final class Leftovers {
         } else if (doubt != null) {
             return kept(candidate, access, doubt);
         } else if (!candidate.inquiry().deep()) {
-            return Optional.of(new Leftover(holding, thing, Verdict.DONE, access, false, ""));
+            return Optional.of(new Leftover(
+                    holding,
+                    thing,
+                    thing.obstacle(past, facts).map(Verdict::keep).orElse(Verdict.DONE),
+                    access,
+                    false,
+                    ""));
         }
         String nothing = Messages.text("Leftovers.nothing");
         return new Removing(holding, thing, past)

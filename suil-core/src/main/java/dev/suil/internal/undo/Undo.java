@@ -1,13 +1,25 @@
 package dev.suil.internal.undo;
 
+import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.CommandCheck;
+import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.service.SystemdScripts;
+import dev.suil.internal.types.source.OwnFiles;
+import dev.suil.internal.types.source.TreeMerge;
+import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
 import dev.suil.resource.Footprint;
+import dev.suil.resource.Removal;
+import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -19,32 +31,63 @@ import org.jspecify.annotations.Nullable;
 /** Turns a footprint into the calls of {@code undo.sh} that save it on a host. */
 public final class Undo {
 
+    private static final String CAN_COPY = Bundled.script(Undo.class, "can-copy.sh");
+    private static final Set<String> ATTRIBUTES = Set.of("mode", "owner", "group");
+
     private Undo() {}
 
     /** The script that saves state and undoes changes on the host. */
     public static String script() {
         return FolderScripts.MAKE
-                + FolderScripts.REMOVE
+                + TreeMerge.FUNCTIONS
+                + OwnFiles.FUNCTIONS
+                + CAN_COPY
                 + OtherUsers.FOLLOW
                 + SystemdScripts.STATES
-                + disk()
+                + StateFolder.functions()
                 + Bundled.script(Undo.class, "originals.sh")
+                + Bundled.script(Undo.class, "restore-path.sh")
+                + Bundled.script(Undo.class, "restore-folder.sh")
                 + Bundled.script(Undo.class, "going-back.sh")
                 + Bundled.text(Undo.class, "undo.sh");
     }
 
-    /** The shell functions that put changes on the disk. */
-    public static String disk() {
-        return Bundled.script(Undo.class, "disk.sh");
+    /** Asks whether the host can save a folder. */
+    public static Fact<CommandCheck, Boolean> canCopy(String folder) {
+        return CommandChecks.holds(
+                Messages.text("Undo.canCopy", folder),
+                CAN_COPY + "[ ! -d " + Sh.quote(folder) + " ] || suil_can_copy " + Sh.quote(folder));
     }
 
-    /** Like {@link #saving}. The host also keeps for good each file that suil has not written before. */
-    public static Set<String> savingOriginals(Footprint footprint) {
+    /**
+     * The calls that save what a change touches.
+     *
+     * @param originals whether the host also keeps for good each file that suil has not written before
+     */
+    public static Set<String> saving(PlannedResource change, boolean originals) {
+        Resource resource = change.declared().resource();
+        boolean builtIn = BuiltInResource.innermost(resource) instanceof BuiltInResource;
+        boolean content = change.changes().stream()
+                .anyMatch(one -> !ATTRIBUTES.contains(one.change().what()));
+        String ofFile = content
+                ? originals ? "original " : ""
+                : builtIn && !change.changes().isEmpty() ? "attributes " : "";
         Set<String> calls = new LinkedHashSet<>();
-        for (Claim claim : footprint.claims()) {
-            saving(claim).forEach(call -> calls.add(isFile(claim) ? "original " + call : call));
+        for (Claim claim : resource.footprint().claims()) {
+            if (builtIn && claim.backup() == Backup.Copy.TREE) {
+                calls.add(onPath(howFilled(claim.removal()), claim.name()));
+            } else {
+                saving(claim).forEach(call -> calls.add(isFile(claim) ? ofFile + call : call));
+            }
         }
         return calls;
+    }
+
+    /** suil's own types list the files that they put into a folder, or only remove from it. */
+    private static String howFilled(Removal removal) {
+        return !removal.kind().equals("tree")
+                ? "emptied"
+                : removal.arguments().contains(Trees.STAMP) ? "unpacked" : "checked_out";
     }
 
     /** The files, links and folders of {@code footprint}; none if restoring them would not take all of it back. */

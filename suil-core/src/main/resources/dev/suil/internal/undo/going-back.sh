@@ -14,6 +14,8 @@ go_back() {
     [ -z "$keeping" ] || rejected=$rejected$1$nl
   }
   tree() { file "$1"; }
+  unpacked() { file "$1"; }
+  checked_out() { file "$1"; }
   owners() { file "$1"; }
   rejected() { keeping=yes; "$@"; keeping=; }
   eval "$(cat)"
@@ -22,7 +24,7 @@ go_back() {
     path=${path%.}
     case $wanted in *"$nl$path$nl"*) ;; *) continue ;; esac
     case $rejected in *"$nl$path$nl"*) (keep_rejected) 2>/dev/null ;; esac
-    e=$(/bin/sh "$0" put_alone "$at" 2>&1 </dev/null) || printf 'left %s: %s\n' "$path" "${e##*"$nl"}"
+    e=$(/bin/sh "$0" put "$at" 2>&1 </dev/null) || printf 'left %s: %s\n' "$path" "${e##*"$nl"}"
   done
   [ ! -d "$state/rejected" ] || printf 'kept %s\n' "$state/rejected"
   ! has_systemd || systemctl daemon-reload >/dev/null 2>&1

@@ -2,21 +2,36 @@
 # shellcheck disable=SC2154 # undo.sh sets the variables
 # shellcheck shell=sh
 
-# Runs a call that saves a file, and keeps that copy if the file is someone else's. The list holds every path that suil
-# has written, so that it never takes its own file for an original.
+# Runs a call that saves a file, and keeps that copy if the file is someone else's.
 original() {
   item=
   "$@"
   [ -n "$item" ] || return 0
-  if [ -f "$item.was" ] && [ ! -L "$item.was" ]; then
-    ! grep -sqxF -e "$saved_path" "$state/originals.list" || return 0
-    (umask 077; mkdir -p "$state/originals${saved_path%/*}") || return 0
-    [ -e "$state/originals$saved_path" ] || ln "$item.was" "$state/originals$saved_path" || return 0
-  elif [ ! -e "$item.new" ]; then
-    return 0
+  if [ ! -e "$item.new" ]; then
+    [ -f "$item.was" ] && [ ! -L "$item.was" ] && ! is_written "$saved_path" || return 0
+    keep_original "$saved_path" "$item.was" || return 0
   fi
   case $saved_path in *"$nl"*) return 0 ;; esac
-  umask 077
-  printf '%s\n' "$saved_path" >>"$state/originals.list"
-  umask 022
+  : >"$item.original"
+  [ -e "$item.new" ] || claim_path "$saved_path"
+}
+claim_path() {
+  add_written "$1"
+  : >"$item.claimed"
+}
+
+# A path is suil's only if the operation has changed it. $1 is the status of the operation, which may be tried again.
+original_ended() {
+  IFS= read -r path <"$item.path"
+  if [ "$1" != 0 ]; then
+    ! cmp -s "$item.was" "$path" || release_path
+  elif [ ! -e "$item.claimed" ]; then
+    [ -e "$item.new" ] || keep_original "$path" "$item.was" || return 0
+    ! suil_is "$path" || claim_path "$path"
+  fi
+}
+release_path() {
+  [ -e "$item.claimed" ] || return 0
+  forget_original "$path" "$item.was"
+  rm -f "$item.claimed"
 }

@@ -7,7 +7,6 @@ export LC_ALL PATH
 umask 022
 undo=${0%/*}
 state=${undo%/*}
-locks=${SUIL_NODE_STATE:-/run/suil}
 case $undo in
   "$state"/undo.??????) readonly undo state locks ;;
   *) echo 'this script works only where an apply puts it' >&2; exit 1 ;;
@@ -23,6 +22,7 @@ file() {
   item=$undo/$n.$((k = k + 1))
   saved_path=$1 unflushed=yes
   printf '%s' "$1" >"$item.path"
+  printf '%s\0' "$1" >>"$undo/$n.paths"
   missing= above=$1
   while ! suil_is "${above:-/}"; do
     missing=$above above=${above%/*}
@@ -66,6 +66,13 @@ suil_copy() {
   fi
 }
 
+# Runs a call that saves a file whose content the operation leaves alone. So does the undo.
+attributes() {
+  item=
+  "$@"
+  [ -z "$item" ] || : >"$item.attributes"
+}
+
 file_and_folder() {
   [ -z "${1%/*}" ] || file "${1%/*}"
   file "$1"
@@ -74,16 +81,6 @@ file_and_folder() {
 # Saves the file to which a path leads.
 followed() {
   if real=$(suil_real "$1" && echo .); then file "${real%.}"; else other "file $1"; fi
-}
-
-# Saves a path, with everything in it if it is a folder.
-tree() {
-  file "$1"
-  : >"$item.tree"
-  if [ -d "$item.was" ] && [ ! -L "$item.was" ]; then
-    rm -rf "$item.was"
-    (copy_tree "$1") || rm -rf "$item.was"
-  fi
 }
 
 # Saves the owners in a folder, and the modes of the folders in it. Its files may be in use, so their content stays.
@@ -108,14 +105,6 @@ put_owners() {
     ) || exit 1
   done
 }
-copy_tree() {
-  above=${1%/*} name=${1##*/}
-  suil_enter "${above:-/}"
-  ! has_mounts "${PWD%/}/$name" || return 1
-  [ "$(find "./$name" -xdev | head -n 10001 | wc -l)" -le 10000 ] || return 1
-  size=$(du -skx "./$name")
-  [ "${size%%[!0-9]*}" -le 65536 ] && suil_copy "./$name" "$item.was"
-}
 # Whether something is mounted at a path or in it, or at a folder above the path that is $2 or in $2.
 has_mounts() {
   # That file escapes these characters. For names with a newline, a mount is assumed.
@@ -137,6 +126,7 @@ account_files='passwd shadow group gshadow subuid subgid'
 accounts() {
   [ -e "$undo/accounts" ] || for name in $account_files; do
     file "/etc/$name"
+    : >"$item.whole"
   done
   printf '%s\n' "$1" >>"$undo/accounts"
 }
@@ -243,75 +233,19 @@ other() { printf '%s\n' "$1" >>"$undo/others"; }
 handler() { unflushed=yes; }
 not_again() { rm -f "$undo/$n.handler"; }
 
-# ---- Undoing
-
-# Whether an earlier operation created the path, or a folder above it. Then it is removed in the end.
-is_in_new() {
-  for new in "$undo"/*.new; do
-    op=${new##*/}
-    [ -e "$new" ] && [ "${op%%.*}" -lt "${1%%.*}" ] || continue
-    above_all=$(cat "$new")
-    [ -n "$above_all" ] || continue
-    case $path/ in "$above_all"/*) return 0 ;; esac
+# Notes what the operation $1 has left, so that later changes by others can be told from it. $2 is its status.
+ended() {
+  n=$1
+  [ ! -e "$undo/$n.paths" ] || xargs -0 stat -c '%s %Y %n' <"$undo/$n.paths" >"$undo/$n.stats"
+  for item in "$undo/$n".*.tree; do
+    [ ! -e "$item" ] || (item=${item%.tree}; folder_ended "$2")
   done
-  return 1
-}
+  for item in "$undo/$n".*.original; do
+    [ ! -e "$item" ] || { item=${item%.original}; original_ended "$2"; }
+  done
+} 2>/dev/null
 
-# Restores one path. $2 is set if the other paths stay as they are.
-put() {
-  item=$undo/$1
-  path=$(cat "$item.path" && echo .)
-  path=${path%.}
-  [ -n "$path" ] || return 0 # the host lost its power before the operation started
-  above=${path%/*} name=${path##*/}
-  if [ -e "$item.new" ]; then
-    put_nothing
-  elif [ -z "${2:-}" ] && is_in_new "$1"; then
-    return 0
-  elif [ -e "$item.was" ] || [ -L "$item.was" ]; then
-    [ -s "$item.was" ] || [ -e "$item.empty" ] || [ -L "$item.was" ] || suil_fail 'its copy was lost when the host lost its power'
-    put_copy
-  else
-    suil_fail 'it was larger than 64 MiB, or there was no room for a copy'
-  fi
-}
-put_nothing() {
-  missing=$(cat "$item.new")
-  if suil_is "$path"; then
-    # A file system that was mounted after that has its own files.
-    (
-      suil_enter "${missing%/*}/"
-      ! has_mounts "${PWD%/}${path#"${missing%/*}"}" "${PWD%/}/${missing##*/}"
-    ) || suil_fail 'something is mounted there'
-    suil_enter "${above:-/}"
-    if [ -e "$item.tree" ]; then suil_remove "$name"
-    elif suil_is_folder "./$name"; then rmdir -- "./$name"
-    else rm -f -- "./$name"
-    fi
-  fi
-  [ "$missing" = "$path" ] || suil_unmake "$above"
-}
-put_copy() {
-  if suil_is_folder "$item.was" && suil_is_folder "$path" && [ ! -e "$item.tree" ]; then
-    suil_enter "$path"
-    suil_keep "$item.was" .
-    [ ! -e "$item.owners" ] || put_owners
-    return
-  fi
-  suil_enter "${above:-/}"
-  ! suil_is_folder "./$name" || ! has_mounts "${PWD%/}/$name" || suil_fail 'something is mounted in it'
-  suil_stage
-  suil_copy "$item.was" "./new/$name"
-  if suil_is_folder "../$name"; then
-    mv -- "../$name" old
-    place_copy
-    suil_remove old
-  else
-    place_copy
-  fi
-}
-# The mv of uutils 0.0.30 moves a link that leads nowhere only with -T.
-place_copy() { { [ -L "./new/$name" ] && mv -fT -- "./new/$name" "../$name" 2>/dev/null; } || suil_place "$name"; }
+# ---- Undoing
 
 left() { printf '%s\n' "$*" >>"$undo/left"; }
 saved() {
@@ -365,7 +299,7 @@ put_handlers() {
     grep -v -e '/restart ' -e '/reload ' "$undo/$at.pays" >>"$undo/owed"
     [ -n "$later" ] || left "handler $(head -n 1 "$undo/$at.pays")"
   done
-  if [ -s "$undo/owed" ]; then sort -u "$undo/owed" >"$state/owed"; else rm -f "$state/owed"; fi
+  set_pending "$(sort -u "$undo/owed")"
 }
 again() {
   user=$(cat "$1.user")
@@ -496,7 +430,7 @@ put_back() {
     put_triggers
     suil_flush_all
   } >/dev/null 2>&1
-  for file in others left; do
+  for file in others left notes; do
     [ ! -e "$undo/$file" ] || awk '!seen[$0]++' "$undo/$file"
   done
   if [ -e "$undo/keep" ]; then
@@ -509,7 +443,6 @@ put_back() {
 
 # ---- Undoing on the host itself, without suil
 
-units=${SUIL_NODE_STATE:-/etc/systemd/system}
 readonly units boot_unit=$units/suil-undo.service boot_link=$units/sysinit.target.wants/suil-undo.service
 
 # Makes the host undo the apply before its services start, if it restarts before the apply is confirmed.
@@ -546,6 +479,7 @@ forget() {
   rm -f "$undo/undo.sh" "$boot_unit" "$boot_link"
   rmdir "${boot_link%/*}"
   rm -rf "$undo"
+  sweep_files_lists
   ! has_selinux || label_state
 } 2>/dev/null
 
@@ -554,7 +488,7 @@ label_state() {
   restorecon "$state"
   set --
   for entry in "$state"/*; do
-    case $entry in "$state"/kept.* | "$state"/undo.*) ;; *) set -- "$@" "$entry" ;; esac
+    case $entry in "$state"/kept.* | "$state"/aside | "$state"/undo.*) ;; *) set -- "$@" "$entry" ;; esac
   done
   restorecon -R -i "$@" || :
 }
@@ -621,9 +555,10 @@ case $1 in
     eval "$calls$line"
     saved_all
     ;;
-  put | put_alone)
+  ended) ended "$2" "$3" ;;
+  put)
     set -e
-    put "$2" "${1#put}"
+    put "$2"
     ;;
   back)
     go_back || exit

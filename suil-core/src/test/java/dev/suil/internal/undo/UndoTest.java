@@ -48,6 +48,7 @@ class UndoTest {
         save(Claim.partOf(old.toString()), Claim.path(fresh.toString()));
         Files.writeString(old, "new");
         Files.writeString(fresh, "new");
+        assertThat(run("ended", "")).isEmpty();
 
         assertThat(run("now", "")).isEmpty();
         assertThat(old).hasContent("old");
@@ -99,7 +100,7 @@ class UndoTest {
     }
 
     private String run(String action, String input) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder("/bin/sh", script.toString(), action, "" + operations);
+        ProcessBuilder builder = new ProcessBuilder("/bin/sh", script.toString(), action, "" + operations, "0");
         builder.environment().put("SUIL_NODE_STATE", folder.toString());
         builder.environment().put("PATH", folder.toString());
         Process shell = builder.redirectErrorStream(true).start();

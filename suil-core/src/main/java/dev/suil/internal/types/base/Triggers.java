@@ -1,6 +1,6 @@
 package dev.suil.internal.types.base;
 
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.state.StateFolder;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Trigger;
@@ -55,7 +55,7 @@ public final class Triggers implements FactSource<String, Triggers.Recorded> {
 
     @Override
     public String script(List<String> keys) {
-        return Bundled.script(Triggers.class, "triggers.sh");
+        return StateFolder.reading("read_lines triggers");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
@@ -43,13 +44,6 @@ public final class Originals implements FactSource<String, Originals.Original> {
                 FileScripts.replace(path, attributes, attributes.or("0600"), Validators.of(path, null), copy));
     }
 
-    /** The operation after which the host takes the next files at these paths for someone else's. */
-    public static Operation release(List<String> paths) {
-        return Operation.of(
-                Messages.text("Originals.release"),
-                "set -- " + Sh.words(paths) + "\n" + Bundled.script(Originals.class, "release-originals.sh"));
-    }
-
     @Override
     public String name() {
         return "original";
@@ -57,7 +51,7 @@ public final class Originals implements FactSource<String, Originals.Original> {
 
     @Override
     public String script(List<String> keys) {
-        return Bundled.script(Originals.class, "original.sh") + "for path in " + Sh.words(keys)
+        return StateFolder.paths() + Bundled.script(Originals.class, "original.sh") + "for path in " + Sh.words(keys)
                 + "; do suil_original \"$path\"; done\n";
     }
 

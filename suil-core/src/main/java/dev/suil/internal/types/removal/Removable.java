@@ -41,15 +41,10 @@ public interface Removable {
 
     /**
      * Whether its resource also accepts what others have put there. {@link #left} is then asked only after a change, and
-     * gets no earlier answer if the thing {@link #isUntouched was untouched} before it.
+     * gets no earlier answer if the thing was as suil had left it before it.
      */
     default boolean acceptsOthers() {
         return false;
-    }
-
-    /** Whether a thing with this note has nothing in it but what suil {@link #left}. */
-    default boolean isUntouched(String note, String left) {
-        return note.equals(left);
     }
 
     /** More facts that {@link #prune} needs. They are read only for a leftover. */
@@ -60,6 +55,11 @@ public interface Removable {
     /** Whether {@link #readsToPrune} takes so long that a run without pruning does not wait for the verdict. */
     default boolean isCostly() {
         return false;
+    }
+
+    /** Why a {@link #isCostly costly} thing would stay, as far as {@link #reads} tells. */
+    default Optional<String> obstacle(Past past, Facts facts) {
+        return Optional.empty();
     }
 
     /**

@@ -209,7 +209,7 @@ public record ArchiveResource(
     private String script() {
         return "path=" + Sh.quote(path) + "\n"
                 + FolderScripts.MAKE
-                + TreeMerge.FUNCTIONS
+                + TreeMerge.FUNCTIONS + OwnFiles.FUNCTIONS
                 + Bundled.script(ArchiveResource.class, "archive-start.sh") + """
                 if [ -n "$missing" ]; then
                   :

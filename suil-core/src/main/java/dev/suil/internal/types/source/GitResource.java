@@ -193,7 +193,7 @@ public record GitResource(
     private String script() {
         return "path=" + Sh.quote(path) + "\n" + FolderScripts.MAKE + OtherUsers.IN_TREE
                 + Bundled.script(GitResource.class, "git-folder.sh") + "suil_in_tree " + Sh.quote(treeScript())
-                + " </dev/null\n";
+                + " </dev/null\n" + OwnFiles.FUNCTIONS + Bundled.script(GitResource.class, "git-files.sh");
     }
 
     /** Arguments that let git read a repository on the same host that belongs to another user. */

@@ -9,14 +9,14 @@ import dev.suil.internal.types.base.FolderScripts;
  * old state is restored: {@code suil_save_tree} finds conflicts before anything is moved, and keeps what will be
  * replaced.
  */
-final class TreeMerge {
+public final class TreeMerge {
 
     /**
      * {@code suil_save_tree} links the files that will be replaced to {@code old}, and records in {@code fresh} what is
      * new. {@code suil_move_tree} moves the content of {@code new}, and {@code suil_restore_tree} undoes that. Each
      * function runs in its own subshell, so that it can call itself for a folder.
      */
-    static final String FUNCTIONS = FolderScripts.REMOVE + Bundled.script(TreeMerge.class, "tree-merge.sh");
+    public static final String FUNCTIONS = FolderScripts.REMOVE + Bundled.script(TreeMerge.class, "tree-merge.sh");
 
     private TreeMerge() {}
 }

@@ -1,17 +1,19 @@
 package dev.suil.internal.types.source;
 
+import dev.suil.internal.state.StateFolder;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.MountPoints;
 import dev.suil.internal.types.base.MountedBelow;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
+import dev.suil.internal.types.source.FolderContents.Content;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
@@ -29,76 +31,94 @@ import java.util.Set;
 /** Removes what an archive or a checkout put into a folder, if the folder holds nothing else and nothing has changed. */
 public record TreeRemoval(String path, String last) implements Removable {
 
-    private static final String EMPTY = "empty";
-    private static final String NEWER = "newer";
-
-    private Fact<TreePrints.Key, String> print() {
-        return new Fact<>(TreePrints.INSTANCE, new TreePrints.Key(path, last));
+    private Fact<FolderContents.Key, Content> content(boolean deep) {
+        return new Fact<>(FolderContents.INSTANCE, new FolderContents.Key(path, last, deep));
     }
 
     @Override
     public Set<Fact<?, ?>> reads() {
-        return Set.of(print());
+        return Set.of(content(false));
     }
 
     @Override
     public Optional<String> note(Facts facts) {
-        return Optional.of(facts.get(print())).filter(print -> !print.equals("absent"));
+        return Optional.of(facts.get(content(false)))
+                .filter(is -> !is.equals(Content.ABSENT))
+                .map(Content::version);
     }
 
     @Override
     public boolean exists(Facts facts) {
-        return note(facts).filter(print -> !print.equals(EMPTY)).isPresent();
+        return note(facts).isPresent() && !facts.get(content(false)).equals(Content.EMPTY);
     }
 
-    @Override
-    public boolean acceptsOthers() {
-        return true;
-    }
-
-    @Override
-    public boolean isUntouched(String note, String left) {
-        return note.equals(EMPTY) || note.equals(left) && !note.endsWith(NEWER);
-    }
-
+    /** What an older release has stored stays, so that its host needs no write. */
     @Override
     public String left(String earlier, Facts facts) {
-        return earlier.isEmpty() ? facts.get(print()) : earlier;
+        return earlier;
     }
 
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
-        return Set.of(MountPoints.in(path), FilesSource.attributes(path));
+        return Set.of(content(true), MountPoints.in(path), FilesSource.attributes(path));
+    }
+
+    @Override
+    public boolean isCostly() {
+        return true;
+    }
+
+    @Override
+    public Optional<String> obstacle(Past past, Facts facts) {
+        return obstacle(facts.get(content(false)), past, facts);
+    }
+
+    private Optional<String> obstacle(Content now, Past past, Facts facts) {
+        List<String> others = now.others().stream()
+                .filter(other -> now.others().size() >= FolderContents.MOST || !isGoing(other, past, facts))
+                .toList();
+        if (!now.listed()) {
+            return Optional.of(Messages.text("TreeRemoval.unrecorded"));
+        } else if (!others.isEmpty()) {
+            return Optional.of(
+                    Messages.text("TreeRemoval.otherFiles", others.get(0).substring(path.length() + 1)));
+        }
+        return past.created() || Content.EMPTY.version().equals(past.found())
+                ? Optional.empty()
+                : Optional.of(Messages.text("TreeRemoval.found"));
+    }
+
+    /** Whether pruning removes it too. */
+    private static boolean isGoing(String path, Past past, Facts facts) {
+        return past.going().contains("directory " + path)
+                || FilesSource.known(path, facts, known -> known).containsValue(FileState.ABSENT);
     }
 
     @Override
     public Verdict prune(Past past, Facts facts) {
-        String now = facts.get(print());
-        if (past.created() && past.left().isEmpty()) {
-            return Verdict.keep(Messages.text("TreeRemoval.unrecorded"));
-        } else if (!past.created() && !EMPTY.equals(past.found()) || !now.equals(past.left()) || now.endsWith(NEWER)) {
-            return Verdict.keep(Messages.text("TreeRemoval.otherFiles"));
+        Optional<String> obstacle = obstacle(facts.get(content(true)), past, facts);
+        if (obstacle.isPresent()) {
+            return Verdict.keep(obstacle.get());
         } else if (!MountedBelow.points(path, facts).isEmpty()) {
             return Verdict.keep(Messages.text("MountRemoval.data"));
         }
         Check.removable(path);
         boolean whole = past.created() && !past.declared().contains("directory " + path);
+        Content then = whole ? Content.ABSENT : Content.EMPTY;
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(Map.of(
-                print(),
-                whole ? "absent" : EMPTY,
+                content(false),
+                then,
+                content(true),
+                then,
                 new Fact<>(Trees.INSTANCE, Trees.Key.children(path)),
                 Trees.Entries.NONE));
         FilesSource.below(path, facts).forEach(fact -> predicted.put(fact, FileState.ABSENT));
         if (whole) {
             predicted.putAll(FilesSource.predict(path, FileState.ABSENT));
         }
-        String script = FileScripts.enterToRemove(path)
-                + FolderScripts.REMOVE
-                + MountedBelow.guard(path)
-                + (whole ? "suil_remove \"$name\"\n" : """
-                suil_enter "$path"
-                for entry in * .[!.]* ..?*; do suil_remove "$entry"; done
-                """);
+        String script =
+                StateFolder.reading(FileScripts.enterToRemove(path) + OwnFiles.FUNCTIONS + MountedBelow.guard(path)
+                        + "whole=" + whole + "\n" + Bundled.script(TreeRemoval.class, "tree-remove.sh"));
         return Verdict.remove(new Plan(
                 List.of(new Change.Attribute("content", Messages.text("FileRemoval.ofSuil"), "absent")),
                 List.of(Operation.of(Messages.text("Operation.remove", path), script)),

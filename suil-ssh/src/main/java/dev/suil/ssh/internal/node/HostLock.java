@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.internal.host.Section;
+import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.ApplyChannel;
@@ -32,11 +33,8 @@ public final class HostLock {
     private static final Map<String, Integer> RUNNING = new ConcurrentHashMap<>();
 
     /** Prints a line if the host is waiting to undo an apply. */
-    private static final Section WAITING = new Section(Messages.text("Probe.confirmation"), """
-            for file in "${SUIL_NODE_STATE:-/var/lib/suil}"/undo.*/watcher; do
-              [ ! -s "$file" ] || ! grep -qsF "${file%/*}" "/proc/$(cat "$file")/cmdline" || echo waiting
-            done
-            """);
+    private static final Section WAITING =
+            new Section(Messages.text("Probe.confirmation"), StateFolder.reading("read_waiting"));
 
     private HostLock() {}
 

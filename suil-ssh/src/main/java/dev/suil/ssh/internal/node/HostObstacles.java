@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.node;
 
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.prune.Removing;
+import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Locks;
@@ -16,7 +17,7 @@ import java.util.stream.Collectors;
 final class HostObstacles {
 
     /** Every apply records itself on the host. */
-    static final Need STATE = Locks.open("/var/lib/suil/state.json");
+    static final Need STATE = Locks.open(StateFolder.MEMORY);
 
     private HostObstacles() {}
 

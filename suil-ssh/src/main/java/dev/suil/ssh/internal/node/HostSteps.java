@@ -2,12 +2,11 @@ package dev.suil.ssh.internal.node;
 
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.problem.StoredFormat;
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.FactSource;
-import dev.suil.resource.Operation;
 import dev.suil.ssh.internal.steps.StepItem;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -84,11 +83,11 @@ record HostSteps(SortedSet<String> lines) {
         return new HostSteps(all);
     }
 
-    Operation writing() {
+    /** The content of the file. */
+    String text() {
         StringBuilder text = new StringBuilder(FORMAT + " suil " + StoredFormat.VERSION + "\n");
         lines.forEach(line -> text.append(line).append('\n'));
-        return Operation.of("write /var/lib/suil/steps", Bundled.script(HostSteps.class, "steps-write.sh"))
-                .withInput(text.toString().getBytes(StandardCharsets.UTF_8));
+        return text.toString();
     }
 
     private static final class Source implements FactSource<String, HostSteps> {
@@ -100,7 +99,7 @@ record HostSteps(SortedSet<String> lines) {
 
         @Override
         public String script(List<String> keys) {
-            return Bundled.script(HostSteps.class, "steps-read.sh");
+            return StateFolder.reading("read_lines steps");
         }
 
         @Override

@@ -9,7 +9,6 @@ import dev.suil.internal.prune.Leftover;
 import dev.suil.internal.prune.Leftovers;
 import dev.suil.internal.prune.Removables;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.file.Originals;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
@@ -21,6 +20,7 @@ import dev.suil.ssh.RunListener;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.record.LeftoverCache;
 import dev.suil.ssh.internal.remote.ApplyChannel;
+import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Probe;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -182,7 +182,11 @@ final class NodeLeftovers {
                 .filter(path -> !keys.contains("file " + path))
                 .toList();
         if (!paths.isEmpty()) {
-            channel.run(Originals.release(paths), context.settings().timeout());
+            try {
+                channel.releaseOriginals(paths);
+            } catch (ApplyRefusedException e) {
+                // Storing the ledger fails next, and reports it.
+            }
         }
     }
 

@@ -9,11 +9,9 @@ import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.HostSteps.Mark;
 import dev.suil.ssh.internal.node.OnceBoard.Job;
 import dev.suil.ssh.internal.remote.ApplyChannel;
-import dev.suil.ssh.internal.remote.Outcome;
-import dev.suil.ssh.internal.remote.Request;
+import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.steps.RunElsewhere;
 import dev.suil.ssh.internal.steps.StepItem;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -27,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One node's {@code once} items and irreversible commands during a run, and their marks on its host. */
 final class NodeSteps {
-
-    private static final Duration WRITING = Duration.ofMinutes(1);
 
     private final OnceBoard board;
 
@@ -207,13 +203,10 @@ final class NodeSteps {
         if (!isUnsaved()) {
             return;
         }
-        // As a handler, it also runs after a failure.
-        channel.send(new Request(0, Request.Kind.HANDLER, steps.writing(), WRITING, List.of(), List.of()));
-        Outcome outcome = channel.await(number -> {});
-        if (outcome.status() != 0) {
-            throw new NodeFailure(
-                    Messages.text("NodeSteps.cannotSave", outcome.output().strip()),
-                    Messages.text("NodeSteps.cannotSaveHint"));
+        try {
+            channel.rememberSteps(steps.text());
+        } catch (ApplyRefusedException e) {
+            throw NodeFailure.of(e);
         }
         saved = steps;
     }

@@ -8,7 +8,6 @@ import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
-import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Retries;
@@ -75,8 +74,7 @@ final class Tasks {
     private Set<String> saving(List<PlannedResource> resources) {
         Set<String> calls = new LinkedHashSet<>();
         for (PlannedResource resource : resources) {
-            Footprint footprint = resource.declared().resource().footprint();
-            calls.addAll(mayReplaceOriginal(resource) ? Undo.savingOriginals(footprint) : Undo.saving(footprint));
+            calls.addAll(Undo.saving(resource, mayReplaceOriginal(resource)));
         }
         return calls;
     }

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.remote;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.host.Sections;
+import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.selinux.PathLabels;
@@ -37,14 +38,15 @@ public final class ApplyChannel implements AutoCloseable {
     private static final Duration SIGN = Duration.ofSeconds(10);
 
     private static final Duration UNDO_LIMIT = Duration.ofMinutes(10);
-    private static final Operation UNDO = Operation.of(Messages.text("ApplyChannel.undoTitle"), """
-            for undo in "${SUIL_NODE_STATE:-/var/lib/suil}"/undo.*/undo.sh; do
+    private static final Operation UNDO =
+            Operation.of(Messages.text("ApplyChannel.undoTitle"), StateFolder.paths() + """
+            for undo in "$state"/undo.*/undo.sh; do
               exec /bin/sh "$undo" now
             done
             """);
 
-    private static final String BACK = """
-            for undo in "${SUIL_NODE_STATE:-/var/lib/suil}"/undo.*/undo.sh; do
+    private static final String BACK = StateFolder.paths() + """
+            for undo in "$state"/undo.*/undo.sh; do
               [ ! -e "$undo" ] || exec /bin/sh "$undo" back
             done
             echo 'there was no room for a copy'
@@ -103,7 +105,7 @@ public final class ApplyChannel implements AutoCloseable {
         boolean ok = false;
         try (Deadline deadline = new Deadline(LOCK, shell::close)) {
             // Ask for two extra bytes: one to detect truncation, and one for the newline that relay adds.
-            shell.send("m=" + mark.text() + " n=" + (kept + 2) + "\n" + Undo.disk() + PathLabels.functions()
+            shell.send("m=" + mark.text() + " n=" + (kept + 2) + "\n" + StateFolder.functions() + PathLabels.functions()
                     + Bundled.text(ApplyChannel.class, "apply.sh") + begin);
             String answer = channel.frame(new Tail(OUTPUT));
             if (answer.startsWith("held")) {
@@ -258,7 +260,7 @@ public final class ApplyChannel implements AutoCloseable {
      */
     public void forget(Collection<HandlerRef> handlers) throws TransportException, ApplyRefusedException {
         for (HandlerRef handler : handlers) {
-            keep("drop " + Sh.quote(handler.toString()));
+            keep("keep remove_pending -xF -e " + Sh.quote(handler.toString()));
         }
     }
 
@@ -268,7 +270,17 @@ public final class ApplyChannel implements AutoCloseable {
      * @throws ApplyRefusedException if the host cannot write it; the previous state is then preserved
      */
     public void remember(HostMemory memory) throws TransportException, ApplyRefusedException {
-        keep("remember " + Sh.quote(memory.json()));
+        keep("keep store_memory " + Sh.quote(memory.json()));
+    }
+
+    /** Replaces the host's file of {@code once} items and irreversible commands, like {@link #remember}. */
+    public void rememberSteps(String text) throws TransportException, ApplyRefusedException {
+        keep("keep store_steps " + Sh.quote(text));
+    }
+
+    /** Makes the host take the next files at these paths for someone else's, and keep their originals. */
+    public void releaseOriginals(List<String> paths) throws TransportException, ApplyRefusedException {
+        keep("keep release_originals " + Sh.words(paths), UNDO_LIMIT);
     }
 
     /**
@@ -279,7 +291,7 @@ public final class ApplyChannel implements AutoCloseable {
      * @throws ApplyRefusedException if the host cannot write the log
      */
     public void log(String entry, String journal) throws TransportException, ApplyRefusedException {
-        keep("log " + Sh.quote(entry) + " " + Sh.quote(journal), journal.isEmpty() ? LOCK : UNDO_LIMIT);
+        keep("keep log " + Sh.quote(entry) + " " + Sh.quote(journal), journal.isEmpty() ? LOCK : UNDO_LIMIT);
     }
 
     private void keep(String command) throws TransportException, ApplyRefusedException {

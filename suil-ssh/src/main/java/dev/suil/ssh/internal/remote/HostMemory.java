@@ -49,7 +49,7 @@ public record HostMemory(
     /** The maximum total number of nodes across all lookups. It stops an untrusted host from exhausting the heap. */
     private static final long MOST = 10_000_000;
 
-    /** The size at which {@code memory.sh} truncates the file. */
+    /** The size at which {@code read_memory} truncates the file. */
     private static final int LARGEST = 12 << 20;
 
     public HostMemory {

@@ -5,7 +5,7 @@ import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.problem.StoredFormat;
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.HandlerRef;
 import java.io.IOException;
@@ -44,7 +44,7 @@ public record Probe(
     }
 
     static Section state() {
-        return new Section(Messages.text("Probe.state"), Bundled.text(Probe.class, "memory.sh"));
+        return new Section(Messages.text("Probe.state"), StateFolder.reading("read_memory"));
     }
 
     /**
@@ -57,7 +57,7 @@ public record Probe(
             return NO_STATE;
         }
         StoredFormat stored = StoredFormat.of(state);
-        stored.check("/var/lib/suil/state.json");
+        stored.check(StateFolder.MEMORY);
         return stored.format();
     }
 
@@ -68,7 +68,7 @@ public record Probe(
 
     /** Returns the section that checks whether the host has undone, or will undo, an unconfirmed apply. */
     public static Section lastApply() {
-        return new Section(Messages.text("Probe.confirmation"), Bundled.text(Probe.class, "unconfirmed.sh"));
+        return new Section(Messages.text("Probe.confirmation"), StateFolder.reading("read_last_apply"));
     }
 
     /**

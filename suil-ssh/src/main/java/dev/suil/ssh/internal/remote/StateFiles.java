@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.remote;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Sh;
@@ -20,7 +20,7 @@ public final class StateFiles {
     /** Returns the apply log lines written at or after {@code since}, oldest first. */
     public static List<String> log(Connection connection, Elevation elevation, String since, Duration limit)
             throws TransportException {
-        String script = "since=" + Sh.quote(since) + "\n" + Bundled.text(StateFiles.class, "history.sh");
+        String script = StateFolder.reading("read_log " + Sh.quote(since));
         return lines(connection, elevation, new Section(Messages.text("StateFiles.log"), script), limit);
     }
 

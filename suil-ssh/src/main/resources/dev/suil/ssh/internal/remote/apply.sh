@@ -1,14 +1,13 @@
 # The functions of the shell that runs an apply. Operations follow on the same standard input, each as assignments and a
 # call of run. The shell reads ahead, so no child process may read from this input. These variables are set before: m,
-# the mark of the lines for suil; n, how many bytes of an output are sent; holder, who applies.
+# the mark of the lines for suil; n, how many bytes of an output are sent; holder, who applies. The functions of
+# StateFolder come before this script.
 # shellcheck shell=sh disable=SC2154,SC2016
 LC_ALL=C
 PATH=${PATH:+$PATH:}/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 export LC_ALL PATH
 umask 022
 cd /
-state=${SUIL_NODE_STATE:-/var/lib/suil}
-locks=${SUIL_NODE_STATE:-/run/suil}
 failed=
 fed=
 c=
@@ -66,7 +65,7 @@ lock() {
   exec 9>>"$locks/lock"
   flock -n 9 || { say held "$(head -c 1000 "$locks/lock")"; exit 1; }
   printf '%s\n' "$holder" >"$locks/lock" || { say broken "cannot write $locks/lock"; exit 1; }
-  [ -e "$locks/reboot" ] || strike -e '/reboot$'
+  [ -e "$locks/reboot" ] || remove_pending -e '/reboot$' </dev/null 9>&-
   confirm >/dev/null
   [ ! -e "$state/rejected" ] || rm -rf "$state/rejected"
   say ready
@@ -87,7 +86,7 @@ protect() {
 save() {
   [ -n "$undo" ] || protect
   [ -n "$undo" ] || { unsaved=$unsaved$b$nl; return 0; }
-  [ -z "$unsaved" ] || printf '%s' "$unsaved" | sed '/^not_again$/d; s/^original //; s/^scripted \(.*\) [0-9a-f]\{64\} .*/\1/; s/$/: there was no room for a copy/' >>"$undo/others"
+  [ -z "$unsaved" ] || printf '%s' "$unsaved" | sed '/^not_again$/d; s/^original //; s/^attributes //; s/^scripted \(.*\) [0-9a-f]\{64\} .*/\1/; s/$/: there was no room for a copy/' >>"$undo/others"
   unsaved=
   saves=$((saves + 1))
   if [ "$k" = handler ] && [ "$c" != 0 ]; then
@@ -122,7 +121,6 @@ confirm() {
   for folder; do
     [ ! -e "$folder/undo.sh" ] || /bin/sh "$folder/undo.sh" forget </dev/null >/dev/null 2>&1 9>&-
     # A power failure can leave an empty script and an empty unit.
-    units=${SUIL_NODE_STATE:-/etc/systemd/system}
     [ ! -e "$folder" ] || rm -rf "$folder" "$units/suil-undo.service" "$units/sysinit.target.wants/suil-undo.service"
   done
   [ ! -e "$state/undone" ] || rm -f "$state/undone"
@@ -139,74 +137,25 @@ busy() { [ -z "$undo" ] || true >"$undo/idle"; } 2>/dev/null
 idle() { [ -z "$undo" ] || echo yes >"$undo/idle"; } 2>/dev/null
 alive() { [ -z "$undo" ] || true >"$undo/silent"; } 2>/dev/null
 
-# Marks the handlers in $o, one per line, as pending. This happens before the change that needs them.
-owe() {
-  [ -n "$o" ] || return 0
-  ( umask 077
-    folder "$state" || exit 1
-    printf '%s\n' "$o" | while IFS= read -r line; do
-      grep -qxF -e "$line" "$state/owed" 2>/dev/null || printf '%s\n' "$line" >>"$state/owed" || exit 1
-    done
-    # This file is beside the lock in /run, which is empty after a reboot. If it is gone, a reboot is no longer pending.
-    case $o in */reboot*) : >"$locks/reboot" ;; esac
-  ) || { printf 'cannot save the pending handlers of this change in %s/owed\n' "$state"; return 1; }
-}
+# Runs a function that writes the state, and reports the result to suil.
+keep() { e=$("$@" 2>&1 </dev/null 9>&-) && say kept || say broken "$e"; }
 
-# Removes pending handlers: the lines that grep finds. If this fails, they stay pending, which does no harm.
-strike() {
-  [ -e "$state/owed" ] || return 0
-  ( umask 077
-    rest=$(grep -v "$@" "$state/owed")
-    if [ -z "$rest" ]; then
-      rm -f "$state/owed"
-    else
-      printf '%s\n' "$rest" >"$state/owed.new" && mv -f "$state/owed.new" "$state/owed"
-    fi
-  ) </dev/null 9>&-
-}
-pay() { strike -xF -e "$1"; }
-
-# Removes a pending handler that will not run, and reports the result to suil.
-drop() { e=$(pay "$1" 2>&1) && say kept || say broken "$e"; }
-
-# Replaces the memory of this host with $1. The file state.json is always complete: the old one or the new one.
-remember() {
-  e=$( { umask 077
-    folder "$state" && printf '%s\n' "$1" | cat >"$state/state.json.new" &&
-      suil_flush_files "$state/state.json.new" && mv -f "$state/state.json.new" "$state/state.json"
-  } 2>&1 </dev/null 9>&- ) && say kept || say broken "$e"
-}
-
-# Adds the entry $1 to the log of applies, and the line $2, if not empty, to the journal. An entry with the same time as
-# the last one is from the same apply and replaces it. Above 1 MiB, the oldest entries are deleted. $2 is given
-# when the apply ends, so its state and the end of its undo are then put on the disk.
+# Adds the entry $1 to the log of applies, and the line $2, if not empty, to the system's log. $2 is given when the apply
+# ends, so its state and the end of its undo are then put on the disk.
 log() {
-  [ -z "$2" ] || ! has logger || logger -t suil "$2" </dev/null >/dev/null 2>&1 9>&-
-  e=$( { umask 077
-    folder "$state" && : >>"$state/log" || exit 1
-    if [ $(($(wc -c <"$state/log") + ${#1} + 2)) -gt 1048576 ]; then
-      tail -c 786432 "$state/log" | sed 1d >"$state/log.new" && mv -f "$state/log.new" "$state/log" || exit 1
-    fi
-    case $(tail -n 1 "$state/log") in
-      "${1%%,*},"*) sed '$d' "$state/log" >"$state/log.new" && mv -f "$state/log.new" "$state/log" || exit 1 ;;
-    esac
-    # If the last entry was cut off, the new one still gets its own line.
-    [ -z "$(tail -c 1 "$state/log")" ] || echo >>"$state/log"
-    # The printf of the shell does not report a full disk, but cat does.
-    printf '%s\n' "$1" | cat >>"$state/log" || exit 1
-    [ -z "$2" ] || suil_flush "$state" "${SUIL_NODE_STATE:-/etc}"
-  } 2>&1 </dev/null 9>&- ) && say kept || say broken "$e"
+  [ -z "$2" ] || ! has logger || logger -t suil "$2" >/dev/null 2>&1
+  add_to_log "$1" && { [ -z "$2" ] || suil_flush "$state" "${units%/systemd/system}"; }
 }
 
-# Records the value with which a command succeeded: it runs again only for another value. $g is key, salt and digest.
+# Marks the handlers in $o as pending. This happens before the change that needs them.
+owe() {
+  [ -z "$o" ] || add_pending "$o" ||
+    { printf 'cannot save the pending handlers of this change in %s/owed\n' "$state"; return 1; }
+}
+
 record_trigger() {
-  [ -n "$g" ] || return 0
-  ( umask 077
-    folder "$state" || exit 1
-    { grep -v "^${g%% *} " "$state/triggers" 2>/dev/null
-      printf '%s\n' "$g"
-    } >"$state/triggers.new" && suil_flush_files "$state/triggers.new" && mv -f "$state/triggers.new" "$state/triggers"
-  ) || { printf 'it succeeded, but runs again next time: cannot write %s/triggers\n' "$state"; return 1; }
+  [ -z "$g" ] || store_trigger "$g" ||
+    { printf 'it succeeded, but runs again next time: cannot write %s/triggers\n' "$state"; return 1; }
 }
 
 # Sends signal $1 to all processes of session $2, in all process groups. Each gets it once: a second one would end a
@@ -264,16 +213,23 @@ relay() {
   /bin/sh -c 'exec 8<&0; cat <&8 8<&- &' >/dev/null 2>&1 4>&-
 }
 
+# Runs the script $whole. An operation that fills a folder lists its files in $wrote. See OwnFiles.
+listing() {
+  if [ -z "$wrote" ]; then bounded "$whole"; else bounded "suil_lists=yes$nl$whole" 7>"$wrote"; fi
+}
+
 perform() {
   whole="set -e
 umask 022
 $s"
+  wrote=
+  [ -z "$b" ] || [ -z "$undo" ] || [ ! -e "$undo/$saves.wrote" ] || wrote=$undo/$saves.wrote
   if [ -n "$fed" ]; then
     perform_fed
   elif [ -n "$d" ]; then
-    printf '%s' "$d" 2>/dev/null | base64 -d | bounded "$whole"
+    printf '%s' "$d" 2>/dev/null | base64 -d | listing
   else
-    bounded "$whole" </dev/null
+    listing </dev/null
   fi
 }
 
@@ -308,10 +264,11 @@ run() {
     case $r in '<>'*) r=${r#??} ;; '<'*) exit 1 ;; esac
   fi
   [ -n "$r" ] || exit 1
+  [ -z "$b" ] || [ ! -e "$undo/$saves.paths" ] || /bin/sh "$undo/undo.sh" ended "$saves" "$r" </dev/null 9>&-
   if [ "$r" -ne 0 ]; then
     [ "$k" = optional ] || failed=1
   elif [ -n "$p" ]; then
-    pay "$p"
+    remove_pending -xF -e "$p" </dev/null 9>&-
   fi
   trap - HUP INT TERM
   idle

@@ -43,7 +43,7 @@ done'
 
 perform_fed() {
   feed | {
-    bounded "$whole" 5<&- 6>&- 7>&-
+    listing 5<&- 6>&- 7>&-
     status=$?
     rm -f "$locks/input.stop" "$locks/input.moved"
     exit "$status"

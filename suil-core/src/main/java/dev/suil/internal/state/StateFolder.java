@@ -1,0 +1,28 @@
+package dev.suil.internal.state;
+
+import dev.suil.internal.text.Bundled;
+
+/** The scripts that know where a host keeps its state. All others call their functions. */
+public final class StateFolder {
+    /** The file with the ledger, unless {@code SUIL_NODE_STATE} moves the folder. */
+    public static final String MEMORY = "/var/lib/suil/state.json";
+
+    private StateFolder() {}
+
+    /** Sets {@code $state}, {@code $locks} and {@code $units}. */
+    public static String paths() {
+        return Bundled.script(StateFolder.class, "state-paths.sh");
+    }
+
+    /** A script that runs {@code calls}, which can use the functions that only read. */
+    public static String reading(String calls) {
+        return paths() + Bundled.script(StateFolder.class, "state-read.sh") + calls + "\n";
+    }
+
+    /** The functions that read and write, for the apply and the undo. */
+    public static String functions() {
+        return reading("")
+                + Bundled.script(StateFolder.class, "disk.sh")
+                + Bundled.script(StateFolder.class, "state.sh");
+    }
+}

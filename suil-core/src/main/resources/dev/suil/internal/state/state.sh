@@ -1,0 +1,116 @@
+# Functions that write the state of a host. Each prints the reason if it fails. Needs state-read.sh and disk.sh.
+# shellcheck disable=SC2154 # state-paths.sh sets the variables
+# shellcheck shell=sh
+state_folder() {
+  umask 077
+  [ -d "$state" ] || mkdir -p "$state"
+}
+
+# Replaces the file $1 with the standard input. The file is always complete: the old one or the new one.
+store() (
+  state_folder && cat >"$state/$1.new" && suil_flush_files "$state/$1.new" && mv -f "$state/$1.new" "$state/$1"
+)
+
+# Replaces state.json with $1, which has everything that the journal said.
+store_memory() {
+  printf '%s\n' "$1" | store state.json && { [ ! -e "$state/journal" ] || rm -f "$state/journal"; }
+}
+store_steps() { printf %s "$1" | store steps && suil_flush_files "$state"; }
+
+# Appends lines to the journal. The empty line ends one that a full disk has cut off.
+add_to_journal() {
+  state_folder && printf '\n%s\n' "$1" >>"$state/journal"
+  umask 022
+} 2>/dev/null
+
+# Adds the entry $1 to the log of applies. An entry with the same time as the last one is from the same apply and
+# replaces it. Above 1 MiB, the oldest entries are deleted.
+add_to_log() (
+  state_folder && : >>"$state/log" || exit 1
+  if [ $(($(wc -c <"$state/log") + ${#1} + 2)) -gt 1048576 ]; then
+    tail -c 786432 "$state/log" | sed 1d >"$state/log.new" && mv -f "$state/log.new" "$state/log" || exit 1
+  fi
+  case $(tail -n 1 "$state/log") in
+    "${1%%,*},"*) sed '$d' "$state/log" >"$state/log.new" && mv -f "$state/log.new" "$state/log" || exit 1 ;;
+  esac
+  # If the last entry was cut off, the new one still gets its own line.
+  [ -z "$(tail -c 1 "$state/log")" ] || echo >>"$state/log"
+  # The printf of the shell does not report a full disk, but cat does.
+  printf '%s\n' "$1" | cat >>"$state/log"
+)
+
+# ---- Pending handlers
+
+# Marks the handlers in $1, one per line, as pending.
+add_pending() (
+  state_folder || exit 1
+  printf '%s\n' "$1" | while IFS= read -r line; do
+    grep -qxF -e "$line" "$state/owed" 2>/dev/null || printf '%s\n' "$line" >>"$state/owed" || exit 1
+  done || exit 1
+  # This file is beside the lock in /run, which is empty after a reboot. If it is gone, a reboot is no longer pending.
+  case $1 in */reboot*) : >"$locks/reboot" ;; esac
+)
+set_pending() (
+  umask 077
+  if [ -z "$1" ]; then
+    rm -f "$state/owed"
+  else
+    printf '%s\n' "$1" >"$state/owed.new" && mv -f "$state/owed.new" "$state/owed"
+  fi
+)
+# Removes the lines that grep finds. If this fails, they stay pending, which does no harm.
+remove_pending() { [ ! -e "$state/owed" ] || set_pending "$(grep -v "$@" "$state/owed")"; }
+
+# ---- Triggers
+
+# Records the value with which a command succeeded: $1 is its key, a salt and the digest.
+store_trigger() { { grep -sv "^${1%% *} " "$state/triggers"; printf '%s\n' "$1"; } | store triggers; }
+forget_trigger() { [ ! -e "$state/triggers" ] || grep -v "^$1 " "$state/triggers" | store triggers; }
+
+# ---- Originals. The list has every path that suil has written, so that it never takes its own file for an original.
+
+add_written() {
+  umask 077
+  printf '%s\n' "$1" >>"$state/originals.list"
+  umask 022
+}
+is_written() { grep -sqxF -e "$1" "$state/originals.list"; }
+# Keeps the file $2 as the original of the path $1, unless there is one.
+keep_original() (
+  umask 077
+  mkdir -p "$state/originals${1%/*}" && { [ -e "$state/originals$1" ] || ln "$2" "$state/originals$1"; }
+)
+# Takes back one call of add_written, and of keep_original with the same arguments.
+forget_original() {
+  # shellcheck disable=SC3013 # every shell has -ef
+  [ ! "$2" -ef "$state/originals$1" ] || rm -f "$state/originals$1"
+  written=$1 awk '$0 != ENVIRON["written"] || found++' "$state/originals.list" | store originals.list
+}
+# Takes these paths off the list. An original goes only if it is back in its place.
+release_originals() (
+  [ -f "$state/originals.list" ] || exit 0
+  for path do
+    ! cmp -s "$state/originals$path" "$path" || rm -f "$state/originals$path"
+    [ -e "$state/originals$path" ] || printf '%s\n' "$path"
+  done | awk 'FILENAME != ARGV[2] { gone[$0]; next } !($0 in gone)' - "$state/originals.list" | store originals.list
+)
+
+# ---- The files that suil put into folders
+
+# Replaces the list of the folder $1 with the lines of the files that follow. A later line for a name wins.
+store_files_list() (
+  state_folder && mkdir -p "$state/folders" || exit 1
+  list=$(files_list "$1") folder=$1
+  shift
+  {
+    printf 'of  %s\n' "$folder"
+    awk '/^[^ ]+  \.\// { line[substr($0, length($1) + 3)] = $0 }
+      END { for (name in line) if (line[name] !~ /^gone /) print line[name] }' "$@"
+  } | store "${list#"$state"/}"
+)
+# Deletes the lists of folders that are gone.
+sweep_files_lists() {
+  for list in "$state"/folders/*; do
+    [ ! -f "$list" ] || { IFS= read -r line <"$list" && [ -d "${line#of  }" ]; } || rm -f "$list"
+  done
+}

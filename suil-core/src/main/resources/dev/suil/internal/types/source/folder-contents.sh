@@ -1,0 +1,16 @@
+# `suil_contents FOLDER LAST DEEP` prints what FolderContents reads. Needs own-files.sh and state-read.sh.
+# shellcheck shell=sh
+suil_contents() (
+  if ! suil_is_folder "$1"; then echo absent; exit; fi
+  suil_enter "$1"
+  if [ -z "$(ls -A)" ]; then echo empty; exit; fi
+  { [ ! -f "$2" ] || [ -L "$2" ] || head -c 4096 "$2"; } | sha256sum | cut -c 1-32
+  list=$(files_list "$1")
+  if [ ! -f "$list" ]; then echo unlisted; exit; fi
+  others=$(suil_entries | suil_digested /dev/null | suil_select others "$list" by_name | sed -n 1,100p)
+  if [ "$3" = true ] && [ "$(printf '%s\n' "$others" | wc -l)" -lt 100 ]; then
+    others=$(suil_entries | suil_digested "$list" | suil_select others "$list" | sed -n 1,100p)
+  fi
+  [ -z "$others" ] || printf '%s\n' "$others"
+  echo end
+)

@@ -1,0 +1,124 @@
+# A part of undo.sh: saves a folder, and takes back only what the operation did in it. See OwnFiles.
+# shellcheck disable=SC2154,SC2164 # undo.sh sets the variables, and restores with set -e
+# shellcheck shell=sh
+
+# Saves a path with everything in it. $2 says how the host learns what the operation wrote:
+#   unpacked, checked_out   the operation lists it
+#   emptied                 it writes nothing, and only removes
+#   compared                the folder is compared with its copy
+tree() {
+  file "$1"
+  echo "${2:-compared}" >"$item.tree"
+  if suil_is_folder "$item.was"; then
+    rm -rf "$item.was"
+    (copy_tree "$1") || rm -rf "$item.was"
+  fi
+}
+emptied() { tree "$1" emptied; }
+checked_out() { unpacked "$1" checked_out; }
+unpacked() {
+  tree "$1" "${2:-unpacked}"
+  : >"$undo/$n.wrote"
+  { [ -e "$item.new" ] || cat "$(files_list "$1")"; } >"$item.list"
+}
+copy_tree() {
+  above=${1%/*} name=${1##*/}
+  suil_enter "${above:-/}"
+  ! has_mounts "${PWD%/}/$name" && suil_can_copy "./$name" && suil_copy "./$name" "$item.was"
+}
+
+# Notes what the operation did in the folder. $1 is its status.
+folder_ended() {
+  read_path
+  list_written sure >"$item.written" || rm -f "$item.written"
+  suil_flush_files "$item.written"
+  [ "$1" != 0 ] || [ ! -e "$item.list" ] || store_files_list "$path" "$item.list" "$item.written"
+}
+put_files_list() {
+  if [ -s "$item.list" ]; then store_files_list "$path" "$item.list"; else rm -f "$(files_list "$path")"; fi
+}
+
+old_entries() { ! suil_is_folder "$item.was" || (cd "$item.was" && suil_entries | suil_digested "$@"); }
+new_entries() { ! suil_is_folder "$path" || (suil_enter "$path"; suil_entries | suil_digested "$@"); }
+
+# Lists what the operation wrote, and what it removed as "gone". If $1 is not "sure", the host did not see the end of
+# the operation, so whatever differs now may be data.
+list_written() {
+  read -r how <"$item.tree"
+  [ "$how:$1" != checked_out:unsure ] || how=compared
+  case $how in unpacked | checked_out) cat "${item%.*}.wrote" ;; esac
+  [ "$how" != unpacked ] && { [ -e "$item.new" ] || suil_is "$item.was"; } || return 0
+  only=/dev/null
+  [ "$how" != compared ] || only=
+  old_entries "$only" >"$item.old"
+  new_entries "$only" | awk -v how="$how" -v sure="$1" '
+    { name = substr($0, length($1) + 3) }
+    FILENAME == ARGV[1] { old[name] = $1 ""; next }
+    how == "compared" && (old[name] != $1 || $1 == "git") { print (sure == "sure" || $1 == "git" ? $1 : "unknown") "  " name }
+    { delete old[name] }
+    END { for (name in old) print "gone  " name }' "$item.old" -
+}
+
+put_folder() {
+  [ -e "$item.written" ] || list_written unsure >"$item.written"
+  read -r how <"$item.tree"
+  old_entries "$item.written" >"$item.old"
+  new_entries "$item.written" >"$item.now"
+  # Git clones only into an empty folder, so a new checkout that holds data stays whole.
+  if [ "$how" = checked_out ] && [ ! -e "$item.was/.git" ] && [ -e "$path/.git" ] &&
+    [ -n "$(suil_select others "$item.written" <"$item.now")" ]; then
+    note_data
+    exit 4
+  fi
+  folder_steps >"$item.steps"
+  suil_enter "$path"
+  sed -n 's/^remove //p' "$item.steps" | suil_take_back
+  sed -n 's/^aside \.//p' "$item.steps" | while IFS= read -r entry; do
+    ! suil_is "$path$entry" || (suil_enter "$path${entry%/*}"; set_aside "$path$entry" mv)
+  done
+  suil_is_folder "$item.was" || return 0
+  [ -e "$item.list" ] || (cd "$item.was"; owners_here) >"$item.owners"
+  suil_stage
+  cp -a -- "$item.was/." new/
+  (
+    cd -P new
+    # No list has a name with a line break. It comes back only if its place is free.
+    find . -name "*[$(printf '\n\r')]*" -prune -exec sh -c '
+      for name do [ ! -e "../../$name" ] && [ ! -L "../../$name" ] || rm -rf "$name"; done' sh {} +
+    sed -n 's/^skip //p' "$item.steps" | suil_take_back
+  )
+  cd -P ..
+  suil_move_tree ''
+}
+
+# Decides on each name: "remove" what suil wrote, move data "aside" if an old file needs its place, and "skip" the old
+# files that need not come back. A power cut can leave suil's files empty, and an empty file holds no data.
+folder_steps() {
+  awk -v empty="$(sha256sum </dev/null | cut -c 1-64)" '
+    { name = substr($0, length($1) + 3) }
+    $1 == "odd" { next }
+    FILENAME == ARGV[1] { wrote[name] = $1 ""; next }
+    FILENAME == ARGV[2] { old[name] = was[name] = $1 ""; next }
+    { now[name] = $1 "" }
+    END {
+      for (name in wrote) {
+        w = wrote[name]; o = was[name]; n = now[name]
+        if (w == "gone") back[name] = n == ""
+        else if (w == "folder" && o == "folder") continue
+        else if (n == w || n == empty && o != "") {
+          if (o == "" || o == "folder" || n == "folder") { print "remove " n "  " name; now[name] = "" }
+          if (o != "" && n == "folder") print "aside " name
+          back[name] = 1
+        } else if (n == empty && w != "unknown") print "remove " n "  " name
+        else if (o != "" && o != w && o != n) {
+          if (n != "") { print "aside " name; now[name] = "" }
+          back[name] = 1
+        }
+      }
+      for (name in old) {
+        wanted = back[name]
+        for (up = name; sub(/\/[^\/]*$/, "", up) && up != ".";) if (now[up] != "" && now[up] != "folder") wanted = 0
+        if (!wanted) print "skip " old[name] "  " name
+      }
+    }' "$item.written" "$item.old" "$item.now"
+}

@@ -1,0 +1,104 @@
+# A part of undo.sh: restores one saved path, and keeps what others have written there since.
+# shellcheck disable=SC2154,SC2164 # undo.sh sets the variables, and runs these functions with set -e
+# shellcheck shell=sh
+
+read_path() {
+  path=$(cat "$item.path" && echo .)
+  path=${path%.}
+  above=${path%/*} name=${path##*/}
+}
+note() { printf '%s\n' "$*" >>"$undo/notes" || :; }
+
+# Restores the item $1. Exits with 4 if it stays because it holds data.
+put() {
+  item=$undo/$1
+  read_path
+  [ -n "$path" ] || return 0 # the host lost its power before the operation started
+  if [ -e "$item.new" ]; then
+    put_nothing
+  elif suil_is "$item.was"; then
+    [ -s "$item.was" ] || [ -e "$item.empty" ] || [ -L "$item.was" ] || [ -d "$item.was" ] ||
+      suil_fail 'its copy was lost when the host lost its power'
+    put_copy
+  else
+    suil_fail 'it was larger than 64 MiB, had more than 10,000 files, or there was no room for a copy'
+  fi
+  release_path || :
+  [ ! -e "$item.list" ] || put_files_list || :
+}
+
+put_nothing() {
+  missing=$(cat "$item.new")
+  if suil_is "$path"; then
+    # A file system that was mounted after that has its own files.
+    (
+      suil_enter "${missing%/*}/"
+      ! has_mounts "${PWD%/}${path#"${missing%/*}"}" "${PWD%/}/${missing##*/}"
+    ) || suil_fail 'something is mounted there'
+    suil_enter "${above:-/}"
+    if suil_is_folder "./$name"; then
+      [ ! -e "$item.tree" ] || (put_folder)
+      if [ -z "$(ls -A "./$name")" ]; then
+        rmdir -- "./$name"
+      else
+        note_data
+        [ -e "$item.list" ] || exit 4
+      fi
+    else
+      keep_changed
+      rm -f -- "./$name"
+    fi
+  fi
+  [ "$missing" = "$path" ] || suil_unmake "$above"
+}
+note_data() { note "$path stays, because it has files that suil did not write"; }
+
+put_copy() {
+  suil_enter "${above:-/}"
+  if suil_is_folder "./$name" && { [ -e "$item.tree" ] || ! suil_is_folder "$item.was"; }; then
+    ! has_mounts "${PWD%/}/$name" || suil_fail 'something is mounted in it'
+  fi
+  if suil_is_folder "$item.was" && suil_is_folder "./$name"; then
+    [ ! -e "$item.tree" ] || (put_folder)
+    suil_enter "$path"
+    suil_keep "$item.was" .
+    [ ! -e "$item.owners" ] || put_owners
+  elif [ -e "$item.attributes" ] && [ -f "$item.was" ] && [ ! -L "$item.was" ]; then
+    suil_is "./$name" || return 0
+    suil_stage
+    suil_pin "$name"
+    [ -L "$was" ] || suil_keep "$item.was" "$was"
+  else
+    if suil_is_folder "./$name"; then rmdir -- "./$name" 2>/dev/null || set_aside "$path" mv; else keep_changed; fi
+    suil_stage
+    suil_copy "$item.was" "./new/$name"
+    ! suil_is_folder "$item.was" || rm -f -- "../$name"
+    # The mv of uutils 0.0.30 moves a link that leads nowhere only with -T.
+    { [ -L "./new/$name" ] && mv -fT -- "./new/$name" "../$name" 2>/dev/null; } || suil_place "$name"
+  fi
+}
+
+# Sets the file $name aside if it is not as its operation left it.
+keep_changed() {
+  { [ -s "./$name" ] || [ -L "./$name" ]; } && [ ! -e "$item.whole" ] && [ ! -e "$item.back" ] || return 0
+  [ -L "./$name" ] || [ ! -f "./$name" ] || ! cmp -s "./$name" "$item.was" || return 0
+  stats=${item%.*}.stats
+  # shellcheck disable=SC3013 # every shell has -nt
+  if [ ! -s "$stats" ]; then
+    # The operation left no file, or the host does not know its end. A full disk must not stop the undo then.
+    (set_aside "$path" link_or_copy) 2>/dev/null || :
+  elif ! grep -qxF -e "$(stat -c '%s %Y' "./$name") $path" "$stats" || { [ ! -L "./$name" ] && [ "./$name" -nt "$stats" ]; }; then
+    set_aside "$path" link_or_copy
+  fi
+}
+link_or_copy() { ln "$1" "$2" 2>/dev/null || suil_copy "$1" "$2"; }
+
+# Keeps the path $1, which is in the current folder, with the command $2. suil never deletes what it has set aside.
+set_aside() {
+  aside=$state/aside/${undo##*.}$1
+  ! suil_is "$aside" || aside=$aside.${item##*/}
+  if ! (umask 077; mkdir -p "${aside%/*}") || ! "$2" "./${1##*/}" "$aside"; then
+    suil_fail "$1 has changed since suil wrote it, and there is no room to keep it"
+  fi
+  note "$1 was not as suil left it; that version is in $aside"
+}
