@@ -186,6 +186,19 @@ public interface OpenWorkspace {
         throw notOpenedBySuil("plan");
     }
 
+    /**
+     * Returns what a dry run of {@code run} would show for one of its nodes: with its lookups and overrides, with leftovers
+     * and pending handlers. What only Git, another host or root can tell is {@linkplain NodePlan#notes noted}.
+     *
+     * @param ageKeys the age identities that decrypt the node's secrets; empty for none
+     * @throws IllegalArgumentException if the run does not have the node
+     * @throws SuilException if the data of the run is invalid
+     * @throws IOException if the host cannot be read
+     */
+    default NodePlan plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
+        throw notOpenedBySuil("plan");
+    }
+
     /** Other implementations need not have these methods, but only suil's own can load modules. */
     private static UnsupportedOperationException notOpenedBySuil(String method) {
         return new UnsupportedOperationException(method + " needs a workspace from Suil.open");

@@ -49,7 +49,7 @@ final class HostileHostTest {
         String endless = "tr '\\0' x </dev/zero";
         // Valid responses with many lines, which take ten times as much memory once parsed.
         String manyLines =
-                "for i in 1 2 3 4 5; do printf '%s begin\\n' $m; yes a | head -c 3000000; printf '\\n%s end 0\\n' $m; done";
+                "for i in 1 2 3 4 5 6; do printf '%s begin\\n' $m; yes a | head -c 2500000; printf '\\n%s end 0\\n' $m; done";
         return Stream.of(
                 Arguments.of("head", endless, "more than 16 MiB"),
                 Arguments.of("head", endless + " >&2", "more than 16 MiB"),

@@ -7,6 +7,7 @@ import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The changes that an apply would make on a node.
@@ -18,15 +19,50 @@ import java.util.stream.Collectors;
  *     applied
  * @param warnings why optional resources would fail. {@code modules} does not contain them either, but the plan can be
  *     applied
+ * @param leftovers what is no longer declared and still exists. {@code modules} has the removals
+ * @param notes what may go wrong or could not be known, one sentence each
  */
 public record NodePlan(
-        List<ModulePlan> modules, Set<HandlerRef> forgotten, List<Problem> problems, List<Problem> warnings) {
+        List<ModulePlan> modules,
+        Set<HandlerRef> forgotten,
+        List<Problem> problems,
+        List<Problem> warnings,
+        List<Leftover> leftovers,
+        List<String> notes) {
+
+    /**
+     * A thing that suil applied earlier, and that has left the data.
+     *
+     * @param module the module that declared it
+     * @param access whether it lets a user log in or gives a right
+     * @param fate {@code pruned} by this plan, {@code prunable}, {@code kept} and listed again, or {@code forgotten}
+     * @param reason why it stays, or why a part of it does; null if nothing stays
+     */
+    public record Leftover(
+            String module,
+            String name,
+            boolean access,
+            String fate,
+            @Nullable String reason) {}
 
     public NodePlan {
         modules = List.copyOf(modules);
         forgotten = Set.copyOf(forgotten);
         problems = List.copyOf(problems);
         warnings = List.copyOf(warnings);
+        leftovers = List.copyOf(leftovers);
+        notes = List.copyOf(notes);
+    }
+
+    /** A plan without leftovers and notes. */
+    public NodePlan(
+            List<ModulePlan> modules, Set<HandlerRef> forgotten, List<Problem> problems, List<Problem> warnings) {
+        this(modules, forgotten, problems, warnings, List.of(), List.of());
+    }
+
+    /** The resources to change, of all modules and in order. */
+    public List<PlannedResource> resources() {
+        return modules.stream().flatMap(module -> module.resources().stream()).toList();
     }
 
     /**
@@ -64,7 +100,12 @@ public record NodePlan(
     /** Returns this plan without some resources, and without the handlers that only these notify. */
     public NodePlan without(Set<ResourceId> left) {
         return new NodePlan(
-                modules.stream().map(module -> module.without(left)).toList(), forgotten, problems, warnings);
+                modules.stream().map(module -> module.without(left)).toList(),
+                forgotten,
+                problems,
+                warnings,
+                leftovers,
+                notes);
     }
 
     /** Returns this plan without its handlers, which stay pending. */
@@ -75,6 +116,8 @@ public record NodePlan(
                         .toList(),
                 forgotten,
                 problems,
-                warnings);
+                warnings,
+                leftovers,
+                notes);
     }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeChanges {
 
     private static final String HANDLER = "handler";
+    private static final String LEFTOVER = "leftover";
 
     /** The types that are shown last, because they are many and say least about a change. */
     private static final Set<String> MINOR = Set.of("file", "directory", "link", "line", "block", "replace", "sysctl");
@@ -26,6 +27,7 @@ final class NodeChanges {
     /** What happens to a resource, in the order in which it is shown. */
     enum Action {
         REMOVE,
+        PRUNE,
         CHANGE,
         RUN,
         UNDECIDED
@@ -34,7 +36,7 @@ final class NodeChanges {
     /** A resource or a handler. */
     record Item(Action action, String type, String name) {}
 
-    private record Planned(String module, Item item, boolean undecided) {}
+    private record Planned(String module, String step, Item item, boolean undecided) {}
 
     private final List<Planned> planned = new ArrayList<>();
     /** The module and the resource of each operation that succeeded. */
@@ -43,16 +45,27 @@ final class NodeChanges {
     private RunEvent.@Nullable OperationEnded failed;
 
     void planned(RunEvent.ResourcePlanned event) {
-        boolean removed = event.changes().stream().anyMatch(change -> "absent".equals(change.to()));
-        Item item = new Item(
-                removed ? Action.REMOVE : Action.CHANGE,
-                event.resource().type(),
-                event.resource().name());
-        planned.add(new Planned(event.module(), item, event.undecided()));
+        // A leftover is shown as the thing that it is, such as "package nginx".
+        boolean leftover = event.resource().type().equals(LEFTOVER)
+                && event.resource().name().contains(" ");
+        String[] id = (leftover ? event.resource().name() : event.resource().toString()).split(" ", 2);
+        boolean removed =
+                event.changes().stream().anyMatch(change -> "absent".equals(change.to()) && !isAboutPart(change));
+        Item item = new Item(removed ? Action.REMOVE : leftover ? Action.PRUNE : Action.CHANGE, id[0], id[1]);
+        planned.add(new Planned(event.module(), event.resource().toString(), item, event.undecided()));
     }
 
     void planned(RunEvent.HandlerPlanned event) {
-        planned.add(new Planned(event.module(), new Item(Action.RUN, HANDLER, event.handler()), event.undecided()));
+        planned.add(new Planned(
+                event.module(),
+                HANDLER + " " + event.handler(),
+                new Item(Action.RUN, HANDLER, event.handler()),
+                event.undecided()));
+    }
+
+    /** Whether only something that the resource does not declare goes, such as the other files of a folder. */
+    private static boolean isAboutPart(RunEvent.ShownChange change) {
+        return change.what().equals("others") || "undeclared".equals(change.from());
     }
 
     void ended(RunEvent.OperationEnded event) {
@@ -80,7 +93,7 @@ final class NodeChanges {
         for (Planned one : planned) {
             Item item = one.item();
             boolean certain = !one.undecided() && item.action() != Action.RUN; // a handler can be left pending
-            if (!applied || certain || done.contains(List.of(one.module(), item.type() + " " + item.name()))) {
+            if (!applied || certain || done.contains(List.of(one.module(), one.step()))) {
                 modules.computeIfAbsent(one.module(), key -> new LinkedHashSet<>())
                         .add(!applied && one.undecided() ? new Item(Action.UNDECIDED, item.type(), item.name()) : item);
             }
@@ -129,6 +142,7 @@ final class NodeChanges {
         String count = RunText.count(group.size(), first.type()).replaceFirst("(?<=[^aeiou])ys$", "ies");
         return switch (first.action()) {
             case REMOVE -> Messages.text("NodeChanges.remove", count);
+            case PRUNE -> Messages.text("NodeChanges.prune", count);
             case UNDECIDED -> Messages.text("NodeChanges.undecided", group.size());
             default -> count;
         };
@@ -140,6 +154,7 @@ final class NodeChanges {
                 group.stream().map(Item::name).collect(Collectors.joining(", ")).replace('\n', ' ');
         return switch (first.action()) {
             case REMOVE -> Messages.text("NodeChanges.remove", first.type() + " " + names);
+            case PRUNE -> Messages.text("NodeChanges.prune", first.type() + " " + names);
             case CHANGE, RUN -> first.type() + " " + names;
             case UNDECIDED -> counted(group);
         };

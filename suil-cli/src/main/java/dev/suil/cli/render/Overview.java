@@ -1,6 +1,7 @@
 package dev.suil.cli.render;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import java.util.ArrayList;
@@ -52,7 +53,9 @@ final class Overview {
         if (event instanceof RunEvent.RiskPlanned e) {
             add(risks, e.module(), e.message(), e.node());
         } else if (event instanceof RunEvent.LeftoverFound e) {
-            if (e.leftover().access() && LeftoverText.remains(e.leftover())) {
+            if (e.leftover().access()
+                    && LeftoverText.remains(e.leftover())
+                    && !e.leftover().fate().equals(PlannedLeftover.PRUNED)) {
                 add(
                         risks,
                         e.leftover().module(),

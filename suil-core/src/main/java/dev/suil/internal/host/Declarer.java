@@ -101,6 +101,11 @@ public final class Declarer {
                 .toList();
     }
 
+    /** Whether the run includes all modules. */
+    public boolean isWhole() {
+        return only.isEmpty();
+    }
+
     public boolean isTouched(String module) {
         return only.isEmpty() || only.contains(module);
     }

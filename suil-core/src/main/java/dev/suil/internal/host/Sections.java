@@ -51,7 +51,7 @@ public final class Sections {
      *
      * @throws IOException if an answer is missing or invalid
      */
-    static List<Answer> answers(String mark, List<Section> sections, byte[] output) throws IOException {
+    public static List<Answer> answers(String mark, List<Section> sections, byte[] output) throws IOException {
         String text = new String(output, StandardCharsets.ISO_8859_1); // one character per byte
         List<Answer> answers = new ArrayList<>();
         int at = 0;

@@ -17,8 +17,8 @@ public final class RecordJson {
 
     private RecordJson() {}
 
-    /** Returns {@code record} as JSON on one line, without a line break at the end. */
-    public static String line(Record record) {
+    /** Returns a record or a map as JSON on one line, without a line break at the end. */
+    public static String line(Object record) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try {
             JsonOutput.line(text, json -> write(record, json));

@@ -8,8 +8,7 @@ import dev.suil.Shell;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Value;
 import dev.suil.internal.check.WholeWorkspace;
-import dev.suil.internal.host.ShellPlanner;
-import dev.suil.internal.module.load.ModuleLoader;
+import dev.suil.internal.planning.ShellPlanner;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.secret.Identities;
 import dev.suil.module.Module;
@@ -42,12 +41,12 @@ public final class WorkspaceFacade implements OpenWorkspace {
 
     @Override
     public NodePlan plan(String node, Shell shell, List<String> ageKeys) throws IOException {
-        return ShellPlanner.plan(
-                resolveProvisionally(Run.node(node)),
-                node,
-                new ModuleLoader(layered)::loadAll,
-                Identities.of(ageKeys),
-                shell);
+        return plan(Run.node(node), node, shell, ageKeys);
+    }
+
+    @Override
+    public NodePlan plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
+        return new ShellPlanner(layered, shell).plan(run, node, Identities.of(ageKeys));
     }
 
     @Override

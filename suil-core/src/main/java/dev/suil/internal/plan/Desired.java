@@ -200,6 +200,13 @@ public record Desired(
         return facts;
     }
 
+    /** The {@link #reads()} of the modules that are touched. */
+    public static Set<Fact<?, ?>> reads(List<Desired> modules) {
+        Set<Fact<?, ?>> reads = new LinkedHashSet<>();
+        modules.stream().filter(Desired::touched).forEach(module -> reads.addAll(module.reads()));
+        return reads;
+    }
+
     /** More facts to read, to find out if operations would fail. */
     public Set<Fact<?, ?>> needs() {
         Set<Fact<?, ?>> facts = new LinkedHashSet<>();

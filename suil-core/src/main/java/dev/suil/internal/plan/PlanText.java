@@ -32,7 +32,18 @@ public final class PlanText {
                 .forEach(problem -> text.append(problem.place() == null ? "" : problem.place() + ": ")
                         .append(problem.message())
                         .append('\n'));
-        return text.isEmpty() ? Messages.text("PlanText.nothingToDo") + "\n" : text.toString();
+        if (text.isEmpty()) {
+            text.append(Messages.text("PlanText.nothingToDo")).append('\n');
+        }
+        plan.leftovers()
+                .forEach(one -> text.append(Messages.text(
+                                "PlanText.leftover",
+                                one.name(),
+                                one.fate(),
+                                one.reason() == null ? "" : ": " + one.reason()))
+                        .append('\n'));
+        plan.notes().forEach(note -> text.append(note).append('\n'));
+        return text.toString();
     }
 
     private static void add(StringBuilder text, Operation operation) {

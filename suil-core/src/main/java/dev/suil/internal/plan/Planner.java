@@ -12,7 +12,6 @@ import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.resource.Change;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -22,7 +21,6 @@ import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -80,6 +78,9 @@ public final class Planner {
      */
     private boolean unforeseen;
 
+    /** Null to take every condition as it was read. */
+    private @Nullable OpenConditions conditions;
+
     /** Resources of a touched module up to the point where its handlers run. */
     private record Part(Desired module, List<Desired.Item> resources) {}
 
@@ -128,6 +129,14 @@ public final class Planner {
         return new Planner(desired, facts, pending, null, false).plan();
     }
 
+    /** Like {@link #plan(List, Facts, Set)}. A resource is also undecided if an earlier change can affect its conditions. */
+    public static NodePlan plan(
+            List<Desired> desired, Facts facts, Set<HandlerRef> pending, OpenConditions conditions) {
+        Planner planner = new Planner(desired, facts, pending, null, false);
+        planner.conditions = conditions;
+        return planner.plan();
+    }
+
     /**
      * Plans all modules again after an apply has changed the node.
      *
@@ -145,9 +154,9 @@ public final class Planner {
      */
     public static List<PlannedResource> again(List<Desired> desired, Facts facts, Set<ResourceId> only) {
         return new Planner(desired, facts, Set.of(), only, true)
-                .plan().orThrow().modules().stream()
-                        .flatMap(module -> module.resources().stream())
-                        .toList();
+                .plan()
+                .orThrow()
+                .resources();
     }
 
     private static List<Part> parts(List<Desired> desired) {
@@ -176,7 +185,9 @@ public final class Planner {
         for (int i = 0; i < parts.size(); i++) {
             List<PlannedResource> resources = resources(parts.get(i), i);
             List<PlannedHandler> run = handlers(i);
-            unforeseen |= !run.isEmpty();
+            Set<ResourceId> notDue = conditions == null ? Set.of() : conditions.notDue();
+            unforeseen |=
+                    run.stream().anyMatch(handler -> handler.pending() || !notDue.containsAll(handler.notifiedBy()));
             plans.add(new ModulePlan(parts.get(i).module().module(), resources, run));
         }
         return new NodePlan(plans, forgotten, problems, warnings);
@@ -250,17 +261,27 @@ public final class Planner {
         boolean undecided = isNothing(plan) != isNothing(other);
         Facts facts = isNothing(plan) ? open : known;
         plan = isNothing(plan) ? other : plan;
+        boolean isDue = !isNothing(plan);
+        Map<Fact<?, ?>, Boolean> later =
+                conditions == null ? Map.of() : conditions.assuming(publicly, !isDue, unforeseen);
+        if (!later.isEmpty()) {
+            Plan otherwise = wanted.plan(facts.with(later), force);
+            undecided |= isDue == isNothing(otherwise);
+            facts = isDue ? facts : facts.with(later);
+            plan = isDue ? plan : otherwise;
+        }
         if (isNothing(plan)) {
             return Optional.empty();
+        } else if (isDue) {
+            publicly.needs().forEach(need -> refuse(need.reads()));
         }
-        publicly.needs().forEach(need -> refuse(need.reads()));
-        if (secret && !scripts(privately, facts).equals(scripts(publicly, facts))) {
-            problems.add(visible(shown));
+        if (secret && !SecretChanges.scripts(privately, facts).equals(SecretChanges.scripts(publicly, facts))) {
+            problems.add(SecretChanges.visible(shown));
             return Optional.empty();
         }
         Plan visible = secret ? publicly.confidential().plan(facts, force) : plan;
-        List<PlannedChange> changes = changes(plan, visible);
-        List<String> missing = missing(publicly, privately);
+        List<PlannedChange> changes = SecretChanges.changes(plan, visible);
+        List<String> missing = isDue ? missing(publicly, privately) : List.of();
         if (!missing.isEmpty()) {
             if (!shown.optional()) {
                 foresee(plan, true);
@@ -268,12 +289,17 @@ public final class Planner {
             throw new PlanException(String.join("; ", missing));
         }
         Set<Fact<?, ?>> unsettles = unsettles(plan);
-        foresee(plan, false);
+        if (isDue) {
+            foresee(plan, false);
+        }
+        if (conditions != null) {
+            conditions.planned(publicly, isDue);
+        }
         List<HandlerRef> needs = List.copyOf(notifies.getOrDefault(id, Set.of()));
         needs.forEach(handler -> due(position, handler).add(id));
         List<String> risks = new ArrayList<>(plan.risks());
         risks.retainAll(visible.risks());
-        if (changing.add(parts.get(position).module().module())) {
+        if (isDue && changing.add(parts.get(position).module().module())) {
             risks.addAll(Remarks.risks(parts.get(position).module(), known));
         }
         return Optional.of(
@@ -350,39 +376,6 @@ public final class Planner {
         }
         unknown.addAll(dependent);
         return unknown;
-    }
-
-    /** Everything that could become visible on the node while {@code resource} is applied. */
-    private static List<String> scripts(Resource resource, Facts facts) {
-        return resource.confidential().plan(facts, true).operations().stream()
-                .map(operation -> operation.summary() + "\n" + operation.script())
-                .toList();
-    }
-
-    private static Problem visible(DeclaredResource shown) {
-        return Problem.of(
-                        ProblemCode.MODULE_RESOURCE,
-                        shown.place(),
-                        Messages.text("Planner.exposedSecret", shown.resource().id()))
-                .withHint(Messages.text("Planner.exposedSecretHint"));
-    }
-
-    /** The changes of a plan. A change is public if the public rendering leads to the same change. */
-    private static List<PlannedChange> changes(Plan plan, Plan open) {
-        return plan.changes().stream()
-                .map(change ->
-                        new PlannedChange(change, open.changes().stream().noneMatch(other -> same(change, other))))
-                .toList();
-    }
-
-    private static boolean same(Change a, Change b) {
-        return a instanceof Change.Content left && b instanceof Change.Content right
-                ? left.what().equals(right.what())
-                        && Arrays.equals(left.from(), right.from())
-                        && (left.toBytes() != null && right.toBytes() != null
-                                ? left.toBytes().equals(right.toBytes())
-                                : Arrays.equals(left.to(), right.to()))
-                : a.equals(b);
     }
 
     private List<PlannedHandler> handlers(int position) {

@@ -1,9 +1,9 @@
 package dev.suil.internal.prune;
 
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.prune.LedgerChange.Before;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.removal.Removable;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
@@ -11,9 +11,7 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.PlanException;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the ledger of a host up to date during one run. */
+/** Computes how a host is to remember the declared things, from its stored ledger and the changes of an apply. */
 public final class Bookkeeper {
 
     /** Stands for what suil left, if the apply did not record it. No thing looks like this. */
@@ -32,15 +30,6 @@ public final class Bookkeeper {
     private final Circumstances run;
     private final Map<String, Holding> before = new LinkedHashMap<>();
 
-    /** For each thing whose resource was changed, what the host had just before. */
-    private final Map<String, Sighting> seen = new HashMap<>();
-
-    /** The keys of the leftovers whose removal has run. */
-    private final Set<String> pruned = new HashSet<>();
-
-    /** @param note empty unless the thing existed */
-    private record Sighting(Holding.Beginning how, String note) {}
-
     public Bookkeeper(Ledger stored, Circumstances run) {
         this.stored = stored;
         this.run = run;
@@ -49,121 +38,42 @@ public final class Bookkeeper {
         }
     }
 
-    /** The facts that tell who created the things of these resources, and that the resources do not read themselves. */
-    public Set<Fact<?, ?>> moreReads(List<PlannedResource> resources) {
-        Set<Fact<?, ?>> reads = new LinkedHashSet<>();
-        for (PlannedResource resource : resources) {
-            Set<Fact<?, ?>> own = resource.reads();
-            for (Claims.Tracked claim : tracked(resource)) {
-                thing(claim).reads().stream()
-                        .filter(fact -> !own.contains(fact))
-                        .forEach(reads::add);
-            }
-        }
-        return reads;
-    }
-
-    /** Call this just before resources are changed, with the facts that their plans rest on. */
-    public void changing(List<PlannedResource> resources, Facts facts) {
-        see(resources, facts, seen);
-        for (PlannedResource resource : resources) {
-            if (resource.declared().resource() instanceof Removing removal) {
-                pruned.add(removal.holding().key());
-            }
-        }
-    }
-
-    /** The leftovers that the plan said it would prune, and that the run then had to keep, each with the reason. */
-    public Map<Holding, String> skipped(Leftovers leftovers, Facts facts) {
-        return leftovers.skipped(pruned, facts);
-    }
-
-    private void see(List<PlannedResource> resources, Facts facts, Map<String, Sighting> into) {
-        for (PlannedResource resource : resources) {
-            for (Claims.Tracked claim : tracked(resource)) {
-                into.putIfAbsent(claim.key(), sighting(thing(claim), facts));
-            }
-        }
-    }
-
-    private static Collection<Claims.Tracked> tracked(PlannedResource resource) {
-        Desired.Item item =
-                new Desired.Item(resource.declared(), resource.declared().resource());
-        return new Claims(List.of(new Desired("", List.of(item), Map.of(), true, false)))
-                .tracked()
-                .values();
-    }
-
-    private Removable thing(Claims.Tracked claim) {
+    Removable thing(Claims.Tracked claim) {
         return Removables.of(claim.removal(), run.host());
-    }
-
-    private static Sighting sighting(Removable thing, Facts facts) {
-        try {
-            return thing.note(facts)
-                    .map(note -> new Sighting(Holding.Beginning.CHANGED, note))
-                    .orElse(new Sighting(Holding.Beginning.CREATED, ""));
-        } catch (PlanException | FactException e) {
-            return new Sighting(Holding.Beginning.UNKNOWN, "");
-        }
-    }
-
-    /** The ledger to store before the first change. It holds if the apply never records its end. */
-    public Ledger started(List<Desired> desired, List<PlannedResource> planned, Facts facts) {
-        Map<String, Sighting> expected = new HashMap<>();
-        see(planned, facts, expected);
-        Map<String, Holding> holdings = new LinkedHashMap<>(before);
-        Map<String, Applied> modules = new HashMap<>();
-        for (Claims.Tracked claim : new Claims(desired).tracked().values()) {
-            Sighting sighting = expected.get(claim.key());
-            if (sighting != null) {
-                Holding holding = unfinished(claim, sighting, applied(claim.module(), run.commit(), modules));
-                // The digest of a file proves that suil wrote it. Of other things, only the end of the apply does.
-                boolean sure = before.containsKey(claim.key())
-                        || claim.removal().kind().equals("file");
-                holdings.put(claim.key(), sure ? holding : holding.doubted(Holding.UNFINISHED));
-            }
-        }
-        return ledger(holdings.values(), desired);
-    }
-
-    /**
-     * The ledger to store after an apply that failed or was interrupted. It makes no leftovers.
-     *
-     * @param facts only {@link #moreReads} were read after the changes
-     */
-    public Ledger failed(List<Desired> desired, Facts facts) {
-        Map<String, Holding> holdings = new LinkedHashMap<>(before);
-        Map<String, Applied> modules = new HashMap<>();
-        for (Claims.Tracked claim : new Claims(desired).tracked().values()) {
-            Sighting sighting = seen.get(claim.key());
-            if (sighting != null) {
-                Holding holding = unfinished(claim, sighting, applied(claim.module(), run.commit(), modules));
-                // No later apply can tell which part of such a thing is suil's.
-                boolean records = claim.removal().kind().equals("tree")
-                        || thing(claim).acceptsOthers() && holding.left().isEmpty();
-                boolean written = records && !sighting.note.equals(left(claim, "", facts));
-                holdings.put(claim.key(), written ? holding.leaving(left(claim, holding.left(), facts)) : holding);
-            }
-        }
-        return ledger(holdings.values(), desired);
     }
 
     /**
      * The ledger to store once the host matches its data.
      *
+     * @param changes the changes that took effect, in order
+     * @param skipped the leftovers that the run was to prune and had to keep
      * @param commit empty if the result is only compared
      */
-    public Ledger succeeded(List<Desired> desired, Facts facts, Leftovers leftovers, String commit) {
+    public Ledger succeeded(
+            List<Desired> desired,
+            Facts facts,
+            Leftovers leftovers,
+            List<LedgerChange> changes,
+            Set<Holding> skipped,
+            String commit) {
+        Map<String, Before> seen = new HashMap<>();
+        Map<Fact<?, ?>, Object> written = new HashMap<>();
+        for (LedgerChange change : changes) {
+            change.before().forEach(seen::putIfAbsent);
+            written.putAll(change.after());
+        }
+        // The last reading can include what others wrote during the apply.
+        Facts own = facts.with(written);
         Map<String, Claims.Tracked> declared = new Claims(desired).tracked();
         Map<String, Optional<Holding>> outcome = leftovers.outcome();
-        skipped(leftovers, facts).keySet().forEach(kept -> outcome.put(kept.key(), Optional.of(kept.undeclared())));
+        skipped.forEach(kept -> outcome.put(kept.key(), Optional.of(kept.undeclared())));
         Map<String, Applied> modules = new HashMap<>();
         Map<String, Holding> holdings = new LinkedHashMap<>();
         for (Claims.Tracked claim : declared.values()) {
             if (claim.module().touched()) {
                 Holding holding = holding(claim, seen.get(claim.key()), applied(claim.module(), commit, modules));
-                holdings.put(claim.key(), holding.leaving(left(claim, holding.left(), facts)));
+                holdings.put(
+                        claim.key(), holding.leaving(left(claim, seen.get(claim.key()), holding.left(), facts, own)));
             } else if (before.containsKey(claim.key())) {
                 holdings.put(claim.key(), before.get(claim.key()));
             }
@@ -206,8 +116,8 @@ public final class Bookkeeper {
                         name, run.workspace(), run.host().name(), commit, run.nullFacts(name), run.dataOnly()));
     }
 
-    /** @param sighting null if the resource was not changed */
-    private Holding holding(Claims.Tracked claim, @Nullable Sighting sighting, Applied applied) {
+    /** @param was null if the resource was not changed */
+    private Holding holding(Claims.Tracked claim, @Nullable Before was, Applied applied) {
         String resource = claim.item().id().toString();
         Holding old = earlier(claim);
         Set<String> others = new TreeSet<>();
@@ -230,15 +140,20 @@ public final class Bookkeeper {
                 List.copyOf(others),
                 claim.item().declared().once() ? Holding.ONCE : "",
                 false);
-        boolean created = sighting != null && sighting.how == Holding.Beginning.CREATED;
-        return sighting != null && (created || beginning == Holding.Beginning.FOUND)
-                ? (created ? holding.leaving("") : holding).begun(sighting.how, sighting.note)
+        boolean created = was != null && was.how() == Holding.Beginning.CREATED;
+        return was != null && (created || beginning == Holding.Beginning.FOUND)
+                ? (created ? holding.leaving("") : holding).begun(was.how(), was.note())
                 : holding;
     }
 
-    /** If an apply does not succeed, a file may still or again have the content that suil wrote before. */
-    private Holding unfinished(Claims.Tracked claim, Sighting sighting, Applied applied) {
-        Holding holding = holding(claim, sighting, applied);
+    /**
+     * The thing after one change. If the apply does not succeed, a file may again get the content that suil wrote before.
+     *
+     * @param after the facts as the change leaves them
+     */
+    Holding changed(Claims.Tracked claim, Before was, Facts after) {
+        Holding begun = holding(claim, was, applied(claim.module(), run.commit(), new HashMap<>()));
+        Holding holding = begun.leaving(left(claim, was, begun.left(), after, after));
         Holding old = before.get(claim.key());
         return old != null
                         && holding.left().isEmpty()
@@ -270,18 +185,17 @@ public final class Bookkeeper {
     }
 
     /** Only what matches the data counts as left by suil: an optional resource may have failed. */
-    private String left(Claims.Tracked claim, String earlier, Facts facts) {
+    private String left(Claims.Tracked claim, @Nullable Before was, String earlier, Facts facts, Facts own) {
         Removable thing = thing(claim);
-        Sighting sighting = seen.get(claim.key());
-        if (thing.acceptsOthers() && sighting == null) {
+        if (thing.acceptsOthers() && was == null) {
             return earlier;
         }
-        boolean untouched = thing.acceptsOthers() && sighting != null && sighting.note.equals(earlier);
-        if (thing.acceptsOthers() && sighting != null && !untouched && isUnrecorded(claim.key(), sighting)) {
+        boolean untouched = thing.acceptsOthers() && was != null && was.note().equals(earlier);
+        if (thing.acceptsOthers() && was != null && !untouched && isUnrecorded(claim.key(), was)) {
             return UNRECORDED;
         }
         try {
-            String now = thing.left(untouched ? "" : earlier, facts);
+            String now = thing.left(untouched ? "" : earlier, thing.acceptsOthers() ? own : facts);
             return now.equals(earlier)
                             || !claim.item().declared().optional()
                             || claim.item()
@@ -297,16 +211,16 @@ public final class Bookkeeper {
     }
 
     /** Whether an earlier apply has changed the thing without recording the result, so that others may have too. */
-    private boolean isUnrecorded(String key, Sighting sighting) {
+    private boolean isUnrecorded(String key, Before was) {
         Holding old = before.get(key);
         return old != null
                 && old.beginning() != Holding.Beginning.FOUND
                 && old.left().isEmpty()
-                && sighting.how != Holding.Beginning.CREATED
-                && !sighting.note.equals(old.found());
+                && was.how() != Holding.Beginning.CREATED
+                && !was.note().equals(old.found());
     }
 
-    private Ledger ledger(Collection<Holding> holdings, List<Desired> desired) {
+    Ledger ledger(Collection<Holding> holdings, List<Desired> desired) {
         Map<String, Desired> modules = new HashMap<>();
         for (Desired module : desired) {
             modules.put(module.module(), module);

@@ -1,11 +1,14 @@
 package dev.suil.internal.prune;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.resource.NodeContext;
 import dev.suil.resource.Removal;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -73,6 +76,47 @@ public record Ledger(List<Holding> holdings, Map<String, String> handlers) {
             }
         }
         return claims;
+    }
+
+    /**
+     * The ledger after an apply that did not succeed.
+     *
+     * @param done the changes that took effect and were not taken back, in order
+     * @param unknown those whose end the host did not see. Their things are only listed
+     */
+    public Ledger after(List<LedgerChange> done, List<LedgerChange> unknown) {
+        Map<String, Holding> all = new LinkedHashMap<>();
+        holdings.forEach(holding -> all.put(holding.key(), holding));
+        Map<String, String> scripts = new HashMap<>(handlers);
+        Map<String, Holding> first = new HashMap<>();
+        for (LedgerChange change : done) {
+            all.keySet().removeAll(change.ended());
+            scripts.putAll(change.added().handlers);
+            for (Holding holding : change.added().holdings) {
+                // Only the first change of a thing has seen what was there before suil.
+                Holding earliest = first.computeIfAbsent(holding.key(), key -> holding);
+                all.put(holding.key(), holding.begun(earliest.beginning(), earliest.found()));
+            }
+        }
+        for (LedgerChange change : unknown) {
+            for (Holding holding : change.added().holdings) {
+                all.put(
+                        holding.key(),
+                        all.getOrDefault(holding.key(), holding.begun(Holding.Beginning.UNKNOWN, ""))
+                                .doubted(Holding.UNFINISHED));
+            }
+        }
+        return new Ledger(List.copyOf(all.values()), scripts);
+    }
+
+    /** The paths that this ledger tracks and {@code now} does not. A later file there is someone else's. */
+    public List<String> released(Ledger now, NodeContext host) {
+        Set<String> keys = now.holdings.stream().map(Holding::key).collect(Collectors.toSet());
+        return holdings.stream()
+                .filter(holding -> !keys.contains(holding.key()))
+                .flatMap(holding -> Removables.of(holding.removal(), host).wholePath().stream())
+                .filter(path -> !keys.contains("file " + path))
+                .toList();
     }
 
     /** Whether the host would have to store {@code other}. */

@@ -1,7 +1,9 @@
 package dev.suil.internal.prune;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Removal;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +94,26 @@ public final class LedgerJson {
      * @throws IOException if it is not a ledger
      */
     public static Ledger read(JsonParser parser) throws IOException {
-        Map<?, ?> stored = as(Map.class, value(parser));
+        return ledger(as(Map.class, value(parser)));
+    }
+
+    /** One line of JSON. */
+    static String line(LedgerChange change) {
+        Map<String, Object> stored = of(change.added());
+        put(stored, "ended", change.ended().stream().sorted().toList());
+        return RecordJson.line(stored);
+    }
+
+    /** Reads the result of {@link #line}. */
+    static LedgerChange change(String line) throws IOException {
+        try (JsonParser parser = new JsonFactory().createParser(line)) {
+            parser.nextToken();
+            Map<?, ?> stored = as(Map.class, value(parser));
+            return new LedgerChange(ledger(stored), Set.copyOf(texts(stored, "ended")), Map.of(), Map.of());
+        }
+    }
+
+    private static Ledger ledger(Map<?, ?> stored) throws IOException {
         List<Holding> holdings = new ArrayList<>();
         for (Object item : as(List.class, stored.get("groups"))) {
             Map<?, ?> group = as(Map.class, item);

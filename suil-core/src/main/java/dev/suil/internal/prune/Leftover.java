@@ -2,6 +2,7 @@ package dev.suil.internal.prune;
 
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
+import dev.suil.plan.NodePlan;
 
 /**
  * A thing that is no longer declared and still exists.
@@ -16,5 +17,18 @@ public record Leftover(
     /** Whether the host stops tracking it after this run. */
     public boolean ends() {
         return pruned && verdict.stays() == null;
+    }
+
+    /** As a plan shows it. */
+    public NodePlan.Leftover shown() {
+        String stays = verdict.stays();
+        boolean removable = verdict.changes() || stays == null && note.isEmpty();
+        String fate = removable ? pruned ? "pruned" : "prunable" : ends() ? "forgotten" : "kept";
+        return new NodePlan.Leftover(
+                holding.applied().module(),
+                holding.name(),
+                givesAccess,
+                fate,
+                removable || stays != null ? stays : note);
     }
 }

@@ -11,6 +11,8 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -282,6 +284,21 @@ public final class Leftovers {
                 ""));
     }
 
+    /** The keys of the things that are gone once {@code resource}, which makes the claims {@code own}, is done. */
+    Set<String> endedBy(Resource resource, Claims own) {
+        Stream<Holding> ended = resource instanceof Removing removal
+                ? judged.stream()
+                        .filter(Leftover::ends)
+                        .map(Leftover::holding)
+                        .filter(holding ->
+                                holding.key().equals(removal.holding().key()))
+                : ledger.holdings().stream()
+                        .filter(holding -> cleared.contains(holding.key())
+                                && own.cover(holding, Removables.of(holding.removal(), run.host()))
+                                        == Claims.Cover.CLEARED);
+        return ended.map(Holding::key).collect(Collectors.toSet());
+    }
+
     /** How many undeclared things each other workspace has applied. */
     public Map<String, Integer> foreign() {
         return foreign;
@@ -297,12 +314,12 @@ public final class Leftovers {
     /**
      * The leftovers that this run was to prune and then had to keep, each with the reason.
      *
-     * @param ran the keys of those whose removal has run
+     * @param ran the resources that were changed
      */
-    Map<Holding, String> skipped(Set<String> ran, Facts facts) {
+    public Map<Holding, String> skipped(Set<ResourceId> ran, Facts facts) {
         Map<Holding, String> skipped = new LinkedHashMap<>();
         for (Removing removal : removals.values()) {
-            if (!ran.contains(removal.holding().key())) {
+            if (!ran.contains(removal.id())) {
                 Optional<String> why = removal.reads().stream().allMatch(facts::has)
                         ? removal.verdict(facts).map(Verdict::stays)
                         : Optional.of(Messages.text("Leftovers.unreadable"));

@@ -21,6 +21,7 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
+import dev.suil.resource.Trigger;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,6 +49,8 @@ public final class Undo {
                 + Bundled.script(Undo.class, "originals.sh")
                 + Bundled.script(Undo.class, "restore-path.sh")
                 + Bundled.script(Undo.class, "restore-folder.sh")
+                + Bundled.script(Undo.class, "restore.sh")
+                + Bundled.script(Undo.class, "unit-logs.sh")
                 + Bundled.script(Undo.class, "going-back.sh")
                 + Bundled.text(Undo.class, "undo.sh");
     }
@@ -56,7 +59,9 @@ public final class Undo {
     public static Fact<CommandCheck, Boolean> canCopy(String folder) {
         return CommandChecks.holds(
                 Messages.text("Undo.canCopy", folder),
-                CAN_COPY + "[ ! -d " + Sh.quote(folder) + " ] || suil_can_copy " + Sh.quote(folder));
+                CAN_COPY + "[ ! -d " + Sh.quote(folder) + " ] || { suil_can_copy " + Sh.quote(folder)
+                        + " && ! grep -qF -e " + Sh.quote(" " + folder + "/") + " -e " + Sh.quote(" " + folder + " ")
+                        + " /proc/self/mounts; }");
     }
 
     /**
@@ -110,15 +115,15 @@ public final class Undo {
     /**
      * The input of {@code undo.sh back}.
      *
-     * @param files the claims to restore, each with whether the host keeps the rejected file
+     * @param entries the entries of the journal to restore, each with whether the host keeps its rejected files
      * @param logged the units whose log is wanted
      * @param served the units to stop if they did not run before the apply
      */
-    public static String goingBack(Map<Claim, Boolean> files, Set<String> logged, Set<String> served) {
+    public static String goingBack(Map<Integer, Boolean> entries, Set<String> logged, Set<String> served) {
         List<String> calls = new ArrayList<>();
         logged.forEach(unit -> calls.add(call("logged", unit)));
         served.forEach(unit -> calls.add(call("served", unit)));
-        files.forEach((claim, kept) -> saving(claim).forEach(call -> calls.add(kept ? "rejected " + call : call)));
+        entries.forEach((entry, kept) -> calls.add((kept ? "rejected " : "back ") + entry));
         return String.join("\n", calls) + "\n";
     }
 
@@ -129,6 +134,34 @@ public final class Undo {
             calls.addAll(saving(claim));
         }
         return calls;
+    }
+
+    /** The call before those that save what one entry of the journal changes. */
+    public static String entry(int number) {
+        return "entry " + number;
+    }
+
+    /** The call for an entry that the undo does not take back, although something is saved for it. */
+    public static String staying() {
+        return "stays";
+    }
+
+    /** The call for a command that runs again if the files that it worked on are restored. */
+    public static String repeating(Trigger trigger) {
+        return call("trigger", Trigger.key(trigger.name()));
+    }
+
+    /** The call after which a handler prints the errors that {@code unit} logs meanwhile. */
+    public static String listening(String unit) {
+        return call("listen", unit);
+    }
+
+    /** The errors in the output of such a handler. */
+    public static List<String> loggedErrors(String output) {
+        return output.lines()
+                .filter(line -> line.startsWith("logged error: "))
+                .map(line -> line.substring(line.indexOf(':') + 2))
+                .toList();
     }
 
     /** For a handler that the undo runs again. {@code service} is the service that it reloads or restarts, or null. */

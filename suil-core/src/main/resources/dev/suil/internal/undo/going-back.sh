@@ -2,37 +2,29 @@
 # shellcheck disable=SC2154,SC2317,SC2034 # undo.sh sets the variables, and standard input has the calls
 # shellcheck shell=sh
 
-# Reads the calls that saved the files, which now select them, and these:
-#   rejected CALL   also keep the file as it is now
-#   served UNIT     stop the unit if it did not run before, and print "stopped UNIT"
-#   logged UNIT     print its log as "log LINE"
-# Prints "left PATH: REASON" for each file that it cannot restore, and "kept FOLDER".
+# Reads these calls, and restores the entries of the journal that they select:
+#   back ENTRY       restore it
+#   rejected ENTRY   restore it, and keep its files as they are now
+#   served UNIT      stop the unit if it did not run before, and print "stopped UNIT"
+#   logged UNIT      print its log as "log LINE"
+# Prints "left PATH: REASON" for each path that it cannot restore, "note TEXT", "kept FOLDER" and "restored ENTRY...".
 go_back() {
-  wanted=$nl rejected=$nl keeping=
-  file() {
-    wanted=$wanted$1$nl
-    [ -z "$keeping" ] || rejected=$rejected$1$nl
-  }
-  tree() { file "$1"; }
-  unpacked() { file "$1"; }
-  checked_out() { file "$1"; }
-  owners() { file "$1"; }
-  rejected() { keeping=yes; "$@"; keeping=; }
+  wanted=' ' rejected=' '
+  back() { wanted="$wanted$1 "; }
+  rejected() { back "$1"; rejected="$rejected$1 "; }
   eval "$(cat)"
-  for at in $(in_order); do
-    path=$(cat "$undo/$at.path" && echo .)
-    path=${path%.}
-    case $wanted in *"$nl$path$nl"*) ;; *) continue ;; esac
-    case $rejected in *"$nl$path$nl"*) (keep_rejected) 2>/dev/null ;; esac
-    e=$(/bin/sh "$0" put "$at" 2>&1 </dev/null) || printf 'left %s: %s\n' "$path" "${e##*"$nl"}"
-  done
-  [ ! -d "$state/rejected" ] || printf 'kept %s\n' "$state/rejected"
+  for at in $(in_order "$rejected"); do (item=$undo/$at; read_path; keep_rejected) 2>/dev/null; done
+  restore_paths "$wanted"
+  [ ! -e "$undo/left" ] || sed 's/^/left /' "$undo/left"
+  [ ! -e "$undo/notes" ] || sed 's/^/note /' "$undo/notes"
+  [ "$rejected" = ' ' ] || [ ! -d "$state/rejected" ] || printf 'kept %s\n' "$state/rejected"
+  restore_memory "$wanted"
+  rm -f "$undo/left" "$undo/notes" "$undo/keep" "$undo/unrestored"
   ! has_systemd || systemctl daemon-reload >/dev/null 2>&1
   return 0
 }
 
 keep_rejected() {
-  above=${path%/*} name=${path##*/}
   [ ! -e "$state/rejected$path" ] || return 0
   suil_enter "${above:-/}"
   [ -f "./$name" ] && suil_copy "./$name" "$undo/rejected" || return 0
@@ -56,13 +48,4 @@ served() {
     fi </dev/null >/dev/null 2>&1
     printf 'stopped %s\n' "$1"
   done <"$undo/services"
-} 2>/dev/null
-
-logged() {
-  has_systemd || return 0
-  journalctl -q --sync
-  # Beside --since, -n can select the first lines.
-  journalctl -q --no-pager -o cat --since "@$(stat -c %Y "$0")" -u "$1" | tail -n 15 | sed 's/^/log /'
-  # A unit that failed too often refuses to start.
-  systemctl reset-failed -- "$1"
 } 2>/dev/null

@@ -9,6 +9,17 @@ read_path() {
 }
 note() { printf '%s\n' "$*" >>"$undo/notes" || :; }
 
+# Whether a failed operation has left the path of the item alone. What is there later is then not suil's.
+is_untouched() {
+  read_path
+  if [ -e "$item.new" ]; then
+    ! suil_is "$(cat "$item.new")"
+  else
+    [ ! -e "$item.whole" ] && [ -f "$path" ] && [ ! -L "$path" ] && cmp -s "$item.was" "$path" &&
+      [ "$(stat -c '%f %u %g' "$item.was")" = "$(stat -c '%f %u %g' "$path")" ]
+  fi
+}
+
 # Restores the item $1. Exits with 4 if it stays because it holds data.
 put() {
   item=$undo/$1

@@ -22,6 +22,7 @@ file() {
   item=$undo/$n.$((k = k + 1))
   saved_path=$1 unflushed=yes
   printf '%s' "$1" >"$item.path"
+  echo "$entry" >"$item.entry"
   printf '%s\0' "$1" >>"$undo/$n.paths"
   missing= above=$1
   while ! suil_is "${above:-/}"; do
@@ -208,6 +209,7 @@ scripted() {
   copying
   if printf '%s\n' "$4" >"$undo/$2.script" && run_script "$2" save 120; then
     printf '%s %s\n' "$2" "$1" >"$undo/$n.$((k = k + 1)).$3"
+    echo "$entry" >"$undo/$n.$k.entry"
   else
     other "$1"
   fi
@@ -228,7 +230,7 @@ run_script() {
 }
 
 # Records a change that cannot be undone.
-other() { printf '%s\n' "$1" >>"$undo/others"; }
+other() { printf '%s\n' "$1" >>"$undo/others"; stays; }
 # The apply itself saves its handlers: undoing the change notifies them again.
 handler() { unflushed=yes; }
 not_again() { rm -f "$undo/$n.handler"; }
@@ -240,9 +242,13 @@ ended() {
   for item in "$undo/$n".*.tree; do
     [ ! -e "$item" ] || (item=${item%.tree}; folder_ended "$2")
   done
-  for item in "$undo/$n".*.original; do
-    [ ! -e "$item" ] || { item=${item%.original}; original_ended "$2"; }
+  for item in "$undo/$n".*.path; do
+    item=${item%.path}
+    [ ! -e "$item.original" ] || original_ended "$2"
+    [ ! -e "$item.untouched" ] || rm -f "$item.untouched"
+    [ "$2" = 0 ] || ! is_untouched || : >"$item.untouched"
   done
+  [ "$2" != 0 ] || [ ! -e "$undo/$n.listens" ] || logged_errors <"$undo/$n.listens"
 } 2>/dev/null
 
 # ---- Undoing
@@ -253,14 +259,6 @@ saved() {
     [ ! -e "$undo/${one%%.*}.saving" ] || [ -s "$undo/${one%%.*}.saving" ] || continue
     echo "$one"
   done
-}
-
-# Prints the saved paths in the order in which they are restored. The last operation comes first. Within an operation,
-# new paths are removed first, a folder after its content. Then old paths are restored, a folder before its content.
-in_order() {
-  saved path | while IFS=. read -r op k; do
-    if [ -e "$undo/$op.$k.new" ]; then echo "$op 0 -$k $op.$k"; else echo "$op 1 $k $op.$k"; fi
-  done | sort -k 1,1nr -k 2,2n -k 3,3n | cut -d ' ' -f 4
 }
 
 # Adds the users and groups that packages have created meanwhile: the packages stay, and need them.
@@ -274,12 +272,7 @@ keep_accounts() {
 
 put_files() {
   [ ! -e "$undo/accounts" ] || for name in $account_files; do cp "/etc/$name" "$undo/$name.now"; done
-  for at in $(in_order); do
-    e=$(/bin/sh "$0" put "$at" 2>&1 </dev/null) || {
-      left "$(cat "$undo/$at.path"): $(printf '%s' "$e" | tail -n 1)"
-      ! suil_is "$undo/$at.was" || : >"$undo/keep"
-    }
-  done
+  restore_paths all "$@"
   [ ! -e "$undo/accounts" ] || keep_accounts
 }
 
@@ -287,7 +280,7 @@ put_files() {
 put_scripted() {
   for at in $(saved "$1" | sort -t . -k 1,1nr -k 2,2n); do
     read -r id what <"$undo/$at.$1"
-    run_script "$id" restore 1000 || left "$what"
+    run_script "$id" restore 1000 || { left "$what"; cat "$undo/$at.entry" >>"$undo/unrestored"; }
   done
 }
 
@@ -396,8 +389,8 @@ put_packages() {
   if [ -n "$lost" ] && [ -z "$later" ]; then
     install_again $lost </dev/null
     lost=$(lost_packages)
-    rm -f "$undo/left" "$undo/keep"
-    put_files
+    rm -f "$undo/left" "$undo/keep" "$undo/unrestored"
+    put_files again
     put_scripted early
     put_handlers
     put_services
@@ -407,13 +400,6 @@ put_packages() {
   awk 'NR == FNR { was[$1] = $2; next } was[$1] != $2 {
     print "package " $1 (was[$1] == "" ? ", which was installed" : ", which was " was[$1] " and is " $2)
   }' "$undo/packages" "$undo/now" >>"$undo/left"
-}
-
-# Forgets with which triggers commands ran in this apply, so that they run again on the restored files.
-put_triggers() {
-  [ -e "$state/triggers" ] || return 0
-  awk 'FILENAME == ARGV[1] { was[$0]; next } $0 in was' "$undo/triggers" "$state/triggers" >"$undo/triggers.new" &&
-    cat "$undo/triggers.new" >"$state/triggers"
 }
 
 # Undoes everything, and prints a line for each change that it cannot undo. $later is set while the host starts.
@@ -427,7 +413,7 @@ put_back() {
     put_services
     put_scripted late
     put_packages
-    put_triggers
+    restored=$(restore_memory all)
     suil_flush_all
   } >/dev/null 2>&1
   for file in others left notes; do
@@ -505,7 +491,6 @@ forget_scripted() {
 begin() {
   [ "$2" != 0 ] || return 0
   [ ! -e "$state/owed" ] || cp "$state/owed" "$undo/owed"
-  cat "$state/triggers" >"$undo/triggers" 2>/dev/null
   at_start
   if has setsid; then set -- setsid /bin/sh "$0" watch "$1" "$2"; else set -- /bin/sh "$0" watch "$1" "$2"; fi
   (trap '' HUP; exec "$@") &
@@ -550,7 +535,7 @@ later= nl='
 '
 case $1 in
   save)
-    n=$2 k=0 unflushed= copied= calls=
+    n=$2 k=0 entry= unflushed= copied= calls=
     while IFS= read -r line; do calls=$calls$line$nl; done
     eval "$calls$line"
     saved_all
@@ -566,7 +551,10 @@ case $1 in
     ;;
   begin) begin "$2" "$3" ;;
   forget) forget ;;
-  now) put_back ;;
+  now)
+    put_back
+    [ -z "$restored" ] || echo "$restored"
+    ;;
   watch) watch "$2" "$3" ;;
   start)
     later=--no-block

@@ -1,11 +1,13 @@
 package dev.suil.internal.types.base;
 
 import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -18,6 +20,15 @@ public interface BuiltInResource extends Resource {
     /** What keeps it from being in force, although suil has done its part. Every run shows these. */
     default List<String> warnings(Facts facts) {
         return List.of();
+    }
+
+    /** The questions that decide whether it has anything to do, each with the answer that says so. */
+    default Map<Fact<?, ?>, Boolean> conditions() {
+        return Map.of();
+    }
+
+    static Map<Fact<?, ?>, Boolean> conditionsOf(Resource resource) {
+        return resource instanceof BuiltInResource own ? own.conditions() : Map.of();
     }
 
     /** The resource whose work it does, if it only adapts another one; otherwise itself. */

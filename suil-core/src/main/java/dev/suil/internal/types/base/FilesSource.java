@@ -94,6 +94,13 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
         return predicted;
     }
 
+    /** Whether an earlier answer is enough for any fact. A read leaves out content that it expects to be right. */
+    public static boolean answers(@Nullable Object answer, Fact<?, ?> fact) {
+        return fact.key() instanceof FileKey key && answer instanceof FileState file
+                ? key.isAnsweredBy(file)
+                : answer != null;
+    }
+
     /** The known facts for {@code path}, each changed by {@code change}. */
     public static Map<Fact<?, ?>, Object> known(String path, Facts facts, UnaryOperator<FileState> change) {
         return facts.known(List.of(attributes(path), content(path, null)), change);
@@ -158,7 +165,7 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
         for (String folder : folders) {
             for (String above = folder; all.add(above); above = parent(above)) {}
         }
-        return "[ -z \"$(find " + Sh.words(List.copyOf(all))
+        return "[ -O / ] && [ -z \"$(find " + Sh.words(List.copyOf(all))
                 + " -prune '(' ! -type d -o ! -user 0 -o -perm -020 -o -perm -002 ')' 2>/dev/null)\" ] || suil_ways "
                 + Sh.words(folders) + "\n";
     }
@@ -166,7 +173,7 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
     @Override
     public Map<FileKey, FileState> parse(byte[] output, List<FileKey> keys) {
         AnswerReader answer = new AnswerReader(name(), output);
-        Map<String, FileState> refused = readRefused(answer, folders(keys));
+        Map<String, FileState> refused = readRefused(answer, "refused ", folders(keys));
         Map<FileKey, FileState> states = new LinkedHashMap<>();
         for (List<FileKey> chunk : chunks(keys)) {
             readStates(answer, chunk, states);
@@ -180,12 +187,12 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
         return states;
     }
 
-    private static Map<String, FileState> readRefused(AnswerReader answer, List<String> folders) {
-        Map<String, FileState> refused = new HashMap<>();
-        for (String line = answer.peek(); line != null && line.startsWith("refused "); line = answer.peek()) {
+    private static <T> Map<T, FileState> readRefused(AnswerReader answer, String word, List<T> asked) {
+        Map<T, FileState> refused = new HashMap<>();
+        for (String line = answer.peek(); line != null && line.startsWith(word); line = answer.peek()) {
             String[] part = answer.next().split(" ", -1);
             try {
-                refused.put(folders.get(Integer.parseInt(part[1])), FileState.refused(text(decode(part[2]))));
+                refused.put(asked.get(Integer.parseInt(part[1])), FileState.refused(text(decode(part[2]))));
             } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
                 throw answer.wrong();
             }
@@ -264,6 +271,7 @@ public final class FilesSource implements FactSource<FileKey, FileState> {
     }
 
     static void readDigests(AnswerReader answer, List<FileKey> chunk, Map<FileKey, FileState> states) {
+        states.putAll(readRefused(answer, "unreadable ", chunk));
         for (FileKey key : numbered(answer, answer.next("files"), chunk)) {
             String sum = answer.next();
             String following = answer.peek();

@@ -70,7 +70,7 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
         List<Operation> operations = plan.operations().stream()
                 .map(operation -> operation.user() == null ? operation.as(user) : operation)
                 .toList();
-        return new Plan(plan.changes(), operations, predicted, plan.unforeseen());
+        return new Plan(plan.changes(), operations, predicted, plan.unforeseen(), plan.risks());
     }
 
     @Override
@@ -91,5 +91,12 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
     @Override
     public Resource adapted() {
         return BuiltInResource.innermost(resource);
+    }
+
+    @Override
+    public Map<Fact<?, ?>, Boolean> conditions() {
+        Map<Fact<?, ?>, Boolean> conditions = new HashMap<>();
+        BuiltInResource.conditionsOf(resource).forEach((fact, answer) -> conditions.put(asked(fact), answer));
+        return conditions;
     }
 }

@@ -150,6 +150,16 @@ public record CommandResource(
     }
 
     @Override
+    public Map<Fact<?, ?>, Boolean> conditions() {
+        Map<Fact<?, ?>, Boolean> conditions = new HashMap<>();
+        when.done().keySet().forEach(fact -> conditions.put(fact, false));
+        if (when.onlyIf() != null) {
+            conditions.put(CommandChecks.succeeds(when.onlyIf()), true);
+        }
+        return conditions;
+    }
+
+    @Override
     public Footprint footprint() {
         Footprint command = Footprint.of(Claim.of(id()));
         return when.creates() == null ? command : command.and(Claim.uses(when.creates()));

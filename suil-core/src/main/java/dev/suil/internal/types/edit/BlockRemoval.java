@@ -55,7 +55,7 @@ record BlockRemoval(String path, BlockEdit absent) implements EditRemoval {
         }
         boolean grants = lines.stream().anyMatch(line -> AccessFiles.isGrant(path, line));
         if (lines.stream().anyMatch(line -> AccessFiles.isLimit(path, line))) {
-            String why = Messages.text("FileRemoval.limits");
+            String why = AccessFiles.whyKept(path);
             return grants ? new Verdict(withoutGrants(lines).plan(facts, false), why) : Verdict.keep(why);
         } else if (Precious.mounts(path, String.join("\n", lines))) {
             return Verdict.keep(Messages.text("Precious.mount"));

@@ -81,9 +81,15 @@ record LineRemoval(String path, String written, String how, String match, boolea
         } else if (SuilLogin.needsRule(path, line, facts)) {
             return Verdict.keep(Messages.text("FileRemoval.ownRule"));
         } else if (AccessFiles.isLimit(path, line)) {
-            return Verdict.keep(Messages.text("FileRemoval.limits"));
+            return Verdict.keep(AccessFiles.whyKept(path));
         } else if (Precious.mounts(path, line)) {
             return Verdict.keep(Messages.text("Precious.mount"));
+        } else if (!AccessFiles.isGrant(path, line)
+                && TextLines.of(content).all().stream()
+                                .filter(other -> text(other).strip().equals(line.strip()))
+                                .count()
+                        > 1) {
+            return Verdict.keep(Messages.text("LineRemoval.several"));
         } else if (found == null || AccessFiles.isGrant(path, line) || how.equals("none")) {
             return Verdict.remove(new LineResource(file(), line, null, Anchor.END, true).plan(facts, false));
         } else if (!matching(content).map(LineRemoval::text).equals(Optional.of(line))) {
@@ -93,7 +99,7 @@ record LineRemoval(String path, String written, String how, String match, boolea
                 .flatMap(original -> marked(original, found))
                 .map(LineRemoval::text)
                 .map(old -> AccessFiles.limits(path, old) || AccessFiles.grants(path)
-                        ? Verdict.keep(Messages.text("FileRemoval.limits"))
+                        ? Verdict.keep(AccessFiles.whyKept(path))
                         : Verdict.remove(restored(old).plan(facts, false)))
                 .orElse(Verdict.keep(Messages.text("FileRemoval.noOriginal")));
     }

@@ -42,7 +42,7 @@ record ReplaceRemoval(String path) implements EditRemoval {
         String found = past.found();
         String content = new String(content(facts).toArray(), StandardCharsets.ISO_8859_1);
         if (AccessFiles.grants(path) || AccessFiles.limits(path, content)) {
-            return Verdict.keep(Messages.text("FileRemoval.limits"));
+            return Verdict.keep(AccessFiles.whyKept(path));
         } else if (Precious.mounts(path, content)) {
             return Verdict.keep(Messages.text("Precious.mount"));
         } else if (found == null) {

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.resource.Bytes;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -38,6 +39,13 @@ public final class AccessFiles {
         return LIMITING.matcher(path).matches()
                 || OF_DATABASE.matcher(path).matches()
                         && DATABASE_ACCESS.matcher(content).find();
+    }
+
+    /** Why pruning keeps such a setting. That of a database server can open it as well as close it. */
+    public static String whyKept(String path) {
+        return LIMITING.matcher(path).matches() || grants(path)
+                ? Messages.text("FileRemoval.limits")
+                : Messages.text("AccessFiles.database");
     }
 
     /** Whether a line that suil added to the file gives access, so that its removal can only narrow it. */

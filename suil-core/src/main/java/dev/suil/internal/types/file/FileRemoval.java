@@ -149,7 +149,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
             return Verdict.keep(
                     part == Part.PRECIOUS ? Messages.text("FileRemoval.precious") : Messages.text("FileRemoval.link"));
         } else if (AccessFiles.limits(path, content)) {
-            return Verdict.keep(Messages.text("FileRemoval.limits"));
+            return Verdict.keep(AccessFiles.whyKept(path));
         } else if (Precious.mounts(path, content)) {
             return Verdict.keep(Messages.text("Precious.mount"));
         } else if (part == Part.KEY || Precious.holdsPrivateKey(path, content)) {

@@ -52,7 +52,7 @@ public record LinkRemoval(String path) implements Removable {
         } else if (!target.equals(past.left())) {
             return Verdict.keep(Messages.text("FileRemoval.changed"));
         } else if (AccessFiles.limits(path, "") || found != null && AccessFiles.grants(path)) {
-            return Verdict.keep(Messages.text("FileRemoval.limits"));
+            return Verdict.keep(AccessFiles.whyKept(path));
         }
         return found == null
                 ? Verdict.remove(new LinkResource(path, null, false).plan(facts, false))

@@ -8,9 +8,12 @@ suil_ways() {
   k=0
   for folder do
     why=$(suil_enter "$folder" 2>&1) || [ $? != 3 ] || suil_refused "refused $k" "$why"
+    while [ ! -e "${folder:-/}" ]; do folder=${folder%/*}; done
+    [ ! -d "$folder" ] || [ -x "$folder" ] || suil_unreadable "refused $k" "$folder"
     k=$((k + 1))
   done
 }
+suil_unreadable() { suil_refused "$1" "its state is unknown, because the user $(id -un) may not read $2"; }
 suil_content() {
   folder=${1%/*}
   suil_enter "${folder:-/}"
@@ -44,7 +47,10 @@ suil_digests() {
   k=0; there=
   for f do
     shift
-    if [ -f "$f" ] && [ ! -L "$f" ]; then set -- "$@" "$f"; there="$there $k"; fi
+    if [ ! -f "$f" ] || [ -L "$f" ]; then :
+    elif [ -r "$f" ]; then set -- "$@" "$f"; there="$there $k"
+    else suil_unreadable "unreadable $k" "$f"
+    fi
     k=$((k + 1))
   done
   echo "files$there"

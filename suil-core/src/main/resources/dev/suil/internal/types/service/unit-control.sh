@@ -1,13 +1,16 @@
 # Runs systemctl for $unit. Needs unit-states.sh. See SystemdScripts.
 # shellcheck disable=SC2154
 # shellcheck shell=sh
+# Only lines from now on can explain a failure. Not every date knows fractions of a second.
+suil_since=$(date +%s.%N)
+case $suil_since in *.?????????) suil_since=${suil_since%???} ;; *) suil_since=${suil_since%.*} ;; esac
 suil_said() {
   # The journal may still be reading the last lines, which have the reason.
   said=
-  for _ in 1 2 3 4 5 6 7 8 9 10; do
+  for try in 1 2 3 4 5 6 7 8 9 10; do
     journalctl -q --sync 2>/dev/null || :
-    earlier=$said said=$(journalctl -q --no-pager -o cat -n 10 _SYSTEMD_UNIT="$unit" 2>/dev/null) || :
-    [ "$said" != "$earlier" ] || break
+    earlier=$said said=$(journalctl -q --no-pager -o cat --since "@$suil_since" _SYSTEMD_UNIT="$unit" 2>/dev/null | tail -n 10)
+    [ "$said" != "$earlier" ] || [ "$said$try" = 1 ] || break
     sleep 0.2
   done
   [ -z "$said" ] || printf '%s\n' "$said"

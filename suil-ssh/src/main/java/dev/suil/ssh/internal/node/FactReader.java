@@ -3,16 +3,15 @@ package dev.suil.ssh.internal.node;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.FactBatch;
 import dev.suil.internal.host.Section;
+import dev.suil.internal.memory.Probe;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.types.base.FileKey;
-import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FilesSource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.remote.ApplyChannel;
-import dev.suil.ssh.internal.remote.Probe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reads a node's facts in as few execs as possible. */
@@ -86,32 +86,42 @@ public final class FactReader {
                 parse(came.batch(), came.answer());
             }
         }
-        wanted.removeIf(this::isKnown);
+        wanted.removeIf(fact -> FilesSource.answers(known.get(fact), fact));
         readNow(wanted, this::read);
         return Facts.of(known);
     }
 
+    /** Like {@link #facts}, as the planner asks. */
+    public Facts answer(Set<Fact<?, ?>> asked) throws TransportException {
+        try {
+            return facts(asked);
+        } catch (NodeFailure e) {
+            throw new FactException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Rereads {@code asked} through the apply channel; empty if the host cannot answer one of them. */
+    public Optional<Facts> tryAgain(Set<Fact<?, ?>> asked, ApplyChannel channel) throws TransportException {
+        try {
+            return Optional.of(again(asked, channel));
+        } catch (NodeFailure e) {
+            return Optional.empty();
+        }
+    }
+
     /** All facts as they were last read. */
-    Facts known() {
+    public Facts known() {
         return Facts.of(known);
     }
 
-    /** The first read leaves out content that it expects to be right. A changed fact can make it wrong. */
-    private boolean isKnown(Fact<?, ?> fact) {
-        Object answer = known.get(fact);
-        return fact.key() instanceof FileKey key && answer instanceof FileState file
-                ? key.isAnsweredBy(file)
-                : answer != null;
-    }
-
     /** Rereads {@code asked} and returns all known facts. */
-    Facts again(Set<Fact<?, ?>> asked) throws TransportException, NodeFailure {
+    public Facts again(Set<Fact<?, ?>> asked) throws TransportException, NodeFailure {
         readNow(asked, this::read);
         return Facts.of(known);
     }
 
     /** Finds out which facts to reread, which may itself take an exec. */
-    interface Question {
+    public interface Question {
         Set<Fact<?, ?>> facts() throws TransportException, NodeFailure;
     }
 
@@ -120,7 +130,7 @@ public final class FactReader {
      *
      * @param likely read with the first exec that the question takes, which usually saves a second one
      */
-    Facts again(Question question, Set<Fact<?, ?>> likely) throws TransportException, NodeFailure {
+    public Facts again(Question question, Set<Fact<?, ?>> likely) throws TransportException, NodeFailure {
         ahead = FactBatch.of(likely);
         try {
             Set<Fact<?, ?>> asked = new LinkedHashSet<>(question.facts());
@@ -139,7 +149,7 @@ public final class FactReader {
     }
 
     /** Rereads {@code asked} through the apply channel, between two operations, and returns all known facts. */
-    Facts again(Set<Fact<?, ?>> asked, ApplyChannel channel) throws TransportException, NodeFailure {
+    public Facts again(Set<Fact<?, ?>> asked, ApplyChannel channel) throws TransportException, NodeFailure {
         readNow(asked, sections -> channel.read(sections, limit));
         return Facts.of(known);
     }
@@ -167,7 +177,7 @@ public final class FactReader {
         }
     }
 
-    List<Answer> read(List<Section> sections) throws TransportException {
+    public List<Answer> read(List<Section> sections) throws TransportException {
         return link.read(sections, limit);
     }
 

@@ -147,4 +147,15 @@ public final class Interruption {
     void closed(Connection connection) {
         open.remove(connection);
     }
+
+    /** Waits a second. Returns false if the thread is interrupted. */
+    public static boolean pause() {
+        try {
+            Thread.sleep(1000);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
 }

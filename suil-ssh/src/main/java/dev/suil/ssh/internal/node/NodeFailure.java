@@ -22,7 +22,7 @@ public final class NodeFailure extends Exception {
         this(message, hint, List.of());
     }
 
-    NodeFailure(String message, @Nullable String hint, List<Problem> problems) {
+    public NodeFailure(String message, @Nullable String hint, List<Problem> problems) {
         super(message);
         this.hint = hint;
         this.problems = List.copyOf(problems);
@@ -33,12 +33,12 @@ public final class NodeFailure extends Exception {
         return hint;
     }
 
-    List<Problem> problems() {
+    public List<Problem> problems() {
         return problems;
     }
 
     /** Returns a failure that combines this one with {@code next}. */
-    NodeFailure and(NodeFailure next) {
+    public NodeFailure and(NodeFailure next) {
         return new NodeFailure(getMessage() + "\n" + next.getMessage(), next.hint, problems);
     }
 

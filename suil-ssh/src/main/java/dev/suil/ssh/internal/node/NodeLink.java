@@ -53,7 +53,7 @@ public final class NodeLink implements AutoCloseable {
      * @param next the ordinary login
      * @param refusal why that did not get in
      */
-    record Bootstrap(Deployment settings, SshLogin used, SshLogin next, String refusal) {}
+    public record Bootstrap(Deployment settings, SshLogin used, SshLogin next, String refusal) {}
 
     /**
      * @param revealer decrypts credentials, and remembers them so that they can be removed from output
@@ -120,7 +120,7 @@ public final class NodeLink implements AutoCloseable {
     }
 
     /** The bootstrap login, if the connection uses it. */
-    Optional<Bootstrap> bootstrapped() {
+    public Optional<Bootstrap> bootstrapped() {
         return Optional.ofNullable(bootstrap);
     }
 
@@ -142,7 +142,7 @@ public final class NodeLink implements AutoCloseable {
      *
      * @param limit the time limit for reading
      */
-    Answer readAgain(Section section, Duration limit) throws TransportException {
+    public Answer readAgain(Section section, Duration limit) throws TransportException {
         Deployment to = Objects.requireNonNull(deployment, "never connected");
         @Nullable Connection open = bootstrap == null ? null : connection;
         Answer answer = readOnce(to, open == null ? null : new SameHost.AsOn(open), section, limit);
@@ -151,7 +151,7 @@ public final class NodeLink implements AutoCloseable {
     }
 
     /** Like {@link #readAgain}, but with the login that this connection has used. */
-    Answer readAsBefore(Section section, Duration limit) throws TransportException {
+    public Answer readAsBefore(Section section, Duration limit) throws TransportException {
         return bootstrap == null
                 ? readAgain(section, limit)
                 : readOnce(bootstrap.settings(), new SameHost.AsIn(Objects.requireNonNull(deployment)), section, limit);

@@ -40,11 +40,11 @@ public final class NodeLinks {
         return create(revealer());
     }
 
-    NodeLink create(Revealer revealer) {
+    public NodeLink create(Revealer revealer) {
         return new NodeLink(transport, interruption, revealer, sudoPassword);
     }
 
-    Revealer revealer() {
+    public Revealer revealer() {
         return new Revealer(identities);
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Finds the line that says why a program failed. It is rarely the last one, because hints and summaries follow it. */
 public final class Reason {
@@ -14,7 +15,7 @@ public final class Reason {
      * {@code ValueError: ...}.
      */
     private static final Pattern ERROR =
-            Pattern.compile("^E: |(?i)(fatal|error|emerg|panic|exception)(:|]| processing )");
+            Pattern.compile("^E: |(?i)(fatal|error|emerg|panic|exception)(:|]| processing )|syntax error");
 
     /** Matches lines that follow the cause, such as advice or an exit message. */
     private static final Pattern AFTERWARDS = Pattern.compile(
@@ -25,8 +26,14 @@ public final class Reason {
     /** The line of {@code output} that most likely names the cause; empty if there is no output. */
     public static Optional<String> in(String output) {
         List<String> lines = output.lines().filter(line -> !line.isBlank()).toList();
-        Optional<String> error =
-                lines.stream().filter(line -> ERROR.matcher(line).find()).findFirst();
+        Optional<String> error = IntStream.range(0, lines.size())
+                .filter(i -> ERROR.matcher(lines.get(i)).find())
+                // A line that ends in a colon names only the place.
+                .mapToObj(i -> lines.get(i)
+                        + (lines.get(i).endsWith(":") && i + 1 < lines.size()
+                                ? " " + lines.get(i + 1).strip()
+                                : ""))
+                .findFirst();
         return error.or(() -> lines.stream()
                         .filter(line -> !AFTERWARDS.matcher(line).find())
                         .reduce((first, second) -> second))

@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.node;
 
 import dev.suil.Directory;
 import dev.suil.internal.host.Declarer;
+import dev.suil.internal.memory.Probe;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.RunListener;
@@ -9,7 +10,6 @@ import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.remote.ApplyChannel;
-import dev.suil.ssh.internal.remote.Probe;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -32,8 +32,7 @@ public record RunContext(
         NodeLinks links,
         RunListener listener,
         Interruption interruption,
-        AtomicBoolean stopped,
-        OnceBoard once) {
+        AtomicBoolean stopped) {
 
     /** The workspace's cache of facts. */
     public FactsFolder facts() {
@@ -79,19 +78,17 @@ public record RunContext(
     }
 
     /** Returns a copy with a different listener. */
-    RunContext with(RunListener other) {
-        return new RunContext(
-                source, settings, factsOnly, directory, declarer, links, other, interruption, stopped, once);
+    public RunContext with(RunListener other) {
+        return new RunContext(source, settings, factsOnly, directory, declarer, links, other, interruption, stopped);
     }
 
     /** Returns a copy for the nodes as they were resolved with their actual OS. */
     public RunContext resolved(Directory known) {
-        return new RunContext(
-                source, settings, factsOnly, known, declarer, links, listener, interruption, stopped, once);
+        return new RunContext(source, settings, factsOnly, known, declarer, links, listener, interruption, stopped);
     }
 
     /** Waits during an apply, and returns false if the run is interrupted. A silent channel would start the undo. */
-    boolean pause(long seconds, ApplyChannel channel) throws TransportException {
+    public boolean pause(long seconds, ApplyChannel channel) throws TransportException {
         for (long second = 0; second < seconds && !interruption.asked(); second++) {
             channel.run(Operation.of("wait", "sleep 1"), Duration.ofMinutes(1));
         }

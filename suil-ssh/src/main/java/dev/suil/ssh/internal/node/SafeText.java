@@ -47,7 +47,7 @@ public final class SafeText {
     }
 
     /** Returns a sanitized copy of {@code text}. */
-    String of(String text) {
+    public String of(String text) {
         return Harmless.of(redactor().redact(text));
     }
 
@@ -58,12 +58,12 @@ public final class SafeText {
 
     /** Returns a sanitized copy of {@code text}, or null if {@code text} is null. */
     @Nullable
-    String ofNullable(@Nullable String text) {
+    public String ofNullable(@Nullable String text) {
         return text == null ? null : of(text);
     }
 
     /** Returns a listener that sanitizes events and passes them to {@code listener}. */
-    RunListener before(RunListener listener) {
+    public RunListener before(RunListener listener) {
         return event -> listener.on(all(event));
     }
 

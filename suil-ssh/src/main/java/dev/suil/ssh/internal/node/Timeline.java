@@ -43,15 +43,15 @@ public final class Timeline {
         }
     }
 
-    Instant started() {
+    public Instant started() {
         return started;
     }
 
-    Duration took() {
+    public Duration took() {
         return Duration.ofNanos(System.nanoTime() - start);
     }
 
-    List<NodeRecord.Step> steps() {
+    public List<NodeRecord.Step> steps() {
         return List.copyOf(steps);
     }
 }

@@ -1,7 +1,5 @@
-/**
- * Runs one node. {@link dev.suil.ssh.internal.node.NodeRun} goes through the steps from connecting to writing its
- * record, and always ends with a result.
- */
+/** What the stages of one node's run share: its connection, its lock, its facts and its reports. Each stage has a package
+ * below this one. */
 @NullMarked
 package dev.suil.ssh.internal.node;
 

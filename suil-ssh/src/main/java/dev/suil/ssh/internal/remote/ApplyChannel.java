@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.remote;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.host.Sections;
+import dev.suil.internal.memory.HostMemory;
 import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
@@ -276,6 +277,11 @@ public final class ApplyChannel implements AutoCloseable {
     /** Replaces the host's file of {@code once} items and irreversible commands, like {@link #remember}. */
     public void rememberSteps(String text) throws TransportException, ApplyRefusedException {
         keep("keep store_steps " + Sh.quote(text));
+    }
+
+    /** Adds lines to the host's journal of this apply. Call this only while no operation is running. */
+    public void journal(String lines) throws TransportException {
+        send("add_to_journal " + Sh.quote(lines) + "\n");
     }
 
     /** Makes the host take the next files at these paths for someone else's, and keep their originals. */

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param completed handlers that are no longer pending after the operation has succeeded
  * @param saves calls to {@code undo.sh} functions that back up state before the operation, if undo is enabled
  * @param labels calls that name the paths which get SELinux labels
+ * @param entries its part in the host's journal
  */
 public record Request(
         int number,
@@ -35,7 +37,18 @@ public record Request(
         List<String> notified,
         List<String> completed,
         Collection<String> saves,
-        Collection<String> labels) {
+        Collection<String> labels,
+        Entries entries) {
+
+    /**
+     * The entries of the journal that an operation works on.
+     *
+     * @param sent the lines that the host stores before it starts; empty except for their first operation
+     * @param last whether they are done if it succeeds
+     */
+    public record Entries(List<Integer> numbers, String sent, boolean last) {
+        public static final Entries NONE = new Entries(List.of(), "", true);
+    }
 
     /** Longer scripts are sent on standard input, because a process argument is limited to 128 KiB. */
     private static final int LONG_SCRIPT = 96 * 1024;
@@ -75,7 +88,7 @@ public record Request(
             List<String> notified,
             List<String> completed,
             Collection<String> saves) {
-        this(number, kind, operation, limit, notified, completed, saves, List.of());
+        this(number, kind, operation, limit, notified, completed, saves, List.of(), Entries.NONE);
     }
 
     /** Creates a request that backs up nothing for undo. */
@@ -131,7 +144,9 @@ public record Request(
                 + " g=" + Sh.quote(triggered(operation.trigger()))
                 + " b=" + Sh.quote(String.join("\n", saves))
                 + " l=" + Sh.quote(String.join("\n", labels))
-                + "\ns=" + Sh.quote(script)
+                + "\nentries="
+                + Sh.quote(entries.numbers().stream().map(String::valueOf).collect(Collectors.joining(" "))) + " sent="
+                + Sh.quote(entries.sent()) + " last=" + entries.last() + "\ns=" + Sh.quote(script)
                 // Empty input encodes to an empty string. The added newline distinguishes it from no input.
                 + "\nd='" + (input == null ? "" : inPieces(Base64.getEncoder().encodeToString(input)) + "\n")
                 + "'\n";

@@ -8,6 +8,7 @@ import dev.suil.SuilException;
 import dev.suil.internal.check.RunChecks;
 import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.planning.Narrowed;
 import dev.suil.internal.problem.ProblemCollector;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
@@ -18,8 +19,8 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.RunSettings;
-import dev.suil.ssh.internal.node.Narrowed;
 import dev.suil.ssh.internal.record.FactsFolder;
+import dev.suil.ssh.internal.record.LastLookups;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -121,7 +122,7 @@ final class CheckedData {
         } catch (SuilException e) {
             throw together(e);
         }
-        SuilException.throwIfAny(new Narrowed(directory, declarer).problems(workspace));
+        SuilException.throwIfAny(new Narrowed(directory, declarer).problems(() -> new LastLookups(workspace)::of));
         return inParallel(RunChecks.forApply(directory, declarer));
     }
 

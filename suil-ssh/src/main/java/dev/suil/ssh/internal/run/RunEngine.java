@@ -16,15 +16,14 @@ import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
-import dev.suil.ssh.internal.node.CommandHosts;
 import dev.suil.ssh.internal.node.HostLock;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.node.NodeLinks;
-import dev.suil.ssh.internal.node.NodeRun;
-import dev.suil.ssh.internal.node.OnceBoard;
 import dev.suil.ssh.internal.node.Operator;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.RunSource;
+import dev.suil.ssh.internal.node.apply.CommandHosts;
+import dev.suil.ssh.internal.node.once.OnceBoard;
 import dev.suil.ssh.internal.record.Pruning;
 import dev.suil.ssh.internal.record.RunFolder;
 import dev.suil.ssh.internal.transport.Transport;
@@ -113,8 +112,7 @@ public final class RunEngine {
                     new NodeLinks(transport, interruption, identities, settings.sudoPassword(), inputs::deployment),
                     listener,
                     interruption,
-                    new AtomicBoolean(),
-                    new OnceBoard(new WorkspaceRoles(inputs, run, data), run.shard() != null));
+                    new AtomicBoolean());
             connected(context, data, log, preparers);
         } catch (SuilException e) {
             data.report(e.problems());
@@ -147,7 +145,7 @@ public final class RunEngine {
             } catch (CancelledException e) {
                 // No node starts, but the run is recorded.
             }
-            phases(context, log, prepared);
+            phases(context, log, prepared, new OnceBoard(new WorkspaceRoles(inputs, run, data), run.shard() != null));
         }
     }
 
@@ -157,7 +155,7 @@ public final class RunEngine {
         prepared.probe(context, unknown);
     }
 
-    private void phases(RunContext context, RunLog log, Preparation prepared) {
+    private void phases(RunContext context, RunLog log, Preparation prepared, OnceBoard once) {
         Directory directory = context.directory();
         directory
                 .warnings()
@@ -166,7 +164,7 @@ public final class RunEngine {
         try (@Nullable RunFolder folder = context.applies() ? folder() : null) {
             begin(log, folder);
             try (CommandHosts commandHosts = new CommandHosts(context)) {
-                toRun(context, prepared).forEach(phase -> phase(phase, context, log, prepared, commandHosts));
+                toRun(context, prepared).forEach(phase -> phase(phase, context, log, prepared, commandHosts, once));
             } finally {
                 end(log);
             }
@@ -192,7 +190,12 @@ public final class RunEngine {
 
     /** Runs the nodes of a phase. After too many failures, an apply starts no more nodes. A read-only run continues. */
     private void phase(
-            Directory.Phase phase, RunContext context, RunLog log, Preparation prepared, CommandHosts commandHosts) {
+            Directory.Phase phase,
+            RunContext context,
+            RunLog log,
+            Preparation prepared,
+            CommandHosts commandHosts,
+            OnceBoard once) {
         if (phase.nodes().isEmpty() || context.isStopped()) {
             return;
         }
@@ -207,10 +210,11 @@ public final class RunEngine {
                 }
                 result = context.directory()
                         .node(name)
-                        .map(node -> new NodeRun(context, prepared.take(name), commandHosts, node).run(log.folder()))
+                        .map(node -> new NodeRun(context, prepared.take(name), commandHosts, once.of(name), node)
+                                .run(log.folder()))
                         .orElse(NodeResult.FAILED);
             } finally {
-                context.once().ended(name);
+                once.ended(name);
             }
             log.ended(name, result);
             if (result == NodeResult.FAILED && failures.incrementAndGet() > phase.maxFailures() && limited) {

@@ -4,7 +4,7 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Run;
 import dev.suil.internal.host.Declarer;
-import dev.suil.ssh.internal.steps.RoleHosts;
+import dev.suil.ssh.internal.node.once.RoleHosts;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;

@@ -13,6 +13,7 @@ fed=
 c=
 undo=
 saves=0
+saved_for=
 unsaved=
 flushed=
 nl='
@@ -86,9 +87,9 @@ protect() {
 save() {
   [ -n "$undo" ] || protect
   [ -n "$undo" ] || { unsaved=$unsaved$b$nl; return 0; }
-  [ -z "$unsaved" ] || printf '%s' "$unsaved" | sed '/^not_again$/d; s/^original //; s/^attributes //; s/^scripted \(.*\) [0-9a-f]\{64\} .*/\1/; s/$/: there was no room for a copy/' >>"$undo/others"
+  [ -z "$unsaved" ] || printf '%s' "$unsaved" | sed '/^not_again$/d; /^stays$/d; /^entry /d; /^trigger /d; /^listen /d; s/^original //; s/^attributes //; s/^scripted \(.*\) [0-9a-f]\{64\} .*/\1/; s/$/: there was no room for a copy/' >>"$undo/others"
   unsaved=
-  saves=$((saves + 1))
+  saves=$((saves + 1)) saved_for=${entries:-none}
   if [ "$k" = handler ] && [ "$c" != 0 ]; then
     printf '%s' "$s" >"$undo/$saves.handler"
     printf '%s' "$d" >"$undo/$saves.input"
@@ -97,6 +98,19 @@ save() {
   fi
   printf '%s\n' "$b" | /bin/sh "$undo/undo.sh" save "$saves" >/dev/null 9>&-
 } 2>/dev/null
+
+# Whether the last save was for the change that this operation is a part of, and has made the file $1.
+has_saved() { [ -n "$undo" ] && [ "$saved_for" = "${entries:-none}" ] && [ -e "$undo/$saves.$1" ]; }
+
+# Notes the status $1 of an operation, in the journal and for the undo.
+ended() {
+  if [ -z "$entries" ]; then :
+  elif [ "$1" != 0 ]; then add_to_journal "failed $entries"
+  elif [ "$last" = true ]; then add_to_journal "done $entries"
+  fi
+  if has_saved paths || has_saved listens; then /bin/sh "$undo/undo.sh" ended "$saves" "$1" </dev/null 9>&-; fi
+  [ -n "$entries" ] || saved_for=
+}
 
 # Puts the changes on the disk while suil logs in again. A disk reports an error only once, so confirm gets the result.
 flush_ahead() {
@@ -223,7 +237,7 @@ perform() {
 umask 022
 $s"
   wrote=
-  [ -z "$b" ] || [ -z "$undo" ] || [ ! -e "$undo/$saves.wrote" ] || wrote=$undo/$saves.wrote
+  ! has_saved wrote || wrote=$undo/$saves.wrote
   if [ -n "$fed" ]; then
     perform_fed
   elif [ -n "$d" ]; then
@@ -235,7 +249,7 @@ $s"
 
 # Runs one operation: i is its number, k its kind, t its time limit in seconds, u its user or empty, o the handlers that
 # it makes pending, p the handlers that it completes, g its trigger, b what to save before it, l the paths to label, s the
-# script, d the input in base64.
+# script, d the input in base64. It is a part of the $entries of the journal, and maybe the $last; $sent opens them.
 run() {
   if [ -n "$failed" ] && [ "$k" != handler ]; then
     say skipped "$i"
@@ -247,6 +261,7 @@ run() {
   trap '' HUP INT TERM
   busy
   alive
+  [ -z "$sent" ] || add_to_journal "$sent"
   [ -z "$c" ] || [ -z "$b" ] || save
   [ -z "$fed" ] || exec 5<&0 6>&1
   { r=$(
@@ -264,7 +279,7 @@ run() {
     case $r in '<>'*) r=${r#??} ;; '<'*) exit 1 ;; esac
   fi
   [ -n "$r" ] || exit 1
-  [ -z "$b" ] || [ ! -e "$undo/$saves.paths" ] || /bin/sh "$undo/undo.sh" ended "$saves" "$r" </dev/null 9>&-
+  ended "$r"
   if [ "$r" -ne 0 ]; then
     [ "$k" = optional ] || failed=1
   elif [ -n "$p" ]; then

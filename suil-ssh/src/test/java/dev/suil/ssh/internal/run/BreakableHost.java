@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.run;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
@@ -97,6 +98,14 @@ final class BreakableHost implements Connector {
                         Run.all(),
                         RunSettings.defaults().withConnector(this))
                 .apply(events::add);
+    }
+
+    /** A module with these items and handlers. {@code ROOT} in them is the folder of the host. */
+    String module(String handlers, String... items) {
+        return (Stream.of(items).map(item -> "{" + item + "}").collect(Collectors.joining(", ", "resources: [", "]\n"))
+                        + "handlers: {" + handlers + "}")
+                .replace("ROOT/..", folder.toString())
+                .replace("ROOT", root.toString());
     }
 
     /** Why the last apply failed. */

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.ssh.RunEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -7,8 +8,6 @@ import dev.suil.internal.host.LinuxTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +40,7 @@ final class DataInFoldersTest {
         reject(next, ":");
 
         assertThat(host.root.resolve("app-2/uploads/a")).hasContent("photo");
+        assertThat(host.message()).contains("app-2 stays, because it has files").doesNotContain("going back failed");
         host.apply(next);
         assertThat(shell("cat app-2/code app-2/uploads/a")).isEqualTo("2\nphoto\n");
     }
@@ -65,6 +65,7 @@ final class DataInFoldersTest {
                         "lib/same:more",
                         "lib/same:same");
         assertThat(shell("cat ../state/aside/*\"$PWD\"/app/code")).isEqualTo("edited\n");
+        assertThat(host.message()).contains("app/code was not as suil left it", "/state/aside/");
     }
 
     @ParameterizedTest
@@ -94,6 +95,16 @@ final class DataInFoldersTest {
     }
 
     @Test
+    void busyBoxIsEnough() throws IOException {
+        assumeTrue(Files.exists(Path.of("/bin/busybox")), "needs busybox");
+        shell(
+                "for name in awk cp find grep mv rm sed sha256sum sort stat tr xargs; do ln -s /bin/busybox ../bin/$name; done");
+
+        pruningRemovesAFolderWithOnlyOwnFiles(ARCHIVE);
+        upgradeInPlaceGoesBackAroundTheData(ARCHIVE);
+    }
+
+    @Test
     void purgedFilesComeBackBesideNewOnes() throws IOException {
         shell("mkdir -p conf/sub conf/empty; echo old >conf/sub/old; echo odd >'conf/two\nlines'");
 
@@ -111,6 +122,21 @@ final class DataInFoldersTest {
         assertThat(shell("cat log; stat -c %a log")).isEqualTo("1\n2\n644\n");
     }
 
+    @Test
+    void planSaysThatALargeFolderCannotGoBack() throws IOException {
+        shell("mkdir app; cd app; seq 10001 | xargs touch");
+
+        reject(module(release(ARCHIVE, "app", 1)), ":");
+
+        assertThat(host.events)
+                .filteredOn(RunEvent.RiskPlanned.class::isInstance)
+                .singleElement()
+                .asString()
+                .contains("cannot go back", "/app");
+        assertThat(host.message()).contains("going back failed", "these stay changed: archive");
+        assertThat(host.root.resolve("app/10001")).exists();
+    }
+
     /** Applies a module whose restart runs {@code script} and fails, once. */
     private void reject(String module, String script) throws IOException {
         Files.writeString(host.folder.resolve("reject"), "rm ../reject\n" + script + "\nexit 1\n");
@@ -123,10 +149,7 @@ final class DataInFoldersTest {
     }
 
     private String module(String... items) {
-        return (Stream.of(items).map(item -> "{" + item + "}").collect(Collectors.joining(", ", "resources: [", "]\n"))
-                        + "handlers: {restart app: {command: 'cd ROOT; [ ! -e ../reject ] || . ../reject'}}")
-                .replace("ROOT/..", host.folder.toString())
-                .replace("ROOT", host.root.toString());
+        return host.module("restart app: {command: 'cd ROOT; [ ! -e ../reject ] || . ../reject'}", items);
     }
 
     private String shell(String script) throws IOException {

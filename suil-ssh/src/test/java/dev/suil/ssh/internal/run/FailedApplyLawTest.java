@@ -158,8 +158,9 @@ final class FailedApplyLawTest {
                 if (how == Break.UNDO && !items.get(i).stays()) {
                     assertThat(after.get(i)).as("undone: " + story).isEqualTo(before.get(i));
                 }
-                // Only if the host never learned a result may suil leave a thing for that reason.
-                if (!(items.get(i).stays() && then != Then.RETRY) && !(how == Break.CRASH && isListed(host, i))) {
+                // suil may list a thing if the host never learned a result, or suil never learned a content.
+                boolean unknown = how == Break.CRASH || how == Break.KILL && items.get(i) == HistoryItem.DOWNLOAD;
+                if (!(items.get(i).stays() && then != Then.RETRY) && !(unknown && isListed(host, i))) {
                     assertThat(end.get(i))
                             .as(items.get(i) + " of " + story)
                             .isEqualTo((byHand.contains(i) ? repaired(then) : dropped).get(i));

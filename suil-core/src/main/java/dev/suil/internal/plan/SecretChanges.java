@@ -1,0 +1,51 @@
+package dev.suil.internal.plan;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.plan.PlannedChange;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Change;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Resource;
+import java.util.Arrays;
+import java.util.List;
+
+/** Compares the plans of both renderings of a resource, to keep its secrets out of what is shown. */
+final class SecretChanges {
+    private SecretChanges() {}
+
+    /** Everything that could become visible on the node while {@code resource} is applied. */
+    static List<String> scripts(Resource resource, Facts facts) {
+        return resource.confidential().plan(facts, true).operations().stream()
+                .map(operation -> operation.summary() + "\n" + operation.script())
+                .toList();
+    }
+
+    static Problem visible(DeclaredResource shown) {
+        return Problem.of(
+                        ProblemCode.MODULE_RESOURCE,
+                        shown.place(),
+                        Messages.text("Planner.exposedSecret", shown.resource().id()))
+                .withHint(Messages.text("Planner.exposedSecretHint"));
+    }
+
+    /** The changes of a plan. A change is public if the public rendering leads to the same change. */
+    static List<PlannedChange> changes(Plan plan, Plan open) {
+        return plan.changes().stream()
+                .map(change ->
+                        new PlannedChange(change, open.changes().stream().noneMatch(other -> same(change, other))))
+                .toList();
+    }
+
+    private static boolean same(Change a, Change b) {
+        return a instanceof Change.Content left && b instanceof Change.Content right
+                ? left.what().equals(right.what())
+                        && Arrays.equals(left.from(), right.from())
+                        && (left.toBytes() != null && right.toBytes() != null
+                                ? left.toBytes().equals(right.toBytes())
+                                : Arrays.equals(left.to(), right.to()))
+                : a.equals(b);
+    }
+}

@@ -1,0 +1,113 @@
+package dev.suil.internal.planning;
+
+import dev.suil.Run;
+import dev.suil.internal.lookup.Lookups.NodeLookup;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.prune.Circumstances;
+import dev.suil.internal.resolve.ResolvedNode;
+import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.resource.NodeContext;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** What pruning must know of the run of one node. */
+final class NodeCircumstances implements Circumstances {
+    private final PlanScope scope;
+    private final DeclaredNode declared;
+    private final NodeContext host;
+    private final Map<String, Boolean> commits = new HashMap<>();
+    private final Map<String, Boolean> narrowed = new HashMap<>();
+
+    NodeCircumstances(PlanScope scope, DeclaredNode declared) {
+        this.scope = scope;
+        this.declared = declared;
+        this.host = declared.probe().context(declared.node());
+    }
+
+    @Override
+    public NodeContext host() {
+        return host;
+    }
+
+    @Override
+    public String workspace() {
+        return DeploymentReader.workspace(declared.node());
+    }
+
+    @Override
+    public boolean prunes() {
+        return (scope.prune() || DeploymentReader.prunes(declared.node()))
+                && !workspace().isEmpty();
+    }
+
+    @Override
+    public boolean isWhole() {
+        return scope.declarer().isWhole();
+    }
+
+    @Override
+    public boolean isOverridden() {
+        return scope.directory().run().overrides().stream().anyMatch(set -> !set.startsWith("deployment."));
+    }
+
+    @Override
+    public List<String> dataOnly() {
+        Set<String> names = new TreeSet<>(declared.node().moduleNames());
+        for (Desired module : declared.desired()) {
+            names.remove(module.module());
+        }
+        return List.copyOf(names);
+    }
+
+    @Override
+    public List<String> nullFacts(String module) {
+        Set<String> names = new TreeSet<>();
+        for (Map.Entry<String, @Nullable Object> fact :
+                declared.named().getOrDefault(module, Map.of()).entrySet()) {
+            if (fact.getValue() == null) {
+                names.add(fact.getKey());
+            }
+        }
+        return List.copyOf(names);
+    }
+
+    @Override
+    public boolean isNarrowed(String module) {
+        return narrowed.computeIfAbsent(module, this::lostNodes);
+    }
+
+    private boolean lostNodes(String module) {
+        Set<String> lost = new HashSet<>();
+        for (NodeLookup lookup : ResolvedNode.of(declared.node()).lookups()) {
+            if (lookup.path().segments().get(0).equals(module)) {
+                Set<String> before = new HashSet<>(declared.probe()
+                        .memory()
+                        .lookups()
+                        .getOrDefault(lookup.path().toString(), Set.of()));
+                lookup.nodes().forEach(before::remove);
+                lost.addAll(before);
+            }
+        }
+        if (!scope.anyFailed()) {
+            Run run = scope.directory().run();
+            boolean searchesAll = run.kind() == Run.Kind.ALL || run.scope() == Run.Scope.WORKSPACE;
+            lost.removeIf(node -> searchesAll || scope.directory().seen().contains(node));
+        }
+        return !lost.isEmpty();
+    }
+
+    @Override
+    public String commit() {
+        return scope.commit().get();
+    }
+
+    @Override
+    public boolean contains(String commit) {
+        return commits.computeIfAbsent(commit, scope.inHistory()::test);
+    }
+}

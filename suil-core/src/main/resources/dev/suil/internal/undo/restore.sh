@@ -1,0 +1,70 @@
+# A part of undo.sh: restores entries of the journal. The undo restores "all", and going back a list such as " 3 4 ".
+# shellcheck disable=SC2154 # undo.sh sets the variables
+# shellcheck shell=sh
+
+# ---- Calls before an operation
+
+# The calls that follow save what the entry $1 changes.
+entry() {
+  entry=$1
+  echo "$1 $n" >>"$undo/entries"
+}
+# Restoring does not take all of the entry back.
+stays() { echo "$entry" >>"$undo/stays"; }
+# The operation is a command that may be repeated, and has a trigger with the key $1.
+trigger() {
+  echo "$1" >"$undo/$n.trigger"
+  # shellcheck disable=SC2034 # undo.sh reads it
+  unflushed=yes
+}
+
+# ---- Restoring
+
+is_selected() { case $1 in all | *" $2 "*) ;; *) return 1 ;; esac; }
+
+# Prints the saved paths of the entries $1 in the order in which they are restored. The last operation comes first.
+# Within an operation, new paths are removed first, a folder after its content. Then old paths are restored, a folder
+# before its content.
+in_order() {
+  saved path | while IFS=. read -r op k; do
+    read -r of <"$undo/$op.$k.entry" || of=
+    if ! is_selected "$1" "$of" || [ -e "$undo/$op.$k.untouched" ]; then :
+    elif [ -e "$undo/$op.$k.new" ]; then echo "$op 0 -$k $op.$k"
+    else echo "$op 1 $k $op.$k"
+    fi
+  done | sort -k 1,1nr -k 2,2n -k 3,3n | cut -d ' ' -f 4
+} 2>/dev/null
+
+# Restores the paths of the entries $1, and their originals. With $2, also those that were restored before.
+restore_paths() {
+  for at in $(in_order "$1"); do
+    [ -n "${2:-}" ] || [ ! -e "$undo/$at.back" ] || continue
+    why=$(/bin/sh "$0" put "$at" 2>&1 </dev/null)
+    case $? in
+      0) true >"$undo/$at.back"; continue ;;
+      4) ;;
+      *)
+        left "$(cat "$undo/$at.path"): ${why##*"$nl"}"
+        ! suil_is "$undo/$at.was" || true >"$undo/keep"
+        ;;
+    esac
+    cat "$undo/$at.entry" >>"$undo/unrestored"
+  done
+}
+
+# Notes in the journal which of the entries $1 are restored, and prints that line. Commands that ran after the first of
+# them have worked on files that are gone, so they must run again.
+restore_memory() {
+  restored='' first=''
+  staying=" $(cat "$undo/stays" "$undo/unrestored" | tr '\n' ' ')"
+  [ "$1" != all ] || first=0
+  [ ! -e "$undo/entries" ] || while read -r of op; do
+    if is_selected "$1" "$of" && ! is_selected "$staying" "$of"; then restored="$restored $of" first=${first:-$op}; fi
+  done <"$undo/entries"
+  for op in $(saved trigger); do
+    [ -z "$first" ] || [ "$op" -lt "$first" ] || forget_trigger "$(cat "$undo/$op.trigger")"
+  done
+  [ -n "$restored" ] || return 0
+  add_to_journal "restored$restored"
+  echo "restored$restored"
+} 2>/dev/null

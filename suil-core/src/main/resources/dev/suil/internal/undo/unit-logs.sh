@@ -1,0 +1,35 @@
+# A part of undo.sh: reads what units have logged during this apply.
+# shellcheck disable=SC2154 # undo.sh sets the variables
+# shellcheck shell=sh
+
+# Prints the journal since the file $1 was written. More options follow.
+log_since() {
+  since=$(date -r "$1" +%s.%N | sed -E 's/(\.[0-9]{6}).*/\1/; s/\.[^0-9]*$//')
+  shift
+  journalctl -q --no-pager -o cat --since "@$since" "$@" </dev/null
+}
+
+# Prints the last lines of the unit $1 as "log LINE".
+logged() {
+  has_systemd || return 0
+  journalctl -q --sync
+  # Beside --since, -n can select the first lines.
+  log_since "$0" -u "$(suil_property Id "$1")" | tail -n 15 | sed 's/^/log /'
+  # A unit that failed too often refuses to start.
+  systemctl reset-failed -- "$1"
+} 2>/dev/null
+
+# Called before a handler that makes the unit $1 read its files.
+listen() { ! has_systemd || printf '%s\n' "$1" >>"$undo/$n.listens"; }
+
+# Prints the errors that the units on standard input logged during that handler. Many servers log everything with one
+# priority, so some words count too.
+logged_errors() {
+  set --
+  while read -r unit; do set -- "$@" "_SYSTEMD_UNIT=$(suil_property Id "$unit" </dev/null)"; done
+  journalctl -q --sync
+  {
+    log_since "$undo/$n.listens" -p err "$@"
+    log_since "$undo/$n.listens" "$@" | grep -E '(^|[[ =])([Ee]rror[]:]|ERROR|[Ff]atal|FATAL|emerg]|crit])|level=error|[Ss]yntax error'
+  } | awk '!seen[$0]++ && ++count <= 10 { print "logged error: " $0 }'
+}

@@ -1,0 +1,31 @@
+package dev.suil.ssh.internal.node;
+
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.remote.ApplyChannel;
+
+/**
+ * The means with which the stages reach one host and report on it. It holds none of their results.
+ *
+ * @param context its listener gets only safe text
+ */
+public record NodeSession(
+        String name, RunContext context, SafeText safe, Timeline timeline, NodeLink link, FactReader reader) {
+
+    public void report(RunEvent event) {
+        context.listener().on(event);
+    }
+
+    public void notice(String message) {
+        report(new RunEvent.Notice(name, message));
+    }
+
+    public boolean isInterrupted() {
+        return context.interruption().asked();
+    }
+
+    /** Takes the host's lock. */
+    public ApplyChannel lock() throws NodeFailure, TransportException {
+        return HostLock.take(link, context.source().operator(), context.interruption(), this::notice);
+    }
+}

@@ -1,0 +1,96 @@
+package dev.suil.ssh.internal.node.apply;
+
+import dev.suil.internal.prune.ChangeStatus;
+import dev.suil.internal.text.Messages;
+import dev.suil.plan.ModulePlan;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.ResourceId;
+import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.journal.Journal;
+import dev.suil.ssh.internal.node.journal.JournalEntry;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Sorts what differs after a round of an apply: new work, and resources that have had their turn. */
+final class AfterApply {
+    private final NodePlan left;
+    private final Set<ResourceId> givenUp;
+    private final List<NodeRecord.Remaining> remaining = new ArrayList<>();
+    private final List<ResourceId> changedBack = new ArrayList<>();
+
+    /** The optional resources that differ again. */
+    private final Set<ResourceId> passed = new LinkedHashSet<>();
+
+    /** @param left the plan from the facts that were read again */
+    AfterApply(NodePlan left, Journal journal) {
+        this.left = left;
+        this.givenUp = journal.with(ChangeStatus.FAILED);
+        Set<ResourceId> tried = journal.entries()
+                .filter(entry -> entry.isDone()
+                        || givenUp.contains(entry.id())
+                        || entry.round() > 0 && !entry.resource().undecided())
+                .map(JournalEntry::id)
+                .collect(Collectors.toSet());
+        for (ModulePlan module : left.modules()) {
+            for (PlannedResource resource : module.resources()) {
+                if (!resource.undecided()) {
+                    add(module.module(), resource, tried.contains(resource.id()));
+                }
+            }
+        }
+    }
+
+    private void add(String module, PlannedResource resource, boolean tried) {
+        if (tried && resource.declared().optional()) {
+            passed.add(resource.id());
+            return;
+        } else if (tried) {
+            changedBack.add(resource.id());
+        }
+        remaining.add(new NodeRecord.Remaining(
+                module,
+                resource.id().toString(),
+                resource.changes().stream()
+                        .map(change -> change.change().what())
+                        .toList()));
+    }
+
+    /** The resources that differ although they were changed. They fail the node. */
+    List<ResourceId> changedBack() {
+        return List.copyOf(changedBack);
+    }
+
+    List<NodeRecord.Remaining> remaining() {
+        return List.copyOf(remaining);
+    }
+
+    ApplyFailure failure() {
+        NodeFailure cause = new NodeFailure(
+                Messages.text("NodeApply.stillDiffersAfterApply", texts().collect(Collectors.joining("; "))),
+                Messages.text("NodeApply.stillDiffersHint"));
+        return ApplyFailure.ofResources(cause, changedBack(), false, null);
+    }
+
+    Stream<String> notices() {
+        return Stream.concat(
+                passed.stream()
+                        .filter(id -> !givenUp.contains(id))
+                        .map(id -> Messages.text("NodeApply.optionalStillDiffers", id)),
+                texts().map(text -> Messages.text("NodeApply.newlyNeeded", text)));
+    }
+
+    /** The plan of the next round. */
+    NodePlan next() {
+        return left.without(passed);
+    }
+
+    private Stream<String> texts() {
+        return remaining.stream().map(one -> one.resource() + " (" + String.join(", ", one.differs()) + ")");
+    }
+}

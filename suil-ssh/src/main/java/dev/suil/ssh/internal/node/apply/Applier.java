@@ -1,0 +1,256 @@
+package dev.suil.ssh.internal.node.apply;
+
+import dev.suil.SuilException;
+import dev.suil.internal.plan.BuiltInHandlers;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.Planner;
+import dev.suil.internal.prune.ChangeStatus;
+import dev.suil.internal.prune.LedgerChange;
+import dev.suil.internal.prune.LedgerChanges;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.undo.Undo;
+import dev.suil.plan.ModulePlan;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedHandler;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Fact;
+import dev.suil.resource.ResourceId;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.journal.Journal;
+import dev.suil.ssh.internal.node.journal.JournalEntry;
+import dev.suil.ssh.internal.node.once.NodeSteps;
+import dev.suil.ssh.internal.remote.ApplyRefusedException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Applies one round of a node's plan, in order, up to the first failure. If earlier operations may have changed a
+ * resource's facts, it is read and planned again at its turn. Use each instance only once.
+ */
+final class Applier {
+    private final NodeSession session;
+    private final OperationRunner runner;
+    private final Journal journal;
+    private final NodeSteps steps;
+    private final HandlerUnits units;
+    private final LedgerChanges ledger;
+
+    /** The resources that wait for their turn and whose plan still holds, each with the facts that it rests on. */
+    private final Map<ResourceId, Set<Fact<?, ?>>> settled = new HashMap<>();
+
+    /** The parts whose reboots wait until the ordinary login can confirm the apply. */
+    private final List<ModulePlan> postponed = new ArrayList<>();
+
+    Applier(NodeSession session, OperationRunner runner, NodeSteps steps, List<Desired> desired, LedgerChanges ledger) {
+        this.session = session;
+        this.runner = runner;
+        this.journal = runner.journal();
+        this.steps = steps;
+        this.units = new HandlerUnits(desired);
+        this.ledger = ledger;
+    }
+
+    /** @throws NodeFailure if the host cannot be reached any more */
+    Optional<ApplyFailure> apply(NodePlan plan) throws TransportException, ApplyRefusedException, NodeFailure {
+        journal.planned(plan);
+        plan.resources().stream()
+                .filter(resource -> !resource.undecided())
+                .forEach(resource -> settled.put(resource.id(), resource.reads()));
+        // Without these facts, the host only does not know who created a thing.
+        session.reader().tryAgain(ledger.moreReads(plan.resources().stream()), runner.channel());
+        runner.confirmation().protect(runner.channel());
+        runner.channel().forget(plan.forgotten());
+        steps.starting(runner.channel());
+        for (ModulePlan module : plan.modules()) {
+            Optional<ApplyFailure> failure = resources(module);
+            if (failure.isEmpty() && !session.isInterrupted()) {
+                failure = handlers(module);
+            }
+            if (failure.isPresent() || session.isInterrupted()) {
+                return failure;
+            }
+        }
+        for (ModulePlan module : postponed) {
+            rebootAndCheck(module);
+        }
+        return Optional.empty();
+    }
+
+    private Optional<ApplyFailure> resources(ModulePlan module) throws TransportException, NodeFailure {
+        Deque<PlannedResource> left = new ArrayDeque<>(module.resources());
+        while (!left.isEmpty() && !session.isInterrupted()) {
+            List<PlannedResource> next = next(left);
+            if (isSettled(next.get(0))) {
+                Optional<NodeFailure> failure = change(module.module(), next);
+                if (failure.isPresent()) {
+                    return Optional.of(blame(failure.get(), next, module));
+                }
+            } else {
+                try {
+                    new ArrayDeque<>(planAgain(next)).descendingIterator().forEachRemaining(left::addFirst);
+                } catch (NodeFailure | SuilException e) {
+                    return Optional.of(ApplyFailure.ofResources(NodeFailure.of(e), List.of(), false, module));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Takes the next resources that can be changed together, or read again together. */
+    private List<PlannedResource> next(Deque<PlannedResource> left) {
+        List<PlannedResource> next = new ArrayList<>(List.of(left.remove()));
+        Set<Fact<?, ?>> unsettled = new HashSet<>(next.get(0).unsettles());
+        boolean first = isSettled(next.get(0));
+        while (!left.isEmpty()) {
+            PlannedResource resource = left.element();
+            if (resource.with() == null
+                    && (isSettled(resource) != first
+                            || !Collections.disjoint(resource.reads(), unsettled)
+                            || first && ledger.isUnpredictable(next.get(next.size() - 1)))) {
+                break;
+            }
+            unsettled.addAll(resource.unsettles());
+            next.add(left.remove());
+        }
+        return next;
+    }
+
+    private boolean isSettled(PlannedResource resource) {
+        return settled.containsKey(resource.id());
+    }
+
+    /** Reads the resources again, and returns the plans of those that still differ. */
+    private List<PlannedResource> planAgain(List<PlannedResource> resources) throws TransportException, NodeFailure {
+        Set<Fact<?, ?>> asked = new LinkedHashSet<>();
+        resources.forEach(resource -> asked.addAll(resource.reads()));
+        Set<ResourceId> ids =
+                resources.stream().map(PlannedResource::id).collect(Collectors.toCollection(HashSet::new));
+        List<PlannedResource> again =
+                Planner.again(units.desired(), session.reader().again(asked, runner.channel()), ids);
+        for (PlannedResource resource : again) {
+            settled.put(resource.id(), resource.reads());
+            ids.remove(resource.id());
+        }
+        ids.forEach(id -> journal.set(id, ChangeStatus.SKIPPED));
+        return again;
+    }
+
+    private Optional<NodeFailure> change(String module, List<PlannedResource> resources)
+            throws TransportException, NodeFailure {
+        steps.sending(resources.stream().map(PlannedResource::id).toList(), runner.channel());
+        ledger.expected(resources, session.reader().known())
+                .forEach((id, meaning) -> journal.set(id, ChangeStatus.PLANNED, meaning));
+        Optional<NodeFailure> failure = runner.change(module, resources);
+        Set<Fact<?, ?>> unsettled = new HashSet<>();
+        for (PlannedResource resource : resources) {
+            observe(resource);
+            unsettled.addAll(resource.unsettles());
+            settled.remove(resource.id());
+        }
+        settled.values().removeIf(reads -> !Collections.disjoint(unsettled, reads));
+        steps.passed(journal.done()::contains, runner.channel());
+        return failure;
+    }
+
+    /** Asks the host what a change has left, if the plan cannot tell. One operation on files happens whole or not at all. */
+    private void observe(PlannedResource resource) {
+        JournalEntry entry = journal.entry(resource.id());
+        // A change that is still "sent" was interrupted between two of its operations.
+        boolean failed = entry.status() == ChangeStatus.FAILED || entry.status() == ChangeStatus.SENT;
+        if (failed
+                && resource.operations().size() <= 1
+                && !Undo.files(entry.footprint()).isEmpty()) {
+            journal.set(entry.id(), ChangeStatus.FAILED, LedgerChange.NONE);
+        } else if (failed || entry.isDone() && ledger.isUnpredictable(resource)) {
+            runner.observe(entry, failed ? ChangeStatus.FAILED : ChangeStatus.DONE, ledger);
+        }
+    }
+
+    /** A resource without a footprint is a check. If it is in the first plan, it failed before the apply too. */
+    private ApplyFailure blame(NodeFailure cause, List<PlannedResource> resources, ModulePlan module) {
+        List<JournalEntry> failed = resources.stream()
+                .filter(resource -> !resource.declared().optional())
+                .map(resource -> journal.entry(resource.id()))
+                .filter(entry -> entry.status() == ChangeStatus.FAILED)
+                .toList();
+        boolean before = failed.stream()
+                .allMatch(entry -> entry.footprint().claims().isEmpty()
+                        && entry.round() == 0
+                        && !entry.resource().changes().isEmpty());
+        return ApplyFailure.ofResources(
+                cause, failed.stream().map(JournalEntry::id).toList(), before, module);
+    }
+
+    /** Runs the handlers that the changed resources have notified. Those that do not run stay pending. */
+    private Optional<ApplyFailure> handlers(ModulePlan module)
+            throws TransportException, ApplyRefusedException, NodeFailure {
+        Set<ResourceId> done = journal.done();
+        Set<ResourceId> givenUp = journal.with(ChangeStatus.FAILED);
+        runner.channel()
+                .forget(module.handlers().stream()
+                        .filter(handler -> !handler.isDue(done) && !Collections.disjoint(handler.notifiedBy(), givenUp))
+                        .map(PlannedHandler::handler)
+                        .toList());
+        List<PlannedHandler> due = module.due(done);
+        for (PlannedHandler handler : due) {
+            settled.clear();
+            Optional<NodeFailure> failure =
+                    units.isOrdinary(handler) ? runner.run(module, handler, units) : Optional.empty();
+            if (failure.isPresent()) {
+                return Optional.of(ApplyFailure.ofHandler(failure.get(), handler, module));
+            }
+        }
+        if (due.stream().anyMatch(Applier::isReboot)
+                && !session.isInterrupted()
+                && runner.confirmation().isTooEarly(runner.channel())) {
+            postponed.add(module);
+            session.notice(Messages.text("Applier.rebootWaits"));
+        } else {
+            rebootAndCheck(module);
+        }
+        return Optional.empty();
+    }
+
+    private void rebootAndCheck(ModulePlan module) throws TransportException, ApplyRefusedException, NodeFailure {
+        List<PlannedHandler> due = module.due(journal.done());
+        List<PlannedHandler> checks = due.stream()
+                .filter(handler -> Desired.isCheck(units.desired(), handler.handler()))
+                .toList();
+        Optional<PlannedHandler> reboot = due.stream().filter(Applier::isReboot).reduce((first, last) -> last);
+        if (reboot.isPresent() && !session.isInterrupted()) {
+            // Confirm before rebooting. Afterwards, suil has to log in again anyway.
+            runner.confirmation().confirm(runner.channel());
+            journal.confirmed();
+            try {
+                runner.reboot(module.module(), reboot.get());
+            } catch (NodeFailure e) {
+                if (!checks.isEmpty()) {
+                    session.context().stop(); // the new system may lock suil out of the next host too
+                }
+                throw e;
+            }
+        }
+        for (PlannedHandler check : checks) {
+            Optional<NodeFailure> failure = runner.run(module, check, units);
+            if (failure.isPresent()) {
+                throw failure.get();
+            }
+        }
+    }
+
+    private static boolean isReboot(PlannedHandler handler) {
+        return handler.handler().name().equals(BuiltInHandlers.REBOOT);
+    }
+}

@@ -1,0 +1,41 @@
+package dev.suil.ssh.internal.node.apply;
+
+import dev.suil.plan.ModulePlan;
+import dev.suil.plan.PlannedHandler;
+import dev.suil.resource.ResourceId;
+import dev.suil.ssh.internal.node.NodeFailure;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why an apply has stopped, and what speaks against its changes.
+ *
+ * @param resources the resources that failed or still differ
+ * @param handler the handler that failed; null for none
+ * @param checked the modules whose assertions do not hold
+ * @param failedBefore whether only checks have failed, and they did so before the apply too
+ * @param unfinished the part of the plan whose handlers may still have to run; null for none
+ */
+public record ApplyFailure(
+        NodeFailure cause,
+        List<ResourceId> resources,
+        @Nullable PlannedHandler handler,
+        Set<String> checked,
+        boolean failedBefore,
+        @Nullable ModulePlan unfinished) {
+
+    /** A failure for which no change is to blame. */
+    public static ApplyFailure of(Throwable cause) {
+        return ofResources(NodeFailure.of(cause), List.of(), false, null);
+    }
+
+    static ApplyFailure ofResources(
+            NodeFailure cause, List<ResourceId> resources, boolean failedBefore, @Nullable ModulePlan unfinished) {
+        return new ApplyFailure(cause, resources, null, Set.of(), failedBefore, unfinished);
+    }
+
+    public static ApplyFailure ofHandler(NodeFailure cause, PlannedHandler handler, ModulePlan module) {
+        return new ApplyFailure(cause, List.of(), handler, Set.of(), false, module);
+    }
+}

@@ -1,0 +1,211 @@
+package dev.suil.ssh.internal.node.apply;
+
+import dev.suil.internal.host.Answer;
+import dev.suil.internal.host.Section;
+import dev.suil.internal.memory.Probe;
+import dev.suil.internal.text.Messages;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.node.Interruption;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeLink;
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.node.SafeText;
+import dev.suil.ssh.internal.node.journal.Journal;
+import dev.suil.ssh.internal.remote.ApplyChannel;
+import dev.suil.ssh.internal.remote.ApplyRefusedException;
+import dev.suil.ssh.internal.remote.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Confirms an apply on one node. Before suil closes its root shell, it logs in again, as the next run would. If that
+ * fails, the host undoes the apply, and no more nodes start, because the same change would lock suil out of them too.
+ */
+public final class Confirmation {
+
+    /** How long to keep retrying the login. The host may be busy, or sshd may be restarting. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final Duration READING = Duration.ofSeconds(30);
+
+    /** Matches the time format that the host uses. */
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final RunContext context;
+    private final NodeLink link;
+    private final SafeText safe;
+    private final Journal journal;
+    private final Duration limit;
+    private boolean failed;
+
+    private boolean undoneAlone;
+
+    /** When confirmation began. If the connection is broken, the host lost it no later than this. */
+    private Instant noticed = Instant.now();
+
+    /** @param limit how long the host waits for a heartbeat before it undoes the apply; zero disables confirmation */
+    Confirmation(NodeSession session, Journal journal, Duration limit) {
+        this.context = session.context();
+        this.link = session.link();
+        this.safe = session.safe();
+        this.journal = journal;
+        this.limit = limit;
+    }
+
+    /** The result of a fresh login: either an answer or the reason for the failure. */
+    private record Login(@Nullable Answer answer, @Nullable String refusal) {}
+
+    /** Whether the host undid the apply automatically while disconnected. */
+    public boolean isUndoneAlone() {
+        return undoneAlone;
+    }
+
+    /** Whether the changes so far cannot be confirmed, because only the bootstrap login gets in yet. */
+    boolean isTooEarly(ApplyChannel channel) {
+        if (limit.isZero() || !channel.isUnconfirmed() || link.bootstrapped().isEmpty()) {
+            return false;
+        }
+        try {
+            link.readAgain(Probe.lastApply(), READING);
+            return false;
+        } catch (TransportException e) {
+            return true;
+        }
+    }
+
+    /** Makes the host back up everything that is changed through {@code channel}. */
+    void protect(ApplyChannel channel) throws TransportException {
+        channel.protect(limit);
+    }
+
+    /**
+     * Confirms the changes, if there are any.
+     *
+     * @throws NodeFailure if the next run would be unable to log in, or the connection was lost. The host then undoes
+     *     the changes
+     */
+    public void confirm(ApplyChannel channel) throws NodeFailure {
+        if (failed || !channel.isUnconfirmed()) {
+            return;
+        } else if (limit.isZero()) {
+            keep(channel);
+            return;
+        }
+        failed = true;
+        noticed = Instant.now();
+        if (channel.isLost() && context.interruption().asked()) {
+            throw alone("");
+        }
+        if (!channel.isLost()) {
+            channel.flushAhead();
+        }
+        Login login = login(false);
+        if (login.refusal() != null) {
+            context.stop();
+        }
+        if (!channel.isLost()) {
+            try {
+                if (login.refusal() != null) {
+                    throw undone(channel.undo(), login.refusal());
+                }
+                channel.confirm();
+                failed = false;
+                return;
+            } catch (TransportException e) {
+                // The host now undoes the apply automatically.
+            } catch (ApplyRefusedException e) {
+                throw NodeFailure.of(e);
+            }
+        }
+        @Nullable String rest = login.answer() == null ? null : Probe.undone(login.answer());
+        if (rest == null) {
+            throw alone(
+                    login.refusal() == null ? "" : Messages.text("Confirmation.cannotLogIn", login.refusal()) + "\n");
+        }
+        journal.undone(true);
+        undoneAlone = true;
+        context.stop();
+        throw new NodeFailure(
+                Messages.text(
+                        "Confirmation.undoneByHost",
+                        limit.toSeconds(),
+                        except(rest.replaceFirst(".*\n?", "")),
+                        safe.of(rest.lines().findFirst().orElse(""))),
+                Messages.text("Confirmation.fixConnectionHint"));
+    }
+
+    /** Ends an apply that needs no new login. Without a connection, the host deletes what was saved. */
+    private static void keep(ApplyChannel channel) throws NodeFailure {
+        try {
+            if (!channel.isLost()) {
+                channel.confirm();
+            }
+        } catch (TransportException e) {
+            // Recording the apply fails next, and reports it.
+        } catch (ApplyRefusedException e) {
+            throw NodeFailure.of(e);
+        }
+    }
+
+    private NodeFailure alone(String why) {
+        return new NodeFailure(
+                Messages.text("Confirmation.undoPending", why, limit.toSeconds(), TIME.format(noticed.plus(limit))),
+                Messages.text("Confirmation.retryHint"));
+    }
+
+    private NodeFailure undone(Outcome undo, String refusal) {
+        boolean undone = undo.status() == 0;
+        String output = journal.restored(undo.output());
+        if (undone) {
+            journal.undone(false);
+        }
+        String first = Messages.text(
+                "Confirmation.lockedOut",
+                refusal,
+                undone
+                        ? Messages.text("Confirmation.undone", except(output))
+                        : Messages.text("Confirmation.cannotUndo", output));
+        @Nullable String still = login(true).refusal();
+        return still == null
+                ? new NodeFailure(
+                        Messages.text("Confirmation.loginWorksAgain", first.stripTrailing()),
+                        link.bootstrapped()
+                                .map(login -> Messages.text(
+                                        "Confirmation.bootstrapHint",
+                                        login.next().user(),
+                                        String.valueOf(login.next().port())))
+                                .orElseGet(() -> Messages.text("Confirmation.changeLoginHint")))
+                : new NodeFailure(
+                        Messages.text("Confirmation.loginStillFails", first.stripTrailing(), still),
+                        Messages.text("Confirmation.consoleHint"));
+    }
+
+    /** A message suffix that lists what could not be undone; empty if everything was undone. */
+    private String except(String rest) {
+        String lines = safe.ofOutput(rest.strip());
+        return lines.isEmpty() ? "" : ", except:\n" + lines.indent(2).stripTrailing();
+    }
+
+    /** @param asBefore whether to use the login of this run, not that of the next */
+    private Login login(boolean asBefore) {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                Section last = Probe.lastApply();
+                return new Login(asBefore ? link.readAsBefore(last, READING) : link.readAgain(last, READING), null);
+            } catch (TransportException e) {
+                boolean mayPass = e.kind() == Kind.UNREACHABLE || e.kind() == Kind.LOST;
+                if (!mayPass || System.nanoTime() > end || !Interruption.pause()) {
+                    return new Login(null, String.valueOf(e.getMessage()));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package dev.suil.ssh.internal.node.apply;
+
+import dev.suil.resource.ResourceId;
+import dev.suil.ssh.internal.node.Reason;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the resource that made a joined operation fail: the one that the reason names. */
+final class Culprit {
+
+    private Culprit() {}
+
+    /** Returns {@code task} under the name and place of that resource; unchanged if the output names none. */
+    static Task of(Task task, String output) {
+        String reason = Reason.in(output).orElse("");
+        return task.changes().stream()
+                .filter(change -> task.changes().size() > 1 && isNamed(change.id(), reason))
+                .findFirst()
+                .map(change -> new Task(
+                        task.module(),
+                        change.id().toString(),
+                        change.place(),
+                        task.changes(),
+                        task.request(),
+                        task.retries()))
+                .orElse(task);
+    }
+
+    /** A script works inside a file's folder, so it prints only the last part of the path. */
+    private static boolean isNamed(ResourceId id, String reason) {
+        String name = id.name();
+        boolean path = name.startsWith("/");
+        String start = path ? "(^|/)" : "(?<![\\w.+-])";
+        return (path ? Stream.of(name.substring(name.lastIndexOf('/') + 1)) : Stream.of(name.split(", ")))
+                .map(word -> Pattern.compile(start + Pattern.quote(word) + "(?![\\w+/-]|\\.\\w)"))
+                .anyMatch(word -> word.matcher(reason).find());
+    }
+}

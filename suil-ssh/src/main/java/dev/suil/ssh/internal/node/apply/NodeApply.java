@@ -1,0 +1,233 @@
+package dev.suil.ssh.internal.node.apply;
+
+import dev.suil.SuilException;
+import dev.suil.internal.memory.RunElsewhere;
+import dev.suil.internal.plan.AffectedModules;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.Planner;
+import dev.suil.internal.plan.Remarks;
+import dev.suil.internal.plan.Remarks.Verdict;
+import dev.suil.internal.planning.DeclaredNode;
+import dev.suil.internal.prune.ChangeStatus;
+import dev.suil.internal.prune.LedgerChanges;
+import dev.suil.plan.NodePlan;
+import dev.suil.resource.ResourceId;
+import dev.suil.resource.Retries;
+import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.RunEvent.Step;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.node.Interruption;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.journal.Journal;
+import dev.suil.ssh.internal.node.journal.JournalEntry;
+import dev.suil.ssh.internal.node.once.NodeSteps;
+import dev.suil.ssh.internal.node.plan.Assertions;
+import dev.suil.ssh.internal.node.plan.CheckedPlan;
+import dev.suil.ssh.internal.remote.ApplyRefusedException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies one node's plan, checks the result, and applies what the changes have made necessary, such as a health check
+ * or a setting for a user that a package has created. Use each instance only once.
+ */
+public final class NodeApply {
+    /** How many times modules may declare their resources again. A module could keep changing its own facts. */
+    private static final int DECLARATIONS = 5;
+
+    /** How often an assertion is asked after an apply, with a second in between. */
+    private static final int TRIES = 10;
+
+    private final NodeSession session;
+    private final CheckedPlan plan;
+    private final NodeSteps steps;
+    private final OperationRunner runner;
+    private final Journal journal;
+
+    /** The latest declarations. They change with the facts that modules ask for by name. */
+    private DeclaredNode declared;
+
+    private List<Desired> desired;
+
+    public NodeApply(NodeSession session, CheckedPlan plan, NodeSteps steps, OperationRunner runner) {
+        this.session = session;
+        this.plan = plan;
+        this.steps = steps;
+        this.runner = runner;
+        this.journal = runner.journal();
+        this.declared = plan.found().declared();
+        this.desired = plan.planned().desired();
+    }
+
+    /** Applies until the node matches its data, something fails, or the run is interrupted. It takes nothing back. */
+    public ApplyResult apply() {
+        try {
+            return rounds();
+        } catch (NodeFailure | TransportException | SuilException e) {
+            return failed(ApplyFailure.of(e), List.of());
+        } finally {
+            steps.abandon(runner.channel());
+        }
+    }
+
+    private ApplyResult rounds() throws NodeFailure, TransportException {
+        NodePlan due = plan.work();
+        List<Desired> wanted = desired;
+        for (int round = 0; !due.isEmpty(); round++) {
+            int before = journal.operations().size();
+            Optional<ApplyFailure> failure = send(due, wanted);
+            if (failure.isPresent()) {
+                return failed(failure.get(), List.of());
+            } else if (session.isInterrupted()) {
+                return new ApplyResult(NodeResult.INTERRUPTED, declared, desired, plan.asserts(), List.of(), null);
+            } else if (journal.operations().size() == before) {
+                break;
+            }
+            List<Desired> checked = readAgain(round == 0 ? plan.planned().due() : due, round);
+            NodePlan left = session.timeline()
+                    .step(
+                            Step.CHECK,
+                            () -> Planner.afterApply(checked, session.reader().known()));
+            AfterApply check = new AfterApply(left, journal);
+            if (!check.changedBack().isEmpty()) {
+                return failed(check.failure(), check.remaining());
+            }
+            check.notices().forEach(session::notice);
+            due = session.context().settings().handlersLater() ? check.next().withoutHandlers() : check.next();
+            wanted = checked;
+        }
+        return judged();
+    }
+
+    private Optional<ApplyFailure> send(NodePlan due, List<Desired> wanted) throws NodeFailure, TransportException {
+        return session.timeline().step(Step.APPLY, () -> {
+            LedgerChanges ledger = plan.ledgerChanges(declared, desired);
+            try {
+                return new Applier(session, runner, steps, wanted, ledger).apply(due);
+            } catch (ApplyRefusedException e) {
+                throw NodeFailure.of(e);
+            }
+        });
+    }
+
+    /** Declares the modules again, and rereads the facts of those that the round affects. Returns what to check. */
+    private List<Desired> readAgain(NodePlan applied, int round) throws NodeFailure, TransportException {
+        Set<String> changed = AffectedModules.of(declared.node(), applied);
+        changed.addAll(plan.found().changedCode());
+        journal.entries()
+                .filter(entry -> entry.isDone() && entry.round() == round)
+                .forEach(entry -> changed.add(entry.module()));
+        session.timeline()
+                .step(
+                        Step.FACTS_AGAIN,
+                        () -> session.reader()
+                                .again(
+                                        () -> {
+                                            if (round < DECLARATIONS) {
+                                                changed.addAll(declareAgain());
+                                            }
+                                            return Desired.reads(toCheck(changed));
+                                        },
+                                        Desired.reads(toCheck(changed))));
+        return toCheck(changed);
+    }
+
+    /** The modules that are not affected are marked as not touched. */
+    private List<Desired> toCheck(Set<String> changed) {
+        Set<String> affected = AffectedModules.of(declared.node(), changed);
+        return desired.stream()
+                .map(module -> module.with(module.touched() && affected.contains(module.module()), false))
+                .toList();
+    }
+
+    /** Returns the modules whose declarations have changed. */
+    private List<String> declareAgain() throws NodeFailure, TransportException {
+        List<List<Desired.Item>> before =
+                desired.stream().map(Desired::resources).toList();
+        declared = plan.found().modules().declareAgain(declared);
+        Set<ResourceId> elsewhere =
+                steps.settle(session.context(), declared.node(), declared.desired(), session.reader());
+        desired = plan.planned().leftovers().into(RunElsewhere.in(declared.desired(), elsewhere));
+        return desired.stream()
+                .filter(module -> !before.contains(module.resources()))
+                .map(Desired::module)
+                .toList();
+    }
+
+    /** A service may need a moment after its reload, so assertions that fail are asked again. */
+    private ApplyResult judged() throws NodeFailure, TransportException {
+        Assertions assertions = plan.assertions();
+        Set<String> affected = AffectedModules.of(
+                declared.node(),
+                journal.entries()
+                        .filter(entry -> entry.isDone() && entry.round() == 0)
+                        .map(JournalEntry::module)
+                        .toList());
+        List<Verdict> failing = assertions.failing(verdicts(), affected);
+        for (int tries = 1; !failing.isEmpty() && awaitTry(tries); tries++) {
+            Set<String> modules = modules(failing);
+            declareAgain();
+            session.reader()
+                    .again(
+                            Desired.reads(desired.stream()
+                                    .filter(module -> modules.contains(module.module()))
+                                    .toList()),
+                            runner.channel());
+            failing = assertions.failing(verdicts(), affected);
+        }
+        Assertions.Judgement judgement = assertions.afterApply(verdicts(), affected);
+        @Nullable NodeFailure cause = judgement.failure();
+        if (cause != null) {
+            boolean before = failing.stream()
+                    .allMatch(verdict -> assertions.obstaclesBefore(verdict).containsAll(verdict.obstacles()));
+            return new ApplyResult(
+                    NodeResult.FAILED,
+                    declared,
+                    desired,
+                    judgement.remembered(),
+                    List.of(),
+                    new ApplyFailure(cause, List.of(), null, modules(failing), before, null));
+        }
+        steps.finished(journal.with(ChangeStatus.FAILED), runner.channel());
+        boolean changed = !journal.done().isEmpty() || !journal.handlers().isEmpty();
+        return new ApplyResult(
+                changed ? NodeResult.CHANGED : NodeResult.UNCHANGED,
+                declared,
+                desired,
+                judgement.remembered(),
+                List.of(),
+                null);
+    }
+
+    private List<Verdict> verdicts() {
+        return Remarks.verdicts(desired, session.reader().known());
+    }
+
+    private static Set<String> modules(List<Verdict> verdicts) {
+        return verdicts.stream().map(Verdict::module).collect(Collectors.toSet());
+    }
+
+    /** Waits before an assertion is asked again; false if the usual tries and its retries are over. */
+    private boolean awaitTry(int tries) throws TransportException {
+        if (tries < TRIES) {
+            return Interruption.pause();
+        }
+        Retries retries = verdicts().stream()
+                .filter(verdict -> !verdict.obstacles().isEmpty())
+                .map(verdict -> verdict.declared().retries())
+                .max(Comparator.comparingInt(Retries::times))
+                .orElse(Retries.NONE);
+        return tries - TRIES < retries.times()
+                && session.context().pause(retries.delay().toSeconds(), runner.channel());
+    }
+
+    private ApplyResult failed(ApplyFailure failure, List<NodeRecord.Remaining> remaining) {
+        return new ApplyResult(NodeResult.FAILED, declared, desired, plan.asserts(), remaining, failure);
+    }
+}

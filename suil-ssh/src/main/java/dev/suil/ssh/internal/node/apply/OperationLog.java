@@ -1,0 +1,141 @@
+package dev.suil.ssh.internal.node.apply;
+
+import dev.suil.Node;
+import dev.suil.internal.text.Messages;
+import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.Reason;
+import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.node.SafeText;
+import dev.suil.ssh.internal.node.journal.Journal;
+import dev.suil.ssh.internal.remote.ApplyChannel;
+import dev.suil.ssh.internal.remote.Outcome;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the operations of one node's apply, and notes them in its journal. */
+final class OperationLog {
+
+    private final String node;
+    private final Node resolved;
+    private final RunContext context;
+    private final SafeText safe;
+    private final Journal journal;
+
+    OperationLog(NodeSession session, Node resolved, Journal journal) {
+        this.node = session.name();
+        this.resolved = resolved;
+        this.context = session.context();
+        this.safe = session.safe();
+        this.journal = journal;
+    }
+
+    void started(Task task) {
+        context.listener().on(new RunEvent.OperationStarted(node, task.module(), task.resource(), task.summary()));
+    }
+
+    void sent(Task task, long bytes, long total) {
+        context.listener()
+                .on(new RunEvent.TransferProgressed(
+                        node, task.module(), task.resource(), task.summary(), bytes, total));
+    }
+
+    /** Records an outcome, and returns its output without secrets. */
+    String ended(Task sent, Outcome outcome) {
+        int status = outcome.status();
+        String output = safe.ofOutput(outcome.output().strip());
+        Task task = status == 0 ? sent : Culprit.of(sent, output);
+        report(task, status, output, outcome.took());
+        keep(
+                task,
+                status == 0 ? "done" : status == Outcome.TIMED_OUT ? "timed out" : "failed",
+                status,
+                output,
+                outcome.took());
+        return output;
+    }
+
+    NodeFailure failed(Task sent, int status, String output) {
+        Task task = Culprit.of(sent, output);
+        String where = task.resource() + (task.place() == null ? "" : " (" + task.place() + ")");
+        String reason = Reason.in(output).map(line -> ": " + line).orElse("");
+        if (status == Outcome.TIMED_OUT) {
+            return new NodeFailure(
+                    Messages.text(
+                            "Applier.timedOut",
+                            where,
+                            task.summary(),
+                            task.request().timeout().toSeconds(),
+                            reason),
+                    Messages.text("Applier.timeoutHint"));
+        }
+        return new NodeFailure(
+                Messages.text("Applier.failed", where, task.summary(), status, reason),
+                hint(task.module(), reason).orElse(Reason.advice(output)));
+    }
+
+    /**
+     * Reports a failed try, and waits for the next one.
+     *
+     * @return false if the run was interrupted
+     */
+    boolean awaitRetry(Task task, Outcome outcome, ApplyChannel channel) throws TransportException {
+        String output = safe.ofOutput(outcome.output().strip());
+        long seconds = task.retries().delay().toSeconds();
+        String message = Messages.text(
+                "OperationLog.retry",
+                failed(task, outcome.status(), output).getMessage(),
+                Long.toString(seconds),
+                Integer.toString(task.retries().times()));
+        context.listener().on(new RunEvent.Notice(node, message));
+        return context.pause(seconds, channel);
+    }
+
+    /** Points to the line of the user's data that the reason quotes. */
+    private Optional<String> hint(String module, String reason) {
+        return context.declarer().touched(resolved).stream()
+                .filter(loaded -> loaded.name().equals(module))
+                .flatMap(loaded -> resolved.config(module).flatMap(data -> loaded.mentioned(data, reason)).stream())
+                .map(spot -> Messages.text("OperationLog.checkData", spot.path(), spot.place()))
+                .findFirst();
+    }
+
+    /** Creates the failure for a lost connection. The outcome of the sent operations is unknown. */
+    NodeFailure lost(Deque<Task> sent, Set<Integer> started, TransportException cause) {
+        @Nullable Task first = sent.peek();
+        if (first == null) {
+            return NodeFailure.of(cause);
+        }
+        if (!started.contains(first.request().number())) {
+            started(first);
+        }
+        report(first, -1, "", Duration.ZERO);
+        sent.forEach(task -> keep(task, "unknown", null, "", Duration.ZERO));
+        return new NodeFailure(
+                Messages.text("Applier.unknownOutcome", cause.getMessage(), first.summary(), first.resource()),
+                cause.hint());
+    }
+
+    private void report(Task task, int status, String output, Duration took) {
+        context.listener()
+                .on(new RunEvent.OperationEnded(
+                        node, task.module(), task.resource(), task.summary(), status, output, took));
+    }
+
+    private void keep(Task task, String outcome, @Nullable Integer status, String output, Duration took) {
+        journal.ran(new NodeRecord.Operation(
+                task.module(),
+                task.resource(),
+                task.summary(),
+                outcome,
+                status != null && status < 0 ? null : status,
+                output,
+                took.toMillis()));
+    }
+}

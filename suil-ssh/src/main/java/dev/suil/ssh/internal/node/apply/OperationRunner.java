@@ -1,0 +1,217 @@
+package dev.suil.ssh.internal.node.apply;
+
+import dev.suil.internal.prune.ChangeStatus;
+import dev.suil.internal.prune.HostJournal;
+import dev.suil.internal.prune.LedgerChange;
+import dev.suil.internal.prune.LedgerChanges;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.undo.Undo;
+import dev.suil.plan.HandlerRef;
+import dev.suil.plan.ModulePlan;
+import dev.suil.plan.PlannedHandler;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Operation;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.inspect.Inspection;
+import dev.suil.ssh.internal.node.journal.Journal;
+import dev.suil.ssh.internal.node.journal.JournalEntry;
+import dev.suil.ssh.internal.remote.ApplyChannel;
+import dev.suil.ssh.internal.remote.ApplyRefusedException;
+import dev.suil.ssh.internal.remote.Outcome;
+import dev.suil.ssh.internal.remote.Request;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Sends operations to one host, and notes each answer in the journal. It holds the host's lock until it is closed. */
+public final class OperationRunner implements AutoCloseable {
+    /** How many operations are in flight at once. One runs while the next is queued on the node, to hide latency. */
+    private static final int WINDOW = 2;
+
+    private final NodeSession session;
+    private final Journal journal;
+    private final OperationLog log;
+    private final Tasks tasks;
+    private final Confirmation confirmation;
+    private final Rebooter rebooter;
+    private ApplyChannel channel;
+
+    public OperationRunner(NodeSession session, Inspection found, Journal journal)
+            throws NodeFailure, TransportException {
+        this.session = session;
+        this.journal = journal;
+        this.log = new OperationLog(session, found.node(), journal);
+        this.tasks = new Tasks(
+                journal,
+                found.probe().memory().secrets(),
+                session.context().settings().timeout());
+        this.confirmation = new Confirmation(
+                session,
+                journal,
+                found.build().confirm().orElse(found.deployment().confirm()));
+        this.rebooter =
+                new Rebooter(session.name(), session.context(), session.link(), session.reader(), found.deployment());
+        this.channel = session.lock();
+    }
+
+    public Journal journal() {
+        return journal;
+    }
+
+    /** The open channel. A reboot replaces it. */
+    public ApplyChannel channel() {
+        return channel;
+    }
+
+    public Confirmation confirmation() {
+        return confirmation;
+    }
+
+    /**
+     * Changes resources until one fails that is not optional, and returns that failure.
+     *
+     * @throws NodeFailure if the connection was lost
+     */
+    Optional<NodeFailure> change(String module, List<PlannedResource> resources) throws NodeFailure {
+        return stream(tasks.of(module, resources));
+    }
+
+    /** Runs a handler unless the run is interrupted, like {@link #change}. */
+    public Optional<NodeFailure> run(ModulePlan module, PlannedHandler handler, HandlerUnits units) throws NodeFailure {
+        int before = journal.operations().size();
+        ChangeStatus status = ChangeStatus.UNKNOWN;
+        try {
+            Optional<NodeFailure> failure = stream(List.of(tasks.of(module, handler, units)));
+            status = failure.isPresent()
+                    ? ChangeStatus.FAILED
+                    : journal.operations().size() > before ? ChangeStatus.DONE : ChangeStatus.SKIPPED;
+            return failure;
+        } finally {
+            journal.ran(handler, status);
+        }
+    }
+
+    /**
+     * Runs an operation of the recovery, even if the run is interrupted, and returns its output as the host sent it.
+     *
+     * @param completed the handlers that are then no longer pending
+     * @throws NodeFailure if it fails
+     */
+    public String recover(HandlerRef name, Operation operation, List<String> completed)
+            throws NodeFailure, TransportException {
+        Task task = tasks.of(name, operation, completed);
+        channel.send(task.request());
+        Outcome outcome = channel.await(number -> log.started(task));
+        String output = log.ended(task, outcome);
+        if (outcome.status() != 0) {
+            throw log.failed(task, outcome.status(), output);
+        }
+        return outcome.output();
+    }
+
+    /** Notes what has become of a change, and asks the host what it has left. */
+    public void observe(JournalEntry entry, ChangeStatus status, LedgerChanges ledger) {
+        boolean done = status == ChangeStatus.DONE;
+        journal.set(entry.id(), status, done ? entry.ledger() : LedgerChange.NONE);
+        try {
+            Facts facts = session.reader().again(ledger.reads(entry.resource()), channel);
+            LedgerChange left = ledger.observed(entry.resource(), entry.ledger(), done, facts);
+            journal.set(entry.id(), status, left);
+            channel.journal(HostJournal.corrected(entry.number(), left));
+        } catch (NodeFailure | TransportException e) {
+            // What suil cannot recognise is never pruned. The next request reports a lost connection.
+        }
+    }
+
+    void reboot(String module, PlannedHandler handler) throws TransportException, ApplyRefusedException, NodeFailure {
+        channel = rebooter.reboot(channel, handler.handler(), module, journal);
+        confirmation.protect(channel);
+        journal.ran(handler, ChangeStatus.DONE);
+    }
+
+    private Optional<NodeFailure> stream(List<Task> all) throws NodeFailure {
+        Optional<NodeFailure> failure = Optional.empty();
+        Deque<Task> waiting = new ArrayDeque<>(all);
+        Deque<Task> sent = new ArrayDeque<>();
+        Set<Integer> started = new HashSet<>();
+        try {
+            while (true) {
+                while (!waiting.isEmpty() && hasRoom(sent) && failure.isEmpty() && !session.isInterrupted()) {
+                    sent.add(waiting.remove());
+                    move(sent.getLast(), ChangeStatus.PLANNED, ChangeStatus.SENT);
+                    channel.send(sent.getLast().attempt());
+                }
+                if (sent.isEmpty()) {
+                    return failure;
+                }
+                Task first = sent.element();
+                Outcome outcome = channel.await(
+                        number -> {
+                            started.add(number);
+                            log.started(first);
+                        },
+                        (bytes, total) -> log.sent(first, bytes, total));
+                sent.remove();
+                if (outcome.status() == Outcome.SKIPPED) {
+                    move(first, ChangeStatus.SENT, ChangeStatus.SKIPPED);
+                } else if (outcome.status() == 0) {
+                    succeeded(first, outcome);
+                } else if (first.retries().times() > 0 && log.awaitRetry(first, outcome, channel)) {
+                    waiting.addFirst(first.again());
+                } else {
+                    waiting.removeIf(task -> task.resource().equals(first.resource()));
+                    failure = failed(first, outcome);
+                }
+            }
+        } catch (TransportException e) {
+            all.forEach(task -> move(task, ChangeStatus.SENT, ChangeStatus.UNKNOWN));
+            throw log.lost(sent, started, e);
+        }
+    }
+
+    /** An optional operation must end first: if it fails, the rest of its resource is skipped. */
+    private static boolean hasRoom(Deque<Task> sent) {
+        return sent.isEmpty()
+                || sent.size() < WINDOW && sent.getLast().attempt().kind() != Request.Kind.OPTIONAL;
+    }
+
+    private void succeeded(Task task, Outcome outcome) {
+        List<String> errors = Undo.loggedErrors(log.ended(task, outcome));
+        if (task.changes().isEmpty() && !errors.isEmpty()) {
+            session.notice(
+                    Messages.text("OperationRunner.loggedErrors", task.summary(), String.join("\n  | ", errors)));
+        }
+        if (task.request().entries().last()) {
+            move(task, ChangeStatus.SENT, ChangeStatus.DONE);
+        }
+    }
+
+    /** Empty if the task is optional. */
+    private Optional<NodeFailure> failed(Task task, Outcome outcome) {
+        move(task, ChangeStatus.SENT, ChangeStatus.FAILED);
+        NodeFailure failure = log.failed(task, outcome.status(), log.ended(task, outcome));
+        if (task.optional()) {
+            session.notice(Messages.text("Applier.optionalFailed", failure.getMessage()));
+        }
+        return task.optional() ? Optional.empty() : Optional.of(failure);
+    }
+
+    private void move(Task task, ChangeStatus from, ChangeStatus to) {
+        for (PlannedResource change : task.changes()) {
+            if (journal.entry(change.id()).status() == from) {
+                journal.set(change.id(), to);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        channel.close();
+    }
+}

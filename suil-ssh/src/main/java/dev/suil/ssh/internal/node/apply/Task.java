@@ -1,0 +1,66 @@
+package dev.suil.ssh.internal.node.apply;
+
+import dev.suil.data.Origin;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Retries;
+import dev.suil.ssh.internal.remote.Request;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operation to send.
+ *
+ * @param resource its name in reports
+ * @param changes the resources that it changes; empty for a handler
+ * @param retries the tries that are left after this one
+ */
+record Task(
+        String module,
+        String resource,
+        @Nullable Origin place,
+        List<PlannedResource> changes,
+        Request request,
+        Retries retries) {
+
+    static Task ofHandler(String module, String name, Request request) {
+        return new Task(module, "handler " + name, null, List.of(), request, Retries.NONE);
+    }
+
+    String summary() {
+        return request.operation().summary();
+    }
+
+    boolean optional() {
+        return request.kind() == Request.Kind.OPTIONAL;
+    }
+
+    /** The request of this try. If another try can follow, a failure must not make the host skip it. */
+    Request attempt() {
+        return retries.times() == 0 ? request : request(Request.Kind.OPTIONAL, request.saves());
+    }
+
+    /** The next try. The first one has saved the old state. */
+    Task again() {
+        return new Task(
+                module,
+                resource,
+                place,
+                changes,
+                request(request.kind(), List.of()),
+                new Retries(retries.times() - 1, retries.delay()));
+    }
+
+    private Request request(Request.Kind kind, Collection<String> saves) {
+        return new Request(
+                request.number(),
+                kind,
+                request.operation(),
+                request.limit(),
+                request.notified(),
+                request.completed(),
+                saves,
+                request.labels(),
+                request.entries());
+    }
+}

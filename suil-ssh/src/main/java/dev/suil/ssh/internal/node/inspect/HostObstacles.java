@@ -1,0 +1,54 @@
+package dev.suil.ssh.internal.node.inspect;
+
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.prune.Removing;
+import dev.suil.internal.state.StateFolder;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Locks;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Need;
+import dev.suil.ssh.internal.node.NodeFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What the facts show to be in the way, although no resource would fail. */
+public final class HostObstacles {
+
+    /** Every apply records itself on the host. */
+    static final Need STATE = Locks.open(StateFolder.MEMORY);
+
+    private HostObstacles() {}
+
+    /** Why declared resources are not in force, or will not stay so. */
+    public static List<String> warnings(List<Desired> desired, Facts facts) {
+        List<String> warnings = new ArrayList<>();
+        // A resource warns of what it has beyond the data. That is wrong while the run removes it.
+        Set<String> losing = desired.stream()
+                .flatMap(module -> module.resources().stream())
+                .filter(Removing::is)
+                .map(item -> ((Removing) item.applied()).holding().resource())
+                .collect(Collectors.toSet());
+        for (Desired module : desired) {
+            for (Desired.Item item : module.resources()) {
+                if (module.touched()
+                        && !losing.contains(item.id().toString())
+                        && item.declared().resource() instanceof BuiltInResource resource) {
+                    resource.warnings(facts)
+                            .forEach(text -> warnings.add(Messages.text("HostObstacles.warning", item.id(), text)));
+                }
+            }
+        }
+        return warnings.stream().distinct().toList();
+    }
+
+    /** Fails a dry run whose apply could not start. */
+    public static void refuseLockedState(Facts facts) throws NodeFailure {
+        if (!STATE.isMet(facts, Set.of())) {
+            throw new NodeFailure(
+                    Messages.text("HostObstacles.lockedState", STATE.message(facts)), Messages.text("Reason.fixCause"));
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package dev.suil.ssh.internal.node.inspect;
+
+import dev.suil.Node;
+import dev.suil.OsFacts;
+import dev.suil.SuilException;
+import dev.suil.internal.host.Declarer;
+import dev.suil.internal.memory.Probe;
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleSupport;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.planning.DeclaredNode;
+import dev.suil.internal.planning.Narrowed;
+import dev.suil.internal.planning.NodePlanner;
+import dev.suil.internal.planning.PlanScope;
+import dev.suil.internal.prune.Removables;
+import dev.suil.internal.resolve.ResolvedNode;
+import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.HostFacts;
+import dev.suil.internal.workspace.Deployment;
+import dev.suil.resource.Fact;
+import dev.suil.resource.NodeContext;
+import dev.suil.ssh.RunEvent.Step;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.git.CommitHistory;
+import dev.suil.ssh.internal.git.WorkspaceCommit;
+import dev.suil.ssh.internal.node.FactReader;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.NodeStart;
+import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.node.RunSource;
+import dev.suil.ssh.internal.node.Timeline;
+import dev.suil.ssh.internal.record.LeftoverCache;
+import dev.suil.ssh.internal.record.RecordedMemory;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Connects to a host and reads it. If it is as the last run saw it, that takes one exec. */
+public final class Inspector {
+    private final NodeSession session;
+    private final RunContext context;
+    private final NodeStart prepared;
+    private final Declarer declarer;
+    private final NodeModules modules;
+
+    public Inspector(NodeSession session, NodeStart prepared, Revealer revealer) {
+        this.session = session;
+        this.context = session.context();
+        this.prepared = prepared;
+        this.declarer = context.declarer().with(prepared.build()::built);
+        this.modules = new NodeModules(session, declarer, revealer);
+    }
+
+    /** @param listed the node as the run has resolved it, with the OS that it had last */
+    public Inspection inspect(Node listed) throws NodeFailure, TransportException {
+        @Nullable NodeFailure before = prepared.failure();
+        if (before != null) {
+            throw before;
+        }
+        Deployment deployment = context.links().deployment(listed);
+        CompletableFuture<FactReader.Prefetch> expected = expecting(listed);
+        Timeline timeline = session.timeline();
+        timeline.step(Step.CONNECT, () -> {
+            session.link().open(deployment);
+            return deployment;
+        });
+        FactReader.Prefetch prefetch = expected.join();
+        Probe probe = accepted(
+                listed, timeline.step(Step.PROBE, () -> session.reader().probe(prefetch)));
+        DeclaredNode declared = timeline.step(Step.CONFIGS, () -> modules.declare(resolved(listed, probe.os()), probe));
+        List<LoadedModule> touched = declarer.touched(declared.node());
+        if (!probe.os().equals(listed.os())) { // the run began with the warnings for the stored OS
+            ModuleSupport.of(declared.node(), probe.os(), touched)
+                    .warnings()
+                    .forEach(warning -> session.notice(Messages.text("RunEngine.warning", warning)));
+        }
+        timeline.step(Step.FACTS, () -> session.reader().facts(asked(declared.desired())));
+        return new Inspection(declared, deployment, prepared.build(), modules, scope(), changedCode(touched, probe));
+    }
+
+    /** Starts to find the {@link #expected} facts, so that this happens during the login. */
+    private CompletableFuture<FactReader.Prefetch> expecting(Node node) {
+        return CompletableFuture.supplyAsync(() -> FactReader.Prefetch.of(expected(node)), task -> {
+                    Thread thread = new Thread(task, "suil-expect");
+                    thread.setDaemon(true);
+                    thread.start();
+                })
+                .exceptionally(surfacesAgainLater -> FactReader.Prefetch.of(Set.of()));
+    }
+
+    /** The facts that the run will need if the host has not changed since the last one. They travel with the probe. */
+    private Set<Fact<?, ?>> expected(Node node) {
+        @Nullable OsFacts os = node.os();
+        if (os == null) {
+            return Set.of();
+        }
+        String name = node.name();
+        @Nullable Map<String, Object> read = prepared.host();
+        NodeContext host = new NodeContext(
+                        name,
+                        node.role(),
+                        os,
+                        HostFacts.orStandIn(
+                                name, os, read != null ? read : context.facts().host(name)))
+                .labelled(node.labels());
+        Set<Fact<?, ?>> expected = asked(declarer.assuming(context.facts().named(name))
+                .declare(node, host, null, context.settings().force()));
+        expected.addAll(declarer.probes(node, host));
+        new LeftoverCache(context.source().workspace(), name)
+                .read()
+                .forEach(inquiry -> expected.addAll(inquiry.reads(Removables.of(inquiry.removal(), host))));
+        return expected;
+    }
+
+    private Set<Fact<?, ?>> asked(List<Desired> desired) {
+        if (context.factsOnly()) {
+            return Desired.reads(desired);
+        }
+        Set<Fact<?, ?>> asked = NodePlanner.reads(desired);
+        if (!context.applies() && !asked.isEmpty()) {
+            asked.addAll(HostObstacles.STATE.reads());
+        }
+        return asked;
+    }
+
+    /** Reports what the user must know of the probe, and fills in a missing state from the local records. */
+    private Probe accepted(Node node, Probe read) throws NodeFailure {
+        session.link().notice().ifPresent(session::notice);
+        Probe probe = read.format() == Probe.NO_STATE
+                ? read.withRecorded(RecordedMemory.of(context.source().workspace(), node.name()))
+                : read;
+        if (probe.damage() != null) {
+            session.notice(probe.damage());
+        }
+        if (!context.factsOnly()) {
+            SuilException.throwIfAny(probe.machine().changes(node));
+        }
+        if (probe.undone() != null) {
+            session.notice(Messages.text(
+                    "NodeRun.lastApplyUndone",
+                    probe.undone().replaceFirst("\n", ", except:\n").replace("\n", "\n  ")));
+        }
+        context.cache(node.name(), probe);
+        return probe;
+    }
+
+    /** Empty lookups were tolerated if other nodes could not be probed. At this point they are errors. */
+    private Node resolved(Node listed, OsFacts os) throws NodeFailure {
+        if (os.equals(listed.os()) && !prepared.anyFailed()) {
+            return listed;
+        }
+        try {
+            Node node = context.directory().probed(listed.name(), os);
+            if (!node.phase().equals(listed.phase())) {
+                throw new NodeFailure(
+                        Messages.text(
+                                "NodeModules.phaseChanged", os.family(), os.release(), listed.phase(), node.phase()),
+                        Messages.text("NodeModules.phaseChangedHint"));
+            } else if (!prepared.build().fits(listed, node)) {
+                throw NodeModules.otherSystem();
+            }
+            return node;
+        } catch (SuilException e) {
+            if (!context.factsOnly() && !Narrowed.onlyPreparedLookups(e, declarer.touched(listed))) {
+                throw e;
+            }
+            return ResolvedNode.of(listed).on(os); // data errors are reported by the run
+        }
+    }
+
+    private PlanScope scope() {
+        RunSource source = context.source();
+        return new PlanScope(
+                context.directory(),
+                declarer,
+                context.settings().prune(),
+                prepared.anyFailed(),
+                () -> source.commit().get().map(WorkspaceCommit::id).orElse(""),
+                commit -> CommitHistory.contains(source.workspace(), commit));
+    }
+
+    private static Set<String> changedCode(List<LoadedModule> modules, Probe probe) {
+        return modules.stream()
+                .filter(module ->
+                        !module.digest().equals(probe.memory().digests().getOrDefault(module.name(), module.digest())))
+                .map(LoadedModule::name)
+                .collect(Collectors.toSet());
+    }
+}

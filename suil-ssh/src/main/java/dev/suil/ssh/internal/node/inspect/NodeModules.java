@@ -1,0 +1,72 @@
+package dev.suil.ssh.internal.node.inspect;
+
+import dev.suil.Node;
+import dev.suil.internal.host.Declarer;
+import dev.suil.internal.memory.Probe;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.planning.DeclaredNode;
+import dev.suil.internal.prepared.PreparedResource;
+import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.text.Messages;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.NodeContext;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.RunContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Lets one node's modules declare their resources, with the facts that they ask for by name. */
+public final class NodeModules {
+    private final NodeSession session;
+    private final Declarer declarer;
+    private final Revealer revealer;
+
+    NodeModules(NodeSession session, Declarer declarer, Revealer revealer) {
+        this.session = session;
+        this.declarer = declarer;
+        this.revealer = revealer;
+    }
+
+    DeclaredNode declare(Node node, Probe probe) throws NodeFailure, TransportException {
+        return declare(node, probe, session.reader().facts(declarer.probes(node, probe.context(node))));
+    }
+
+    /** Returns the declarations after the host has changed. Only named facts can affect the result. */
+    public DeclaredNode declareAgain(DeclaredNode before) throws NodeFailure, TransportException {
+        Set<Fact<?, ?>> probes = declarer.probes(before.node(), before.probe().context(before.node()));
+        return probes.isEmpty()
+                ? before
+                : declare(before.node(), before.probe(), session.reader().again(probes));
+    }
+
+    private DeclaredNode declare(Node node, Probe probe, Facts answers) throws NodeFailure {
+        RunContext context = session.context();
+        NodeContext host = probe.context(node).with(answers);
+        Map<String, Map<String, @Nullable Object>> named = declarer.facts(node, host);
+        context.cache(node.name(), named);
+        List<Desired> desired = declarer.declare(
+                node,
+                host,
+                context.factsOnly() ? null : revealer,
+                context.settings().force());
+        if (!context.factsOnly() && desired.stream().anyMatch(NodeModules::hasUnbuiltSystem)) {
+            throw otherSystem();
+        }
+        return new DeclaredNode(node, probe, desired, named);
+    }
+
+    private static boolean hasUnbuiltSystem(Desired module) {
+        return module.touched()
+                && module.resources().stream()
+                        .anyMatch(item -> item.applied() instanceof PreparedResource built && !built.isPrepared());
+    }
+
+    static NodeFailure otherSystem() {
+        return new NodeFailure(Messages.text("NodeModules.otherSystem"), Messages.text("NodeModules.buildAgain"));
+    }
+}

@@ -1,0 +1,164 @@
+package dev.suil.ssh.internal.node.journal;
+
+import dev.suil.internal.prune.ChangeStatus;
+import dev.suil.internal.prune.LedgerChange;
+import dev.suil.plan.ModulePlan;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedHandler;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.ResourceId;
+import dev.suil.ssh.NodeRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What became of each change and handler of one node's apply. The ledger, the marks of {@code once} items, the host's
+ * log, the record and the messages of a failure all follow from it. The stages hand it on: only one writes at a time.
+ */
+public final class Journal {
+    private static final Pattern RESTORED = Pattern.compile("(?m)^restored ([0-9 ]+)$\\n?");
+
+    /** By number. */
+    private final List<JournalEntry> entries = new ArrayList<>();
+
+    private final Map<ResourceId, Integer> latest = new HashMap<>();
+    private final List<HandlerRun> handlers = new ArrayList<>();
+    private final List<NodeRecord.Operation> operations = new ArrayList<>();
+
+    /** What the host no longer has copies of: these entries, and this many handlers. */
+    private final Set<Integer> confirmed = new HashSet<>();
+
+    private int confirmedHandlers;
+    private int rounds;
+
+    public record HandlerRun(PlannedHandler handler, ChangeStatus status) {}
+
+    /** Opens an entry for each change of the next round. */
+    public void planned(NodePlan plan) {
+        for (ModulePlan module : plan.modules()) {
+            for (PlannedResource resource : module.resources()) {
+                latest.put(resource.id(), entries.size());
+                entries.add(new JournalEntry(
+                        entries.size(), rounds, module.module(), resource, ChangeStatus.PLANNED, LedgerChange.NONE));
+            }
+        }
+        rounds++;
+    }
+
+    /** Notes what has become of a change, and what that means for the ledger. */
+    public void set(ResourceId id, ChangeStatus status, LedgerChange meaning) {
+        entries.set(entry(id).number(), entry(id).with(status, meaning));
+    }
+
+    public void set(ResourceId id, ChangeStatus status) {
+        set(id, status, entry(id).ledger());
+    }
+
+    public void ran(PlannedHandler handler, ChangeStatus status) {
+        handlers.add(new HandlerRun(handler, status));
+    }
+
+    public void ran(NodeRecord.Operation operation) {
+        operations.add(operation);
+    }
+
+    /** Reads which entries the host has restored from the output of its restore routine. Returns the rest of it. */
+    public String restored(String output) {
+        Set<String> numbers = RESTORED.matcher(output)
+                .results()
+                .flatMap(line -> Stream.of(line.group(1).split(" ")))
+                .collect(Collectors.toSet());
+        entries.replaceAll(entry -> numbers.contains(Integer.toString(entry.number()))
+                ? entry.with(ChangeStatus.RESTORED, LedgerChange.NONE)
+                : entry);
+        return RESTORED.matcher(output).replaceAll("");
+    }
+
+    /**
+     * Notes that the host has undone the apply.
+     *
+     * @param alone whether it did so without suil. Only its own journal then says which entries it has restored
+     */
+    public void undone(boolean alone) {
+        if (alone) {
+            restorable().forEach(entry -> set(entry.id(), ChangeStatus.UNKNOWN));
+        }
+        handlers.subList(confirmedHandlers, handlers.size())
+                .replaceAll(run -> new HandlerRun(run.handler(), ChangeStatus.RESTORED));
+    }
+
+    /** Notes that the host has deleted its copies, so that nothing so far can go back. */
+    public void confirmed() {
+        restorable().forEach(entry -> confirmed.add(entry.number()));
+        confirmedHandlers = handlers.size();
+    }
+
+    /** The last entry of a resource that was planned. */
+    public JournalEntry entry(ResourceId id) {
+        return entries.get(Objects.requireNonNull(latest.get(id)));
+    }
+
+    public Stream<JournalEntry> entries() {
+        return entries.stream();
+    }
+
+    /** The resources with this status, in order. */
+    public Set<ResourceId> with(ChangeStatus status) {
+        return entries()
+                .filter(entry -> entry.status() == status)
+                .map(JournalEntry::id)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** The resources that are changed, and were not taken back. */
+    public Set<ResourceId> done() {
+        return with(ChangeStatus.DONE);
+    }
+
+    /** The entries that are done or have failed, and of which the host still has copies. */
+    public List<JournalEntry> restorable() {
+        return entries()
+                .filter(entry -> hasRun(entry) && !confirmed.contains(entry.number()))
+                .toList();
+    }
+
+    /** What the apply has changed for the ledger, in order. */
+    public List<LedgerChange> effects() {
+        return entries()
+                .filter(entry -> hasRun(entry) || entry.status() == ChangeStatus.RESTORED)
+                .map(JournalEntry::ledger)
+                .toList();
+    }
+
+    private static boolean hasRun(JournalEntry entry) {
+        return entry.isDone() || entry.status() == ChangeStatus.FAILED;
+    }
+
+    /** Whether each change that was sent has its answer. */
+    public boolean isComplete() {
+        return with(ChangeStatus.SENT).isEmpty() && with(ChangeStatus.UNKNOWN).isEmpty();
+    }
+
+    public List<HandlerRun> handlers() {
+        return List.copyOf(handlers);
+    }
+
+    /** The handlers that have run for {@link #restorable} entries. */
+    public List<HandlerRun> recentHandlers() {
+        return List.copyOf(handlers.subList(confirmedHandlers, handlers.size()));
+    }
+
+    /** Everything that was sent, with its outcome. */
+    public List<NodeRecord.Operation> operations() {
+        return List.copyOf(operations);
+    }
+}

@@ -1,0 +1,33 @@
+package dev.suil.ssh.internal.node.journal;
+
+import dev.suil.internal.prune.ChangeStatus;
+import dev.suil.internal.prune.LedgerChange;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.ResourceId;
+
+/**
+ * One change of an apply.
+ *
+ * @param number names it on the host, in the journal there and in the copies of the undo
+ * @param round 0 if it is in the node's plan; higher if earlier changes have made it necessary
+ * @param ledger what it means for the ledger if it takes effect; for a failed or restored change, what it has left
+ */
+public record JournalEntry(
+        int number, int round, String module, PlannedResource resource, ChangeStatus status, LedgerChange ledger) {
+    public ResourceId id() {
+        return resource.id();
+    }
+
+    public boolean isDone() {
+        return status == ChangeStatus.DONE;
+    }
+
+    public Footprint footprint() {
+        return resource.declared().resource().footprint();
+    }
+
+    JournalEntry with(ChangeStatus now, LedgerChange meaning) {
+        return new JournalEntry(number, round, module, resource, now, meaning);
+    }
+}

@@ -1,0 +1,182 @@
+package dev.suil.ssh.internal.node.once;
+
+import dev.suil.Directory;
+import dev.suil.Node;
+import dev.suil.SuilException;
+import dev.suil.internal.host.Declarer;
+import dev.suil.internal.memory.HostSteps;
+import dev.suil.internal.memory.Probe;
+import dev.suil.internal.memory.StepItem;
+import dev.suil.internal.text.Messages;
+import dev.suil.resource.NodeContext;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.node.FactReader;
+import dev.suil.ssh.internal.node.Interruption;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeLink;
+import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.node.SafeText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the other hosts of a role about a {@code once} item. It changes nothing. Thread-safe. */
+final class OncePeers {
+
+    /** How long a shard waits for another one to start the node that runs an item. */
+    private static final Duration START = Duration.ofSeconds(30);
+
+    private final RoleHosts hosts;
+    private final Map<String, Directory> roles = new ConcurrentHashMap<>();
+    private final Map<String, Peer> peers = new ConcurrentHashMap<>();
+
+    /**
+     * What a host declares and remembers.
+     *
+     * @param failure why that is not known; null if it is
+     */
+    private record Peer(
+            List<StepItem> items, HostSteps steps, @Nullable String failure) {
+
+        Optional<StepItem> own(StepItem item) {
+            return items.stream().filter(item::isSame).findFirst();
+        }
+
+        boolean isDone(StepItem item) {
+            return steps.isDone(item) || own(item).filter(steps::isDone).isPresent();
+        }
+    }
+
+    OncePeers(RoleHosts hosts) {
+        this.hosts = hosts;
+    }
+
+    /**
+     * Finds the node that has to run {@code item}: the role's first that declares it.
+     *
+     * @return empty if a host has recorded the item as done
+     * @throws NodeFailure if that depends on a host that cannot be read
+     */
+    Optional<Node> runner(RunContext context, StepItem item) throws NodeFailure {
+        Directory role = roles.computeIfAbsent(item.role(), hosts::of);
+        List<Node> members = role.nodes().stream()
+                .filter(node -> node.provisional() || has(node, item))
+                .toList();
+        List<Node> others = members.stream()
+                .filter(node -> !node.name().equals(item.node()))
+                .toList();
+        hosts.each(others, node -> !peer(context, role, node).isDone(item));
+        if (others.stream().map(node -> peers.get(node.name())).anyMatch(peer -> peer != null && peer.isDone(item))) {
+            return Optional.empty();
+        }
+        for (Node node : members) {
+            if (node.name().equals(item.node())) {
+                break;
+            } else if (known(context, role, node, item).own(item).isPresent()) {
+                return Optional.of(node);
+            }
+        }
+        for (Node node : others) {
+            known(context, role, node, item);
+        }
+        return Optional.of(context.directory().node(item.node()).orElseThrow());
+    }
+
+    private static boolean has(Node node, StepItem item) {
+        return node.modules().stream().anyMatch(module -> module.name().equals(item.module()));
+    }
+
+    private Peer known(RunContext context, Directory role, Node node, StepItem item) throws NodeFailure {
+        Peer peer = peer(context, role, node);
+        @Nullable String failure = peer.failure();
+        if (failure != null) {
+            throw unknown(item, node, failure);
+        }
+        return peer;
+    }
+
+    private static NodeFailure unknown(StepItem item, Node node, String failure) {
+        return new NodeFailure(
+                Messages.text("OncePeers.unknown", item.id(), node.name(), failure),
+                Messages.text("OncePeers.unknownHint", node.name(), item.role()));
+    }
+
+    private Peer peer(RunContext context, Directory role, Node node) {
+        @Nullable Peer peer = peers.get(node.name());
+        if (peer == null) {
+            peer = read(context, context.directory().node(node.name()).isPresent() ? context.directory() : role, node);
+            peers.put(node.name(), peer);
+        }
+        return peer;
+    }
+
+    private Peer read(RunContext context, Directory directory, Node listed) {
+        NodeLink link = context.links().create();
+        try (link) {
+            link.open(context.links().deployment(listed));
+            FactReader reader = new FactReader(link, context.settings().timeout());
+            Probe probe = reader.probe(FactReader.Prefetch.of(Set.of(HostSteps.FACT)));
+            Node node = directory.probed(listed.name(), probe.os());
+            Declarer declarer = hosts.declarer(node);
+            NodeContext host = probe.context(node);
+            NodeContext answered = host.with(reader.facts(declarer.probes(node, host)));
+            return new Peer(
+                    StepItem.of(node, declarer.declare(node, answered, null, false)),
+                    reader.facts(Set.of(HostSteps.FACT)).get(HostSteps.FACT),
+                    null);
+        } catch (NodeFailure | TransportException | SuilException e) {
+            return new Peer(List.of(), HostSteps.NONE, reason(context, link, e));
+        }
+    }
+
+    private static String reason(RunContext context, NodeLink link, Exception e) {
+        SafeText safe =
+                new SafeText(List.of(link.revealer()), context.settings().sudoPassword());
+        return safe.of(String.valueOf(NodeFailure.of(e).getMessage()));
+    }
+
+    /**
+     * Waits while another process applies {@code runner}, or another shard may be about to.
+     *
+     * @return whether the item is done
+     */
+    boolean await(RunContext context, StepItem item, Node runner, boolean shard) throws NodeFailure {
+        Peer peer = Objects.requireNonNull(peers.get(runner.name()));
+        StepItem own = peer.own(item).orElseThrow();
+        boolean started = peer.steps().has(HostSteps.Mark.STARTED, own);
+        if (!started && !shard) {
+            return false;
+        }
+        context.listener()
+                .on(new RunEvent.Notice(item.node(), Messages.text("OncePeers.waiting", runner.name(), item.id())));
+        Duration limit = context.settings().timeout();
+        long begin = System.nanoTime();
+        NodeLink link = context.links().create();
+        try (link) {
+            link.open(context.links().deployment(runner));
+            FactReader reader = new FactReader(link, limit);
+            while (true) {
+                HostSteps steps = reader.again(Set.of(HostSteps.FACT)).get(HostSteps.FACT);
+                boolean running = steps.has(HostSteps.Mark.STARTED, own);
+                Duration waited = Duration.ofNanos(System.nanoTime() - begin);
+                if (steps.isDone(own)) {
+                    return true;
+                } else if ((!running && (started || waited.compareTo(START) > 0))
+                        || waited.compareTo(limit) > 0
+                        || context.interruption().asked()
+                        || !Interruption.pause()) {
+                    return false;
+                }
+                started = running;
+            }
+        } catch (TransportException e) {
+            throw unknown(item, runner, reason(context, link, e));
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.suil.ssh.internal.node.plan;
+
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.planning.DeclaredNode;
+import dev.suil.internal.planning.NodePlanner;
+import dev.suil.internal.prune.LedgerChanges;
+import dev.suil.plan.NodePlan;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.inspect.Inspection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's plan after it was reported and checked.
+ *
+ * @param work what an apply sends: without the handlers that the run defers
+ * @param reported the part of the plan that the record keeps
+ * @param asserts what the host is to remember of its assertions unless an apply judges them again
+ * @param refusal why the plan must not be applied; null if it may
+ */
+public record CheckedPlan(
+        Inspection found,
+        NodePlanner planner,
+        NodePlanner.Result planned,
+        NodePlan work,
+        PlanReporter.Reported reported,
+        Assertions assertions,
+        Map<String, Set<String>> asserts,
+        boolean afterPending,
+        @Nullable NodeFailure refusal) {
+
+    /** Whether anything changes, or an earlier apply has left the phase's {@code after} command pending. */
+    public boolean hasWork() {
+        return !work.isEmpty() || afterPending;
+    }
+
+    public CheckedPlan orThrow() throws NodeFailure {
+        if (refusal != null) {
+            throw refusal;
+        }
+        return this;
+    }
+
+    /** @param desired the latest declarations of {@code declared}, with the removals among them */
+    public LedgerChanges ledgerChanges(DeclaredNode declared, List<Desired> desired) {
+        return new LedgerChanges(planner.bookkeeper(declared), planned.leftovers(), desired);
+    }
+}

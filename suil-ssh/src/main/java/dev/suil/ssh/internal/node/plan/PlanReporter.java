@@ -1,0 +1,200 @@
+package dev.suil.ssh.internal.node.plan;
+
+import dev.suil.Node;
+import dev.suil.data.Origin;
+import dev.suil.internal.memory.HostMemory;
+import dev.suil.internal.plan.AffectedModules;
+import dev.suil.internal.plan.ContentDiff;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.planning.NodePlanner;
+import dev.suil.internal.prune.RemovalOrder;
+import dev.suil.internal.resolve.NodeCommand;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.text.Messages;
+import dev.suil.plan.HandlerRef;
+import dev.suil.plan.ModulePlan;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedChange;
+import dev.suil.plan.PlannedHandler;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Change;
+import dev.suil.resource.Operation;
+import dev.suil.resource.ResourceId;
+import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.PlannedLeftover;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunEvent.ShownChange;
+import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.node.SafeText;
+import dev.suil.ssh.internal.node.inspect.Inspection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reports a node's plan. */
+public final class PlanReporter {
+
+    private final RunContext context;
+    private final SafeText safe;
+    private final HostMemory memory;
+
+    PlanReporter(RunContext context, SafeText safe, HostMemory memory) {
+        this.context = context;
+        this.safe = safe;
+        this.memory = memory;
+    }
+
+    /** The part of a plan that the record keeps. */
+    public record Reported(List<NodeRecord.Planned> planned, List<String> risks, List<PlannedLeftover> leftovers) {
+        public static final Reported NOTHING = new Reported(List.of(), List.of(), List.of());
+    }
+
+    /** @param changes whether the run has anything to send, so that the commands of the phase run */
+    Reported report(Inspection found, NodePlanner.Result result, boolean changes, boolean afterPending) {
+        Node node = found.node();
+        NodePlan plan = result.plan();
+        ResolvedRun run = ResolvedRun.of(context.directory());
+        run.before(node).filter(command -> changes).ifPresent(command -> report(node, "before", command));
+        Map<String, List<ModulePlan>> plans =
+                plan.modules().stream().collect(Collectors.groupingBy(ModulePlan::module));
+        List<String> risks = new ArrayList<>();
+        plan.modules()
+                .forEach(module -> module.resources().stream()
+                        .flatMap(resource -> resource.risks().stream())
+                        .distinct()
+                        .forEach(risk -> {
+                            risks.add(module.module() + ": " + risk);
+                            context.listener().on(new RunEvent.RiskPlanned(node.name(), module.module(), risk));
+                        }));
+        List<PlannedLeftover> leftovers = plan.leftovers().stream()
+                .map(one -> new PlannedLeftover(one.module(), one.name(), one.access(), one.fate(), one.reason()))
+                .toList();
+        leftovers.forEach(leftover -> context.listener().on(new RunEvent.LeftoverFound(node.name(), leftover)));
+        result.leftovers()
+                .foreign()
+                .forEach((workspace, count) ->
+                        notice(node, Messages.text("PlanReporter.otherWorkspace", workspace, count)));
+        found.changedCode().stream()
+                .sorted()
+                .forEach(module -> notice(node, Messages.text("PlanReporter.codeChanged", module)));
+        plan.warnings().forEach(warning -> notice(node, Messages.text("Applier.optionalFailed", warning)));
+        List<NodeRecord.Planned> planned = new ArrayList<>();
+        plans.getOrDefault(RemovalOrder.MODULE, List.of())
+                .forEach(part -> report(node.name(), part, plan.certain(), planned));
+        for (Node.NodeModule module : node.modules()) {
+            if (context.declarer().isTouched(module.name())) {
+                report(
+                        node.name(),
+                        module.name(),
+                        plans.getOrDefault(module.name(), List.of()),
+                        plan.certain(),
+                        planned);
+            }
+        }
+        for (HandlerRef handler : plan.forgotten()) {
+            notice(node, Messages.text("PlanReporter.undeclaredHandler", handler, handler.module()));
+        }
+        notChecked(node, result.desired(), result.due());
+        run.after(node).filter(command -> changes || afterPending).ifPresent(command -> report(node, "after", command));
+        return new Reported(List.copyOf(planned), List.copyOf(risks), leftovers);
+    }
+
+    private void report(Node node, String when, NodeCommand command) {
+        context.listener()
+                .on(new RunEvent.CommandPlanned(
+                        node.name(), when, command.on().stream().map(Node::name).toList(), command.command()));
+    }
+
+    /** Warns about modules that the run leaves out although the plan affects them, such as a health check. */
+    private void notChecked(Node node, List<Desired> desired, NodePlan plan) {
+        Set<String> affected = AffectedModules.of(node, plan);
+        for (Desired module : desired) {
+            if (!context.declarer().isTouched(module.module())
+                    && affected.contains(module.module())
+                    && !module.resources().isEmpty()) {
+                notice(node, Messages.text("PlanReporter.notChecked", module.module()));
+            }
+        }
+    }
+
+    private void report(
+            String node,
+            String module,
+            List<ModulePlan> parts,
+            Set<ResourceId> certain,
+            List<NodeRecord.Planned> planned) {
+        if (parts.stream().allMatch(ModulePlan::isEmpty)) {
+            context.listener().on(new RunEvent.ModuleUnchanged(node, module, parts.isEmpty()));
+        }
+        parts.forEach(part -> report(node, part, certain, planned));
+    }
+
+    private void report(String node, ModulePlan plan, Set<ResourceId> certain, List<NodeRecord.Planned> planned) {
+        String module = plan.module();
+        for (PlannedResource resource : plan.resources()) {
+            String id = resource.id().toString();
+            List<ShownChange> changes =
+                    shown(resource.changes(), memory.secrets().contains(id));
+            @Nullable Origin place = resource.place();
+            planned.add(new NodeRecord.Planned(module, id, place == null ? null : place.toString(), recorded(changes)));
+            List<String> operations =
+                    resource.operations().stream().map(Operation::summary).toList();
+            context.listener()
+                    .on(new RunEvent.ResourcePlanned(
+                            node, module, resource.id(), place, changes, operations, resource.undecided()));
+        }
+        List<PlannedHandler> due = plan.due(certain);
+        due.forEach(handler -> report(node, handler.handler(), false));
+        plan.handlers().stream()
+                .filter(handler -> !handler.isDue(certain))
+                .filter(handler -> due.stream().noneMatch(other -> other.covers(handler)))
+                .forEach(handler -> report(node, handler.handler(), true));
+    }
+
+    private void report(String node, HandlerRef handler, boolean undecided) {
+        context.listener()
+                .on(
+                        context.settings().handlersLater()
+                                ? new RunEvent.Notice(node, Messages.text("PlanReporter.staysPending", handler))
+                                : new RunEvent.HandlerPlanned(node, handler.module(), handler.name(), undecided));
+    }
+
+    private void notice(Node node, String message) {
+        context.listener().on(new RunEvent.Notice(node.name(), message));
+    }
+
+    /** @param hadSecret whether the content on the node may contain a secret that is no longer declared */
+    private List<ShownChange> shown(List<PlannedChange> changes, boolean hadSecret) {
+        return changes.stream().map(change -> shown(change, hadSecret)).toList();
+    }
+
+    /** Returns the changes to record, with long diffs truncated. */
+    private static List<ShownChange> recorded(List<ShownChange> changes) {
+        return changes.stream()
+                .map(change -> change.diff() == null
+                        ? change
+                        : new ShownChange(
+                                change.what(),
+                                change.from(),
+                                change.to(),
+                                ContentDiff.cut(change.diff()),
+                                change.secret()))
+                .toList();
+    }
+
+    private ShownChange shown(PlannedChange planned, boolean hadSecret) {
+        Change change = planned.change();
+        if (planned.secret() || hadSecret && change instanceof Change.Content) {
+            return new ShownChange(change.what(), null, null, null, true);
+        } else if (change instanceof Change.Content content) {
+            String diff = ContentDiff.whole(content);
+            // Redact now. The record may truncate the diff in the middle of a secret, which redaction would then miss.
+            return new ShownChange(change.what(), null, null, safe.of(diff), false);
+        }
+        Change.Attribute attribute = (Change.Attribute) change;
+        return new ShownChange(change.what(), attribute.from(), attribute.to(), null, false);
+    }
+}

@@ -1,0 +1,122 @@
+package dev.suil.ssh.internal.node.plan;
+
+import dev.suil.Node;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.planning.Foresight;
+import dev.suil.internal.planning.NodePlanner;
+import dev.suil.internal.problem.StoredFormat;
+import dev.suil.internal.review.PlanDigests;
+import dev.suil.internal.review.ScriptDigests;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.RunAs;
+import dev.suil.plan.HandlerRef;
+import dev.suil.plan.ModulePlan;
+import dev.suil.plan.NodePlan;
+import dev.suil.resource.Operation;
+import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.node.SafeText;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Compares a node's planned changes with the reviewed plan. */
+final class PlanReview {
+
+    private static final int SHOWN = 5;
+
+    private final RunContext context;
+    private final Node node;
+    private final SafeText safe;
+    private final List<RunEvent> reported = new ArrayList<>();
+
+    PlanReview(RunContext context, Node node, SafeText safe) {
+        this.safe = safe;
+        this.context = context;
+        this.node = node;
+    }
+
+    /** The context for reporting the changes. It also collects them for {@link #check}. */
+    RunContext context() {
+        return context.with(event -> {
+            reported.add(safe.all(event)); // the reviewed plan has no secrets either
+            context.listener().on(event);
+        });
+    }
+
+    /**
+     * Compares the changes. Call this after all of them have been reported.
+     *
+     * @throws NodeFailure if they differ from the reviewed plan
+     */
+    void check(NodePlanner.Result planned, Set<HandlerRef> pending) throws NodeFailure {
+        @Nullable SavedPlan plan = context.settings().plan();
+        if (plan == null && !context.settings().dryRun()) {
+            return;
+        }
+        Map<String, String> current = PlanDigests.of(planned.plan(), planned.desired(), planned.facts());
+        context().listener().on(new RunEvent.NodePlanned(node.name(), current));
+        if (plan == null) {
+            return;
+        }
+        PlannedNode now = PlannedNode.of(node.name(), node.phase(), "", null, reported);
+        List<String> differences = plan.node(node.name())
+                .map(reviewed -> reviewed.differences(
+                        OlderPlan.is(plan)
+                                ? older(plan, planned, pending)
+                                        .asSaved(now, reviewed, risk -> isNew(risk, planned.due()))
+                                : now))
+                .orElse(List.of(Messages.text("PlanReview.nodeNotInPlan")));
+        if (!differences.isEmpty()) {
+            int more = differences.size() - SHOWN;
+            String hint = Messages.text("PlanReview.newPlanHint");
+            throw new NodeFailure(
+                    Messages.text(
+                            "PlanReview.nodeNoLongerMatches",
+                            String.join("; ", differences.subList(0, Math.min(SHOWN, differences.size()))),
+                            more > 0 ? Messages.text("PlanReview.more", more) : ""),
+                    StoredFormat.VERSION.equals(plan.suil())
+                            ? hint
+                            : Messages.text("PlanReview.otherVersionHint", hint));
+        }
+    }
+
+    private static OlderPlan older(SavedPlan plan, NodePlanner.Result planned, Set<HandlerRef> pending) {
+        return new OlderPlan(
+                plan.format(),
+                ScriptDigests.released(planned.desired(), planned.facts(), pending),
+                shownInFull(planned.plan(), planned.desired()));
+    }
+
+    /** 0.2.0 did not show the risks of large folders, of commands that are not due yet, and of items with {@code as}. */
+    private static boolean isNew(String risk, NodePlan due) {
+        return Foresight.isAboutSize(risk)
+                || due.resources().stream()
+                        .filter(resource -> !(resource.declared().resource() instanceof RunAs))
+                        .flatMap(resource -> resource.risks().stream())
+                        .noneMatch(risk::endsWith);
+    }
+
+    /** The built-in handlers, and the resources whose content is sent as a stream: a plan shows its digest. */
+    private static Set<String> shownInFull(NodePlan plan, List<Desired> desired) {
+        Set<String> steps = new HashSet<>();
+        for (ModulePlan module : plan.modules()) {
+            module.resources().stream()
+                    .filter(resource -> resource.operations().stream()
+                            .map(Operation::inputBytes)
+                            .anyMatch(input -> input != null && !input.isInMemory()))
+                    .forEach(resource -> steps.add(resource.id().toString()));
+            module.handlers().stream()
+                    .filter(handler ->
+                            Desired.handler(desired, handler.handler()).isEmpty())
+                    .forEach(handler -> steps.add("handler " + handler.handler()));
+        }
+        return steps;
+    }
+}

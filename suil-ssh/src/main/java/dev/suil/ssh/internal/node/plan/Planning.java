@@ -1,0 +1,123 @@
+package dev.suil.ssh.internal.node.plan;
+
+import dev.suil.SuilException;
+import dev.suil.internal.check.UpgradeWarnings;
+import dev.suil.internal.planning.NodePlanner;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.text.Messages;
+import dev.suil.plan.NodePlan;
+import dev.suil.problem.Problem;
+import dev.suil.resource.FactException;
+import dev.suil.resource.ResourceId;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunEvent.Step;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.node.inspect.HostObstacles;
+import dev.suil.ssh.internal.node.inspect.Inspection;
+import dev.suil.ssh.internal.node.once.NodeSteps;
+import dev.suil.ssh.internal.record.LeftoverCache;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Gets a node's plan from the planner, reports it, and checks everything that can refuse it before the first change. */
+public final class Planning {
+    private final NodeSession session;
+    private final RunContext context;
+    private final NodeSteps steps;
+
+    public Planning(NodeSession session, NodeSteps steps) {
+        this.session = session;
+        this.context = session.context();
+        this.steps = steps;
+    }
+
+    public CheckedPlan plan(Inspection found) throws NodeFailure, TransportException {
+        NodePlanner planner = new NodePlanner(found.scope(), found.declared());
+        NodePlanner.Result planned = session.timeline().step(Step.QUEUE, () -> ask(planner, found));
+        new LeftoverCache(context.source().workspace(), session.name())
+                .write(planned.leftovers().expected());
+        NodePlan work = !context.settings().handlersLater()
+                ? planned.plan()
+                : (planned.due().resources().isEmpty() ? planned.due() : planned.plan()).withoutHandlers();
+        boolean afterPending = found.probe().memory().after()
+                && ResolvedRun.of(context.directory()).after(found.node()).isPresent();
+        warn(found, planned, work);
+        PlanReview review = new PlanReview(context, found.node(), session.safe());
+        PlanReporter.Reported reported = new PlanReporter(
+                        review.context(), session.safe(), found.probe().memory())
+                .report(found, planned, !work.isEmpty(), afterPending);
+        Assertions assertions = new Assertions(session, found, planned);
+        Assertions.Judgement judged;
+        try {
+            if (!work.isEmpty() || afterPending) {
+                review.check(planned, found.probe().pending());
+            }
+            refuse(found, planned, work);
+            judged = work.isEmpty() || !context.applies() ? assertions.withoutApply() : assertions.beforeApply();
+        } catch (NodeFailure | SuilException e) {
+            judged = new Assertions.Judgement(found.probe().memory().asserts(), NodeFailure.of(e));
+        }
+        return new CheckedPlan(
+                found,
+                planner,
+                planned,
+                work,
+                reported,
+                assertions,
+                judged.remembered(),
+                afterPending,
+                judged.failure());
+    }
+
+    private NodePlanner.Result ask(NodePlanner planner, Inspection found) throws NodeFailure, TransportException {
+        Set<ResourceId> elsewhere =
+                steps.settle(context, found.node(), found.declared().desired(), session.reader());
+        try {
+            return planner.plan(elsewhere, found.build()::toPlan, session.reader()::answer);
+        } catch (FactException e) {
+            throw new NodeFailure(String.valueOf(e.getMessage()), Messages.text("FactReader.cannotReadHint"));
+        }
+    }
+
+    private void warn(Inspection found, NodePlanner.Result planned, NodePlan work) {
+        boolean firstFormat = found.probe().format() == 0;
+        if (firstFormat || !work.isEmpty()) {
+            UpgradeWarnings.of(
+                            context.declarer().touched(found.node()), planned.desired(), planned.facts(), firstFormat)
+                    .forEach(warning -> session.notice(warning.toString()));
+        }
+        HostObstacles.warnings(planned.desired(), planned.facts()).forEach(session::notice);
+        work.notes().forEach(session::notice);
+    }
+
+    private void refuse(Inspection found, NodePlanner.Result planned, NodePlan work) throws NodeFailure {
+        if (!work.isEmpty()) {
+            SuilException.throwIfAny(planned.narrowed());
+        }
+        List<Problem> problems = work.problems();
+        if (!problems.isEmpty()) {
+            problems.forEach(problem ->
+                    session.report(new RunEvent.ResourceFails(session.name(), problem.place(), problem.message())));
+            throw new NodeFailure(
+                    Messages.text(
+                            "NodeRun.wouldFail",
+                            problems.size() == 1 ? "1 resource" : problems.size() + " resources",
+                            context.applies() ? Messages.text("NodeRun.nothingChanged") : "",
+                            problems.stream().map(problem -> "  " + problem).collect(Collectors.joining("\n"))),
+                    null,
+                    problems);
+        }
+        NewlyReadFiles.check(
+                context,
+                found.node(),
+                found.probe().format(),
+                context.settings().handlersLater() ? planned.due().withoutHandlers() : planned.due());
+        if (!work.isEmpty() && !context.applies()) {
+            HostObstacles.refuseLockedState(planned.facts());
+        }
+    }
+}

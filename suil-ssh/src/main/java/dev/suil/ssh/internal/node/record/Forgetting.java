@@ -1,0 +1,58 @@
+package dev.suil.ssh.internal.node.record;
+
+import dev.suil.internal.memory.HostMemory;
+import dev.suil.internal.planning.NodePlanner;
+import dev.suil.internal.prune.Holding;
+import dev.suil.internal.prune.Leftover;
+import dev.suil.ssh.PlannedLeftover;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.inspect.Inspection;
+import dev.suil.ssh.internal.remote.ApplyChannel;
+import dev.suil.ssh.internal.remote.ApplyRefusedException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Makes a host stop tracking the leftovers that the user has named. */
+final class Forgetting {
+    private Forgetting() {}
+
+    /** Returns those leftovers. A dry run only reports them. */
+    static List<PlannedLeftover> forget(NodeSession session, Inspection found) throws NodeFailure, TransportException {
+        List<String> names = session.context().settings().forgotten();
+        if (names.isEmpty()) {
+            return List.of();
+        }
+        NodePlanner planner = new NodePlanner(found.scope(), found.declared());
+        Map<String, PlannedLeftover> named = new LinkedHashMap<>();
+        for (Leftover leftover : planner.leftovers(session.reader()::answer)) {
+            Holding holding = leftover.holding();
+            PlannedLeftover shown = new PlannedLeftover(
+                    holding.applied().module(),
+                    holding.name(),
+                    leftover.givesAccess(),
+                    PlannedLeftover.FORGOTTEN,
+                    null);
+            if (names.stream().anyMatch(shown::matches)) {
+                named.put(holding.key(), shown);
+                session.report(new RunEvent.LeftoverFound(session.name(), shown));
+            }
+        }
+        if (!named.isEmpty() && !session.context().settings().dryRun()) {
+            HostMemory memory = found.probe().memory().withLedger(found.probe().ledger());
+            try (ApplyChannel channel = session.lock()) {
+                HostRecorder.store(
+                        memory,
+                        memory.withLedger(planner.bookkeeper(found.declared()).without(named.keySet())),
+                        found,
+                        channel);
+            } catch (ApplyRefusedException e) {
+                throw NodeFailure.of(e);
+            }
+        }
+        return List.copyOf(named.values());
+    }
+}

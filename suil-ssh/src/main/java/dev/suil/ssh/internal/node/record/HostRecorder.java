@@ -1,0 +1,344 @@
+package dev.suil.ssh.internal.node.record;
+
+import dev.suil.Node;
+import dev.suil.internal.json.RunJson;
+import dev.suil.internal.lookup.Lookups.NodeLookup;
+import dev.suil.internal.memory.HostMemory;
+import dev.suil.internal.memory.Probe;
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.plan.Remarks;
+import dev.suil.internal.planning.Narrowed;
+import dev.suil.internal.problem.StoredFormat;
+import dev.suil.internal.prune.ChangeStatus;
+import dev.suil.internal.prune.Holding;
+import dev.suil.internal.prune.Ledger;
+import dev.suil.internal.prune.Leftovers;
+import dev.suil.internal.prune.RemovalOrder;
+import dev.suil.internal.prune.Removing;
+import dev.suil.internal.resolve.ResolvedNode;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.RunHandlers;
+import dev.suil.internal.types.source.FolderContents;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.ssh.LogEntry;
+import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.git.WorkspaceCommit;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.node.apply.ApplyFailure;
+import dev.suil.ssh.internal.node.apply.ApplyResult;
+import dev.suil.ssh.internal.node.inspect.Inspection;
+import dev.suil.ssh.internal.node.journal.Journal;
+import dev.suil.ssh.internal.node.journal.JournalEntry;
+import dev.suil.ssh.internal.node.once.NodeSteps;
+import dev.suil.ssh.internal.node.plan.CheckedPlan;
+import dev.suil.ssh.internal.remote.ApplyChannel;
+import dev.suil.ssh.internal.remote.ApplyRefusedException;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Records an apply on the host. The stored state of untouched modules is preserved. */
+public final class HostRecorder {
+
+    private final NodeSession session;
+    private final RunContext context;
+    private final CheckedPlan plan;
+    private final Node node;
+
+    /** The ledger before this apply. */
+    private final Ledger ledger;
+
+    /** What the host has stored. */
+    private HostMemory memory;
+
+    /** Whether that must be written even if it is the same: it has an older format, or there is a journal to replace. */
+    private boolean stale;
+
+    public HostRecorder(NodeSession session, CheckedPlan plan) {
+        Probe probe = plan.found().probe();
+        this.session = session;
+        this.context = session.context();
+        this.plan = plan;
+        this.node = plan.found().node();
+        this.ledger = probe.ledger();
+        this.memory = probe.memory();
+        this.stale = probe.format() < StoredFormat.NUMBER || !probe.journal().isEmpty();
+    }
+
+    HostMemory memory() {
+        return memory;
+    }
+
+    /** Ends a run that has nothing to change. It writes to the host only if the state there is outdated. */
+    public NodeResult unchanged(NodeSteps steps) throws NodeFailure, TransportException {
+        Probe probe = plan.found().probe();
+        ApplyResult result = new ApplyResult(
+                NodeResult.UNCHANGED,
+                plan.found().declared(),
+                plan.planned().desired(),
+                plan.asserts(),
+                List.of(),
+                null);
+        // This login also proves that the last apply did not lock suil out.
+        if (context.applies()
+                && (isOutdated(result)
+                        || !plan.work().forgotten().isEmpty()
+                        || probe.unconfirmed()
+                        || !probe.journal().isEmpty()
+                        || steps.isUnfinished())) {
+            try (ApplyChannel channel = session.lock()) {
+                channel.forget(plan.work().forgotten());
+                steps.finished(Set.of(), channel);
+                write(
+                        declared(result).withAfter(false).withLedger(succeeded(result, new Journal(), commit())),
+                        channel);
+                log(result, new Journal(), channel);
+            } catch (ApplyRefusedException e) {
+                throw NodeFailure.of(e);
+            }
+        }
+        return NodeResult.UNCHANGED;
+    }
+
+    /** Stores whether the phase's {@code after} command is pending. */
+    public void afterPending(boolean pending, ApplyChannel channel) throws TransportException, ApplyRefusedException {
+        if (pending != memory.after()) {
+            write((stale ? memory.withLedger(ledger) : memory).withAfter(pending), channel);
+        }
+    }
+
+    /** Call this before the first change, so that even a killed apply is recorded. The ledger gets no intentions. */
+    public void started(ApplyChannel channel) throws TransportException, ApplyRefusedException {
+        List<String> planned = plan.planned().due().modules().stream()
+                .flatMap(module -> module.resources().stream().map(resource -> module.module() + ": " + resource.id()))
+                .toList();
+        channel.log(entry("unknown", planned, List.of()).json(), "");
+        List<Desired> touched = touched(plan.planned().desired());
+        Map<String, Set<String>> resources = new HashMap<>(memory.resources());
+        touched.forEach(module -> resources.merge(module.module(), resources(module), HostRecorder::union));
+        Map<String, Set<String>> lookups = new HashMap<>(memory.lookups());
+        lookups(touched).forEach((path, nodes) -> lookups.merge(path, nodes, HostRecorder::union));
+        write(
+                new HostMemory(
+                        memory.digests(),
+                        resources,
+                        union(memory.secrets(), secrets(touched)),
+                        lookups,
+                        memory.after(),
+                        plan.asserts(),
+                        Optional.of(ledger)),
+                channel);
+    }
+
+    /**
+     * Stores what the journal says.
+     *
+     * @throws NodeFailure the failure of the apply, if it has one
+     */
+    public NodeResult ended(ApplyResult applied, Journal journal, ApplyChannel channel) throws NodeFailure {
+        @Nullable ApplyFailure failure = applied.failure();
+        stale = true;
+        try {
+            if (failure == null && applied.result() != NodeResult.INTERRUPTED) {
+                readWhatIsLeft(applied, journal, channel);
+                write(declared(applied).withLedger(succeeded(applied, journal, commit())), channel);
+            } else if (journal.isComplete() && !channel.isUnconfirmed()) {
+                // Otherwise the host knows more than suil, and the next run reads the journal there.
+                write(
+                        memory.withAsserts(applied.asserts()).withLedger(ledger.after(journal.effects(), List.of())),
+                        channel);
+            }
+            log(applied, journal, channel);
+        } catch (TransportException | ApplyRefusedException e) {
+            if (failure == null) {
+                NodeFailure cause = NodeFailure.of(e);
+                String done = applied.result() == NodeResult.INTERRUPTED
+                        ? Messages.text("NodeRun.interrupted")
+                        : Messages.text("NodeRun.allChangesMade");
+                throw new NodeFailure(
+                        Messages.text("NodeRun.hostRecordFailed", done, cause.getMessage()), cause.hint());
+            }
+        }
+        if (failure != null) {
+            throw failure.cause();
+        }
+        return applied.result();
+    }
+
+    /** Reads the changed things that the last check has not read. The host itself lists the files in folders. */
+    private void readWhatIsLeft(ApplyResult applied, Journal journal, ApplyChannel channel) throws TransportException {
+        Set<Fact<?, ?>> more = plan.ledgerChanges(applied.declared(), applied.desired())
+                .moreReads(journal.entries().map(JournalEntry::resource));
+        more.removeIf(fact -> fact.source() == FolderContents.INSTANCE);
+        session.reader().tryAgain(more, channel);
+    }
+
+    private Ledger succeeded(ApplyResult applied, Journal journal, String commit) {
+        Facts facts = session.reader().known();
+        Leftovers leftovers = plan.planned().leftovers();
+        Map<Holding, String> skipped = leftovers.skipped(journal.done(), facts);
+        skipped.forEach((holding, why) -> session.notice(Messages.text("HostRecorder.skipped", holding.name(), why)));
+        return plan.planner()
+                .bookkeeper(applied.declared())
+                .succeeded(applied.desired(), facts, leftovers, journal.effects(), skipped.keySet(), commit);
+    }
+
+    private String commit() {
+        return plan.found().scope().commit().get();
+    }
+
+    private void log(ApplyResult applied, Journal journal, ApplyChannel channel)
+            throws TransportException, ApplyRefusedException {
+        LogEntry entry = entry(
+                applied.result().name().toLowerCase(Locale.ROOT),
+                journal.entries()
+                        .filter(JournalEntry::isDone)
+                        .map(done -> done.module() + ": " + done.id())
+                        .distinct()
+                        .toList(),
+                journal.handlers().stream()
+                        .filter(run -> run.status() == ChangeStatus.DONE)
+                        .map(run -> run.handler().handler().toString())
+                        .toList());
+        channel.log(entry.json(), entry.journal());
+    }
+
+    /** A difference in lookups or in the commit alone is ignored, because it caused no change. */
+    private boolean isOutdated(ApplyResult result) {
+        HostMemory now = declared(result);
+        return !new HostMemory(now.digests(), now.resources(), now.secrets(), memory.lookups(), false)
+                        .withAsserts(now.asserts())
+                        .equals(memory.withoutLedger())
+                || !succeeded(result, new Journal(), "").isSame(ledger);
+    }
+
+    private void write(HostMemory fresh, ApplyChannel channel) throws TransportException, ApplyRefusedException {
+        if (stale || !fresh.json().equals(memory.json())) {
+            store(memory, fresh, plan.found(), channel);
+            memory = fresh;
+            stale = false;
+        }
+    }
+
+    /** Replaces the host's state, and tells it which paths are no longer suil's. */
+    static void store(HostMemory old, HostMemory fresh, Inspection found, ApplyChannel channel)
+            throws TransportException, ApplyRefusedException {
+        List<String> paths = old.ledger()
+                .orElse(Ledger.EMPTY)
+                .released(fresh.ledger().orElse(Ledger.EMPTY), found.probe().context(found.node()));
+        if (!paths.isEmpty()) {
+            channel.releaseOriginals(paths);
+        }
+        channel.remember(fresh);
+    }
+
+    /** Returns the state to store once the host matches its configuration. */
+    private HostMemory declared(ApplyResult applied) {
+        List<Desired> touched = touched(applied.desired());
+        Map<String, String> digests = untouched(memory.digests());
+        for (LoadedModule module : context.declarer().touched(node)) {
+            digests.put(module.name(), module.digest());
+        }
+        Map<String, Set<String>> resources = untouched(memory.resources());
+        Set<String> secrets = new TreeSet<>(memory.secrets());
+        for (Desired module : touched) {
+            resources.put(module.module(), resources(module));
+            secrets.removeAll(resources(module));
+        }
+        return new HostMemory(digests, resources, union(secrets, secrets(touched)), lookups(touched), memory.after())
+                .withAsserts(applied.asserts());
+    }
+
+    private <T> Map<String, T> untouched(Map<String, T> byModule) {
+        Map<String, T> untouched = new HashMap<>(byModule);
+        untouched.keySet().removeIf(context.declarer()::isTouched);
+        return untouched;
+    }
+
+    private static List<Desired> touched(List<Desired> desired) {
+        return desired.stream()
+                .filter(module -> module.touched() && !module.module().equals(RemovalOrder.MODULE))
+                .toList();
+    }
+
+    private static Set<String> secrets(List<Desired> touched) {
+        Set<String> secrets = new LinkedHashSet<>();
+        for (Desired module : touched) {
+            module.resources().stream()
+                    .filter(Desired.Item::hasSecret)
+                    .forEach(item -> secrets.add(item.id().toString()));
+        }
+        return secrets;
+    }
+
+    /** Returns, for each lookup path, the nodes that supply its values. */
+    private Map<String, Set<String>> lookups(List<Desired> touched) {
+        Map<String, Set<String>> lookups = new HashMap<>(memory.lookups());
+        lookups.keySet().removeIf(path -> context.declarer().isTouched(Narrowed.module(path)));
+        Set<String> modules = touched.stream().map(Desired::module).collect(Collectors.toSet());
+        for (NodeLookup lookup : ResolvedNode.of(node).lookups()) {
+            if (modules.contains(lookup.path().segments().get(0))) {
+                lookups.merge(lookup.path().toString(), new TreeSet<>(lookup.nodes()), HostRecorder::union);
+            }
+        }
+        return lookups;
+    }
+
+    private static Set<String> resources(Desired module) {
+        return module.resources().stream()
+                .filter(item ->
+                        !(item.applied() instanceof RunHandlers) && !Remarks.isRemark(item) && !Removing.is(item))
+                .map(item -> item.id().toString())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private static Set<String> union(Set<String> left, Set<String> right) {
+        Set<String> union = new TreeSet<>(left);
+        union.addAll(right);
+        return union;
+    }
+
+    private LogEntry entry(String result, List<String> changed, List<String> handlers) {
+        Optional<WorkspaceCommit> commit = context.source().commit().get();
+        @Nullable String id = commit.map(WorkspaceCommit::id).orElse(null);
+        return new LogEntry(
+                session.timeline().started().truncatedTo(ChronoUnit.MILLIS).toString(),
+                context.source().operator().name(),
+                context.source().operator().machine(),
+                id,
+                commit.map(WorkspaceCommit::dirty).orElse(false),
+                selection(),
+                node.role(),
+                result,
+                changed.size(),
+                session.safe().all(changed),
+                session.safe().all(handlers));
+    }
+
+    /** The selection, without parts that may be long or secret: the list of nodes, and the values of {@code --set}. */
+    private Map<String, Object> selection() {
+        Map<String, Object> selection =
+                new LinkedHashMap<>(RunJson.of(context.source().run()));
+        selection.remove("only");
+        selection.computeIfPresent(
+                "set",
+                (name, value) -> context.source().run().overrides().stream()
+                        .map(assignment -> assignment.replaceFirst("(?s)=.*", ""))
+                        .toList());
+        return selection;
+    }
+}

@@ -1,0 +1,243 @@
+package dev.suil.ssh.internal.node.record;
+
+import dev.suil.internal.prune.ChangeStatus;
+import java.util.stream.Collectors;
+import dev.suil.ssh.internal.node.journal.JournalEntry;
+import dev.suil.resource.ResourceId;
+import java.util.stream.Stream;
+import dev.suil.Node;
+import dev.suil.OsFacts;
+import dev.suil.internal.memory.HostMemory;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.prune.RemovalOrder;
+import dev.suil.internal.prune.Removing;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.problem.Problem;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.PlanException;
+import dev.suil.resource.Resource;
+import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.node.SafeText;
+import dev.suil.ssh.internal.node.Timeline;
+import dev.suil.ssh.internal.node.apply.ApplyResult;
+import dev.suil.ssh.internal.node.inspect.Inspection;
+import dev.suil.ssh.internal.node.journal.Journal;
+import dev.suil.ssh.internal.node.plan.CheckedPlan;
+import dev.suil.ssh.internal.node.plan.PlanReporter;
+import dev.suil.ssh.internal.record.RunFolder;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gets the result of each stage, and writes the {@code facts/} cache and the run record from those that it has when the
+ * node ends.
+ */
+public final class NodeRecorder {
+
+    private final RunContext context;
+    private final NodeSession session;
+    private final Timeline timeline;
+    private final SafeText safe;
+    private final Journal journal;
+    private final Node listed;
+    private @Nullable Inspection found;
+    private @Nullable CheckedPlan plan;
+    private @Nullable HostRecorder host;
+    private @Nullable ApplyResult applied;
+    private int forgotten;
+
+    public NodeRecorder(NodeSession session, Node listed, Journal journal) {
+        this.session = session;
+        this.context = session.context();
+        this.timeline = session.timeline();
+        this.safe = session.safe();
+        this.journal = journal;
+        this.listed = listed;
+    }
+
+    public Inspection note(Inspection result) {
+        found = result;
+        return result;
+    }
+
+    public CheckedPlan note(CheckedPlan result) {
+        plan = result;
+        host = new HostRecorder(session, result);
+        return result;
+    }
+
+    public ApplyResult note(ApplyResult result) {
+        applied = result;
+        return result;
+    }
+
+    /** What records the run on the host. It needs the plan. */
+    public HostRecorder onHost() {
+        return Objects.requireNonNull(host);
+    }
+
+    /** Ends a run that plans nothing: it only reads facts, or forgets leftovers. */
+    public NodeResult withoutPlan(Inspection read) throws NodeFailure, TransportException {
+        forgotten = Forgetting.forget(session, read).size();
+        return forgotten == 0
+                ? NodeResult.UNCHANGED
+                : context.settings().dryRun() ? NodeResult.WOULD_CHANGE : NodeResult.CHANGED;
+    }
+
+    /** How many resources were changed, or would be. */
+    public int changes() {
+        return plan == null
+                ? forgotten
+                : context.applies()
+                        ? journal.done().size()
+                        : plan.work().certain().size();
+    }
+
+    /** Whether the phase's {@code after} command waits for a later apply. */
+    public boolean isAfterPending() {
+        return host != null
+                && host.memory().after()
+                && ResolvedRun.of(context.directory()).after(node()).isPresent();
+    }
+
+    /** @param folder the folder of the run's record; null if it is not recorded */
+    public void write(@Nullable RunFolder folder, NodeResult result, @Nullable NodeFailure failure) throws IOException {
+        Facts facts = session.reader().known();
+        for (Desired module : desired()) {
+            if (module.touched() && !module.module().equals(RemovalOrder.MODULE)) {
+                context.facts().writeModule(session.name(), module.module(), shown(module, facts));
+            }
+        }
+        if (folder != null) {
+            folder.write(nodeRecord(result, failure), node().config());
+        }
+    }
+
+    private Node node() {
+        return found == null ? listed : found.node();
+    }
+
+    private List<Desired> desired() {
+        if (applied != null) {
+            return applied.desired();
+        }
+        return plan != null
+                ? plan.planned().desired()
+                : found != null ? found.declared().desired() : List.of();
+    }
+
+    /** Returns the facts for each resource. For a resource with a secret, shows only whether it matches. */
+    private Map<String, Object> shown(Desired module, Facts facts) {
+        Map<String, Object> shown = new LinkedHashMap<>();
+        for (Desired.Item item : module.resources()) {
+            Set<Fact<?, ?>> reads = item.declared().resource().reads();
+            String id = item.id().toString();
+            if (Removing.is(item)) {
+                continue; // it may hold a secret
+            } else if (item.hasSecret()) {
+                // A facts-only run does not decrypt secrets to compare them. The value on the node may be secret.
+                if (!context.factsOnly()) {
+                    shown.put(id, Map.of("matches", matches(item.applied().confidential(), facts)));
+                }
+            } else if (!reads.isEmpty()) {
+                Map<String, @Nullable Object> read = new LinkedHashMap<>();
+                reads.stream()
+                        .filter(facts::has)
+                        .sorted((a, b) -> name(a).compareTo(name(b)))
+                        .forEach(fact -> read.put(name(fact), value(fact, facts)));
+                shown.put(id, read);
+            }
+        }
+        return shown;
+    }
+
+    private static boolean matches(Resource resource, Facts facts) {
+        try {
+            return resource.plan(facts, false).operations().isEmpty();
+        } catch (PlanException e) {
+            return false;
+        }
+    }
+
+    private static String name(Fact<?, ?> fact) {
+        return fact.source().name() + " " + fact.key();
+    }
+
+    private static <K, V> @Nullable Object value(Fact<K, V> fact, Facts facts) {
+        return fact.source().shown(facts.get(fact));
+    }
+
+    private NodeRecord nodeRecord(NodeResult result, @Nullable NodeFailure failure) {
+        @Nullable String message = failure == null ? null : failure.getMessage();
+        List<Problem> problems = failure == null ? List.of() : failure.problems();
+        @Nullable OsFacts os = node().os();
+        @Nullable
+        HostMemory memory =
+                host != null ? host.memory() : found != null ? found.probe().memory() : null;
+        PlanReporter.Reported reported = plan == null ? PlanReporter.Reported.NOTHING : plan.reported();
+        Map<String, List<String>> resources = new LinkedHashMap<>();
+        for (Desired module : desired()) {
+            if (module.module().equals(RemovalOrder.MODULE)) {
+                continue;
+            }
+            resources.put(
+                    module.module(),
+                    module.resources().stream()
+                            .filter(item -> !Removing.is(item))
+                            .map(item -> safe.of(item.id().toString()))
+                            .distinct()
+                            .toList());
+        }
+        return new NodeRecord(
+                node().name(),
+                node().role(),
+                node().phase(),
+                result.name().toLowerCase(Locale.ROOT),
+                safe.ofNullable(message),
+                failure == null ? null : safe.ofNullable(failure.hint()),
+                timeline.started().toString(),
+                timeline.took().toMillis(),
+                os == null ? null : os.asMap(),
+                context.directory().seen(),
+                timeline.steps(),
+                safe.all(needed(reported.planned())),
+                safe.all(journal.operations()),
+                applied == null ? List.of() : safe.all(applied.remaining()),
+                problems.stream().map(problem -> safe.of(problem.toString())).toList(),
+                resources,
+                digests(),
+                memory == null ? null : memory.lookups(),
+                memory == null ? null : safe.all(List.copyOf(memory.secrets())),
+                safe.all(reported.risks()),
+                safe.all(reported.leftovers()));
+    }
+
+    private Map<String, String> digests() {
+        Map<String, String> digests = new LinkedHashMap<>();
+        context.declarer().touched(node()).forEach(module -> digests.put(module.name(), module.digest()));
+        return digests;
+    }
+
+    /** Leaves out the undecided changes that were never sent. */
+    private List<NodeRecord.Planned> needed(List<NodeRecord.Planned> planned) {
+        Stream<ResourceId> sent = journal.entries()
+                .filter(entry -> entry.status() != ChangeStatus.PLANNED && entry.status() != ChangeStatus.SKIPPED)
+                .map(JournalEntry::id);
+        Set<String> ids = Stream.concat(sent, plan == null ? Stream.empty() : plan.work().certain().stream())
+                .map(ResourceId::toString)
+                .collect(Collectors.toSet());
+        return planned.stream().filter(one -> ids.contains(one.resource())).toList();
+    }
+}

@@ -1,0 +1,169 @@
+package dev.suil.ssh.internal.node.recover;
+
+import dev.suil.Node;
+import dev.suil.internal.memory.StepItem;
+import dev.suil.internal.plan.AffectedModules;
+import dev.suil.internal.prune.ChangeStatus;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.undo.Undo;
+import dev.suil.plan.HandlerRef;
+import dev.suil.plan.PlannedHandler;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Claim;
+import dev.suil.resource.ResourceId;
+import dev.suil.ssh.internal.node.apply.ApplyFailure;
+import dev.suil.ssh.internal.node.apply.HandlerUnits;
+import dev.suil.ssh.internal.node.journal.Journal;
+import dev.suil.ssh.internal.node.journal.JournalEntry;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Reads from the journal which changes a failure speaks against. It sends nothing.
+ *
+ * @param irreversible the irreversible commands that were started since the host's last successful apply
+ */
+record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irreversible) {
+
+    /** The reloads and restarts so far, each once. */
+    Collection<PlannedHandler> served() {
+        Map<HandlerRef, PlannedHandler> served = new LinkedHashMap<>();
+        journal.recentHandlers().stream()
+                .filter(run -> run.status() != ChangeStatus.SKIPPED
+                        && units.goesBack(run.handler().handler()))
+                .forEach(run -> served.put(run.handler().handler(), run.handler()));
+        return served.values();
+    }
+
+    /** Those that the failure concerns. A resource that is no check speaks only for the units that it claims. */
+    List<HandlerRef> rejecting(ApplyFailure failure) {
+        List<String> claimed = failure.resources().stream()
+                .flatMap(id -> HandlerUnits.units(journal.entry(id).footprint()))
+                .toList();
+        return served().stream()
+                .filter(handler -> handler.equals(failure.handler())
+                        || isChecked(handler.handler().module(), failure)
+                        || units.units(handler.handler()).anyMatch(claimed::contains))
+                .map(PlannedHandler::handler)
+                .toList();
+    }
+
+    /** A check speaks for its module, and for those that the module requires. A resource without a footprint is one. */
+    boolean isChecked(String module, ApplyFailure failure) {
+        Stream<String> checks = failure.resources().stream()
+                .map(journal::entry)
+                .filter(entry -> entry.footprint().claims().isEmpty())
+                .map(JournalEntry::module);
+        return Stream.concat(checks, failure.checked().stream())
+                .anyMatch(AffectedModules.of(node, List.of(module))::contains);
+    }
+
+    /** The changes of files that notified these handlers. */
+    List<JournalEntry> rejected(List<HandlerRef> rejecting) {
+        return changed()
+                .filter(entry -> !paths(entry).isEmpty() && notifiesAny(entry, rejecting))
+                .toList();
+    }
+
+    /** A file or a filled folder is restored whole, so suil's other changes to it go too. */
+    List<JournalEntry> restoredWith(List<JournalEntry> rejected) {
+        List<Claim> claims = rejected.stream()
+                .flatMap(entry -> Undo.files(entry.footprint()).stream())
+                .toList();
+        return changed()
+                .filter(entry -> paths(entry).stream()
+                        .anyMatch(path -> claims.stream()
+                                .anyMatch(claim -> path.equals(claim.name())
+                                        || claim.backup() == Backup.Copy.TREE && path.startsWith(claim.name() + "/"))))
+                .toList();
+    }
+
+    /** The command after which the old version of one of these changes may not work. */
+    Optional<StepItem> forbidding(List<JournalEntry> rejected) {
+        return rejected.stream()
+                .flatMap(entry -> entry.resource().notifies().stream())
+                .flatMap(handler ->
+                        forbidding(handler.module(), units.units(handler).toList()).stream())
+                .findFirst();
+    }
+
+    Optional<StepItem> forbidding(String module, List<String> services) {
+        return irreversible.stream()
+                .filter(step -> step.affects().isEmpty()
+                        ? AffectedModules.of(node, List.of(step.module())).contains(module)
+                        : !Collections.disjoint(step.affects(), services))
+                .findFirst();
+    }
+
+    /** Whether a handler that the failure has cut off should run now. */
+    boolean isStillDue(PlannedHandler handler) {
+        return units.isOrdinary(handler)
+                && handler.isDue(journal.done())
+                && journal.handlers().stream().noneMatch(run -> run.handler().equals(handler))
+                && !isHeldBack(handler);
+    }
+
+    /** Whether a handler would only spread a change that a service has rejected, and that is still in place. */
+    private boolean isHeldBack(PlannedHandler handler) {
+        List<HandlerRef> rejectedBy = journal.recentHandlers().stream()
+                .filter(run ->
+                        run.status() == ChangeStatus.FAILED && run.handler().isDue(journal.done()))
+                .map(run -> run.handler().handler())
+                .filter(units::goesBack)
+                .toList();
+        List<JournalEntry> reasons = changed()
+                .filter(entry -> handler.notifiedBy().contains(entry.id()))
+                .toList();
+        if (!reasons.isEmpty()) {
+            return reasons.stream()
+                    .noneMatch(entry -> Collections.disjoint(entry.resource().notifies(), rejectedBy));
+        }
+        // It is pending from an earlier apply, whose changes are not known.
+        return units.desired().stream()
+                .flatMap(module -> module.resources().stream()
+                        .map(item -> item.declared().notifies().stream()
+                                .map(name -> new HandlerRef(module.module(), name))
+                                .toList()))
+                .anyMatch(both -> both.contains(handler.handler()) && !Collections.disjoint(both, rejectedBy));
+    }
+
+    /** What stays changed: resources, and other handlers that have run for files that are now restored. */
+    List<String> staying() {
+        Set<ResourceId> restored = journal.with(ChangeStatus.RESTORED);
+        return Stream.concat(
+                        journal.entries()
+                                .filter(entry -> entry.isDone()
+                                        && !entry.footprint().claims().isEmpty())
+                                .map(entry -> entry.id().toString()),
+                        journal.handlers().stream()
+                                .filter(run -> run.status() == ChangeStatus.DONE)
+                                .map(Journal.HandlerRun::handler)
+                                .filter(handler -> !units.goesBack(handler.handler())
+                                        && !Collections.disjoint(handler.notifiedBy(), restored))
+                                .map(handler -> Messages.text(
+                                        "Blame.handler", handler.handler().name())))
+                .distinct()
+                .toList();
+    }
+
+    /** Whether the change notifies one of the handlers, or another one of the same service. */
+    boolean notifiesAny(JournalEntry entry, List<HandlerRef> handlers) {
+        List<String> services = handlers.stream().flatMap(units::service).toList();
+        return entry.resource().notifies().stream()
+                .anyMatch(own -> handlers.contains(own) || units.service(own).anyMatch(services::contains));
+    }
+
+    Stream<JournalEntry> changed() {
+        return journal.restorable().stream().filter(JournalEntry::isDone);
+    }
+
+    static List<String> paths(JournalEntry entry) {
+        return Undo.files(entry.footprint()).stream().map(Claim::name).toList();
+    }
+}

@@ -1,0 +1,197 @@
+package dev.suil.ssh.internal.node.recover;
+
+import dev.suil.internal.memory.StepItem;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.prune.ChangeStatus;
+import dev.suil.internal.prune.LedgerChanges;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.GoesBack;
+import dev.suil.internal.undo.Undo;
+import dev.suil.plan.HandlerRef;
+import dev.suil.plan.PlannedHandler;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Operation;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.apply.ApplyFailure;
+import dev.suil.ssh.internal.node.apply.HandlerUnits;
+import dev.suil.ssh.internal.node.apply.OperationRunner;
+import dev.suil.ssh.internal.node.inspect.Inspection;
+import dev.suil.ssh.internal.node.journal.Journal;
+import dev.suil.ssh.internal.node.journal.JournalEntry;
+import dev.suil.ssh.internal.remote.ApplyChannel;
+import dev.suil.ssh.internal.remote.ApplyRefusedException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes back a change that a service rejects: restores the files that notified the service in this apply, and reloads
+ * or restarts it again.
+ */
+record GoingBack(NodeSession session, Inspection found, OperationRunner runner, Blame blame, LedgerChanges ledger) {
+
+    /** Returns what was done about the failure, as parts of its message. */
+    List<NodeFailure> after(ApplyFailure failure) {
+        if (!found.deployment().goesBack()) {
+            return List.of();
+        }
+        List<NodeFailure> done = new ArrayList<>();
+        files(failure).ifPresent(done::add);
+        Map<Operation, List<JournalEntry>> applications = new LinkedHashMap<>();
+        for (JournalEntry entry : runner.journal().restorable()) {
+            if (entry.resource().declared().resource() instanceof GoesBack own) {
+                applications
+                        .computeIfAbsent(own.goingBack(), back -> new ArrayList<>())
+                        .add(entry);
+            }
+        }
+        applications.forEach((back, parts) -> application(back, parts, failure).ifPresent(done::add));
+        return List.copyOf(done);
+    }
+
+    private Optional<NodeFailure> files(ApplyFailure failure) {
+        List<HandlerRef> rejecting = blame.rejecting(failure);
+        List<JournalEntry> rejected = blame.rejected(rejecting);
+        Optional<StepItem> forbidding = blame.forbidding(rejected);
+        if (rejected.isEmpty() || forbidding.isPresent()) {
+            return forbidding.map(GoingBack::irreversible);
+        }
+        // suil's own handlers print the log when they fail.
+        @Nullable PlannedHandler handler = failure.handler();
+        WentBack report = new WentBack(
+                handler == null
+                        || blame.units().service(handler.handler()).findAny().isEmpty(),
+                !failure.failedBefore());
+        try {
+            List<JournalEntry> selected = blame.restoredWith(rejected);
+            restore(rejecting, selected, report);
+            serveAgain(selected, report);
+        } catch (NodeFailure | TransportException | ApplyRefusedException e) {
+            report.failed(e);
+        }
+        return Optional.of(report.failure(blame.staying(), failure.cause().hint()));
+    }
+
+    private void restore(List<HandlerRef> rejecting, List<JournalEntry> selected, WentBack report)
+            throws NodeFailure, TransportException {
+        Journal journal = runner.journal();
+        Set<String> secret = secretPaths();
+        Map<Integer, Boolean> entries = new LinkedHashMap<>();
+        selected.forEach(entry -> entries.put(entry.number(), Collections.disjoint(Blame.paths(entry), secret)));
+        // Other services may have been started for these files, such as a new worker.
+        Stream<HandlerRef> started =
+                Stream.concat(rejecting.stream(), notified(selected).map(PlannedHandler::handler));
+        String calls = Undo.goingBack(
+                entries,
+                new LinkedHashSet<>(
+                        rejecting.stream().flatMap(blame.units()::units).toList()),
+                new LinkedHashSet<>(started.flatMap(blame.units()::service).toList()));
+        String output = runner.recover(
+                rejecting.get(0), ApplyChannel.goingBack(Messages.text("GoingBack.restore"), calls), List.of());
+        report.restored(session.safe().ofOutput(journal.restored(output)));
+        report.files(
+                selected.stream()
+                        .filter(entry -> !journal.entry(entry.id()).isDone())
+                        .flatMap(entry -> Blame.paths(entry).stream())
+                        .distinct()
+                        .toList(),
+                secret);
+        markRestored(journal.restorable().stream()
+                .filter(entry -> HandlerUnits.units(entry.footprint()).anyMatch(report::isStopped))
+                .toList());
+    }
+
+    /** A service whose files could not be restored keeps its pending handler, and is left alone. */
+    private void serveAgain(List<JournalEntry> selected, WentBack report)
+            throws TransportException, ApplyRefusedException {
+        List<JournalEntry> restored = selected.stream()
+                .filter(entry -> !runner.journal().entry(entry.id()).isDone())
+                .toList();
+        for (PlannedHandler handler : notified(restored).toList()) {
+            HandlerRef name = handler.handler();
+            try {
+                if (blame.units().service(name).noneMatch(report::isStopped)) {
+                    runner.recover(name, handler.operation(), List.of(name.toString()));
+                    report.ran(name);
+                }
+            } catch (NodeFailure e) {
+                report.failed(e);
+            }
+        }
+        runner.channel()
+                .forget(restored.stream()
+                        .flatMap(entry -> entry.resource().notifies().stream())
+                        .distinct()
+                        .filter(handler -> blame.changed()
+                                        .noneMatch(entry ->
+                                                entry.resource().notifies().contains(handler))
+                                && !found.probe().pending().contains(handler))
+                        .toList());
+    }
+
+    private Stream<PlannedHandler> notified(List<JournalEntry> entries) {
+        return blame.served().stream()
+                .filter(handler ->
+                        entries.stream().anyMatch(entry -> blame.notifiesAny(entry, List.of(handler.handler()))));
+    }
+
+    /** Goes back on the parts of a resource that has its own way to do so, such as an application of containers. */
+    private Optional<NodeFailure> application(Operation back, List<JournalEntry> parts, ApplyFailure failure) {
+        if (parts.stream()
+                .noneMatch(part -> failure.resources().contains(part.id())
+                        || part.isDone() && blame.isChecked(part.module(), failure))) {
+            return Optional.empty();
+        }
+        JournalEntry last = parts.get(parts.size() - 1);
+        Optional<StepItem> forbidding = blame.forbidding(
+                last.module(),
+                parts.stream()
+                        .flatMap(part -> HandlerUnits.units(part.footprint()))
+                        .toList());
+        if (forbidding.isPresent()) {
+            return forbidding.map(GoingBack::irreversible);
+        }
+        WentBack report = new WentBack(false, !failure.failedBefore());
+        try {
+            String output = runner.recover(new HandlerRef(last.module(), back.summary()), back, List.of());
+            if (report.application(last.id(), session.safe().ofOutput(output))) {
+                markRestored(parts);
+            }
+        } catch (NodeFailure | TransportException e) {
+            report.failed(e);
+        }
+        return report.isEmpty()
+                ? Optional.empty()
+                : Optional.of(report.failure(blame.staying(), failure.cause().hint()));
+    }
+
+    /** For changes that the host has taken back without its copies. A part of them can stay, such as a volume. */
+    private void markRestored(List<JournalEntry> entries) {
+        entries.forEach(entry -> runner.observe(entry, ChangeStatus.RESTORED, ledger));
+    }
+
+    private static NodeFailure irreversible(StepItem step) {
+        return new NodeFailure(
+                Messages.text("GoingBack.irreversible", step.id()), Messages.text("GoingBack.irreversibleHint"));
+    }
+
+    /** The paths in which any resource has a secret. */
+    private Set<String> secretPaths() {
+        return blame.units().desired().stream()
+                .flatMap(module -> module.resources().stream())
+                .filter(Desired.Item::hasSecret)
+                .flatMap(item -> item.declared().resource().footprint().claims().stream())
+                .map(Claim::name)
+                .collect(Collectors.toSet());
+    }
+}

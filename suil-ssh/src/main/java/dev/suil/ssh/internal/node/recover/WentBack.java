@@ -1,0 +1,135 @@
+package dev.suil.ssh.internal.node.recover;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.plan.HandlerRef;
+import dev.suil.resource.ResourceId;
+import dev.suil.ssh.internal.node.NodeFailure;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Collects what {@link GoingBack} did, for the message of the failure. */
+final class WentBack {
+
+    private static final int MOST_NAMES = 10;
+
+    /** Files that decide who has access. */
+    private static final Pattern ACCESS =
+            Pattern.compile("/\\.?ssh|sudoers|doas|/pam|/security/|pg_hba|pg_ident|passwd|firewall|nftables|acl|auth");
+
+    private final boolean withLog;
+    private final boolean rejected;
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
+    private final List<String> log = new ArrayList<>();
+    private final List<String> stopped = new ArrayList<>();
+    private final List<String> left = new ArrayList<>();
+    private String kept = "";
+    private boolean failed;
+
+    /** @param rejected false if the failure is older than the files, so that they may be correct */
+    WentBack(boolean withLog, boolean rejected) {
+        this.withLog = withLog;
+        this.rejected = rejected;
+    }
+
+    /** Reads the output of {@code going-back.sh}. */
+    void restored(String output) {
+        for (String line : output.lines().toList()) {
+            String text = line.substring(line.indexOf(' ') + 1);
+            switch (line.split(" ", 2)[0]) {
+                case "log" -> log.add(text);
+                case "stopped" -> stopped.add(text);
+                case "left" -> left.add(text);
+                case "note" -> notes.add(text);
+                case "kept" -> kept = text;
+                default -> {} // the record has the whole output
+            }
+        }
+    }
+
+    /** Reads the output of a resource's own way back. Returns whether its change is gone. */
+    boolean application(ResourceId id, String output) {
+        boolean gone = false;
+        for (String line : output.lines().toList()) {
+            gone |= line.matches("restored|removed");
+            switch (line) {
+                case "restored" -> lines.add(Messages.text("WentBack.containers", id));
+                case "removed" -> lines.add(Messages.text("WentBack.containersRemoved", id));
+                case "unknown" -> lines.add(Messages.text("WentBack.containersUnknown", id));
+                default -> {
+                    if (line.startsWith("final ")) {
+                        lines.add(Messages.text("WentBack.containersFinal", line.substring("final ".length())));
+                    } else if (line.startsWith("kept ")) {
+                        restored(line);
+                    }
+                }
+            }
+        }
+        return gone;
+    }
+
+    boolean isEmpty() {
+        return lines.isEmpty();
+    }
+
+    boolean isStopped(String service) {
+        return stopped.contains(service);
+    }
+
+    /** @param secret the paths that hold a secret, such as a password */
+    void files(List<String> restored, Set<String> secret) {
+        List<String> access = restored.stream()
+                .filter(path -> secret.contains(path) || ACCESS.matcher(path).find())
+                .toList();
+        if (!access.isEmpty()) {
+            lines.add(Messages.text("WentBack.access", String.join(", ", access)));
+        }
+        if (!restored.isEmpty()) {
+            lines.add(Messages.text("WentBack.restored", names(restored)));
+        }
+        lines.addAll(notes);
+        left.forEach(this::failed);
+        stopped.forEach(service -> lines.add(Messages.text("WentBack.stopped", service)));
+    }
+
+    void ran(HandlerRef handler) {
+        lines.add(Messages.text("WentBack.ran", handler.name()));
+    }
+
+    void failed(Exception cause) {
+        failed(String.valueOf(NodeFailure.of(cause).getMessage()));
+    }
+
+    private void failed(String reason) {
+        failed = true;
+        lines.add(Messages.text("WentBack.failed", reason));
+    }
+
+    /**
+     * @param staying the resources that stay changed
+     * @param hint what to do about the cause
+     */
+    NodeFailure failure(List<String> staying, @Nullable String hint) {
+        List<String> all = new ArrayList<>(lines);
+        if (!staying.isEmpty()) {
+            all.add(Messages.text("WentBack.staying", names(staying)));
+        }
+        if (rejected && !kept.isEmpty()) {
+            all.add(Messages.text("WentBack.kept", kept));
+        }
+        if (withLog && !log.isEmpty()) {
+            all.add(Messages.text("WentBack.log", String.join("\n  | ", log)));
+        }
+        return new NodeFailure(String.join("\n  ", all), failed ? Messages.text("WentBack.failedHint") : hint);
+    }
+
+    private static String names(Collection<?> all) {
+        String first = all.stream().limit(MOST_NAMES).map(Object::toString).collect(Collectors.joining(", "));
+        return all.size() <= MOST_NAMES ? first : Messages.text("WentBack.more", first, all.size() - MOST_NAMES);
+    }
+}

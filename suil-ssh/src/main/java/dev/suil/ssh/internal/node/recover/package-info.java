@@ -1,0 +1,5 @@
+/** The fourth stage: goes back on what a service rejects, and has the host undo an apply that locks suil out. */
+@NullMarked
+package dev.suil.ssh.internal.node.recover;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,180 @@
+package dev.suil.ssh.internal.run;
+
+import dev.suil.Node;
+import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.text.Messages;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.RunEvent.Step;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.node.FactReader;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeLink;
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.NodeStart;
+import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.node.RunSource;
+import dev.suil.ssh.internal.node.SafeText;
+import dev.suil.ssh.internal.node.Timeline;
+import dev.suil.ssh.internal.node.apply.ApplyResult;
+import dev.suil.ssh.internal.node.apply.AroundChange;
+import dev.suil.ssh.internal.node.apply.CommandHosts;
+import dev.suil.ssh.internal.node.apply.NodeApply;
+import dev.suil.ssh.internal.node.apply.OperationRunner;
+import dev.suil.ssh.internal.node.inspect.Inspection;
+import dev.suil.ssh.internal.node.inspect.Inspector;
+import dev.suil.ssh.internal.node.journal.Journal;
+import dev.suil.ssh.internal.node.once.NodeSteps;
+import dev.suil.ssh.internal.node.plan.CheckedPlan;
+import dev.suil.ssh.internal.node.plan.Planning;
+import dev.suil.ssh.internal.node.record.NodeRecorder;
+import dev.suil.ssh.internal.node.recover.Recovery;
+import dev.suil.ssh.internal.record.NodeLock;
+import dev.suil.ssh.internal.record.RunFolder;
+import dev.suil.ssh.internal.remote.ApplyRefusedException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Takes one node through the stages of a run. Use each instance only once. */
+final class NodeRun {
+    private final Node node;
+    private final NodeStart prepared;
+    private final CommandHosts commandHosts;
+    private final NodeSteps steps;
+    private final Revealer revealer;
+    private final RunContext context;
+    private final NodeSession session;
+    private final Journal journal = new Journal();
+    private final NodeRecorder record;
+
+    NodeRun(RunContext run, NodeStart prepared, CommandHosts commandHosts, NodeSteps steps, Node node) {
+        this.node = node;
+        this.prepared = prepared;
+        this.commandHosts = commandHosts;
+        this.steps = steps;
+        this.revealer = run.links().revealer();
+        @Nullable NodeLink open = prepared.link();
+        NodeLink link = open != null ? open : run.links().create(revealer);
+        SafeText safe = new SafeText(
+                open == null ? List.of(revealer) : List.of(revealer, open.revealer()),
+                run.settings().sudoPassword());
+        this.context = run.with(safe.before(run.listener()));
+        this.session = new NodeSession(
+                node.name(),
+                context,
+                safe,
+                new Timeline(node.name(), run.listener()),
+                link,
+                new FactReader(link, run.settings().timeout()));
+        this.record = new NodeRecorder(session, node, journal);
+    }
+
+    private NodeResult stages() throws NodeFailure, TransportException, ApplyRefusedException {
+        Inspection found = record.note(new Inspector(session, prepared, revealer).inspect(node));
+        if (context.factsOnly()) {
+            return record.withoutPlan(found);
+        }
+        CheckedPlan plan = record.note(new Planning(session, steps).plan(found)).orThrow();
+        if (!plan.hasWork()) {
+            return record.onHost().unchanged(steps);
+        } else if (!context.applies() || session.isInterrupted()) {
+            return context.applies() ? NodeResult.INTERRUPTED : NodeResult.WOULD_CHANGE;
+        }
+        return onLockedHost(plan, runner -> {
+            record.onHost().started(runner.channel());
+            ApplyResult applied = new NodeApply(session, plan, steps, runner).apply();
+            ApplyResult recovered = new Recovery(session, plan, steps, runner).recover(applied);
+            return record.onHost().ended(record.note(recovered), journal, runner.channel());
+        });
+    }
+
+    private interface Changes {
+        NodeResult make(OperationRunner runner) throws NodeFailure, TransportException, ApplyRefusedException;
+    }
+
+    /** Makes the changes between the phase's {@code before} and {@code after} commands. */
+    private NodeResult onLockedHost(CheckedPlan plan, Changes changes)
+            throws NodeFailure, TransportException, ApplyRefusedException {
+        try (OperationRunner runner = new OperationRunner(session, plan.found(), journal)) {
+            AroundChange around = new AroundChange(context, commandHosts, plan, journal);
+            AroundChange.Remembering host = pending -> record.onHost().afterPending(pending, runner.channel());
+            NodeResult result = NodeResult.CHANGED;
+            if (plan.work().isEmpty()) {
+                steps.finished(Set.of(), runner.channel());
+            } else {
+                around.before(host);
+                result = changes.make(runner);
+            }
+            if (result != NodeResult.INTERRUPTED) {
+                around.after(host);
+            }
+            return result;
+        }
+    }
+
+    /**
+     * Runs the node. Its result is always reported and recorded.
+     *
+     * @param folder the folder of the run's record; null if it is not recorded
+     */
+    NodeResult run(@Nullable RunFolder folder) {
+        session.report(new RunEvent.NodeStarted(node.name()));
+        NodeResult result;
+        @Nullable NodeFailure failure = null;
+        NodeLink link = session.link();
+        try (link) {
+            result = context.applies() ? lockedInWorkspace() : stages();
+            prepared.build().notice(result, session.reader().known()).ifPresent(session::notice);
+        } catch (NodeFailure | TransportException | ApplyRefusedException | IOException | RuntimeException | Error e) {
+            // Even an Error fails only this host, for example if its responses exhaust the heap.
+            failure = NodeFailure.of(e);
+            result = session.isInterrupted() ? NodeResult.INTERRUPTED : NodeResult.FAILED;
+        }
+        Optional<NodeFailure> unrecorded =
+                context.settings().dryRun() ? Optional.empty() : write(folder, result, failure);
+        if (failure == null && unrecorded.isPresent()) {
+            failure = unrecorded.get();
+            result = NodeResult.FAILED;
+        }
+        if (failure != null && record.isAfterPending()) {
+            session.notice(Messages.text("NodeRun.afterPending", node.phase()));
+        }
+        session.report(new RunEvent.NodeEnded(
+                node.name(),
+                result,
+                record.changes(),
+                failure == null ? null : failure.getMessage(),
+                failure == null ? null : failure.hint(),
+                session.timeline().took()));
+        return result;
+    }
+
+    private NodeResult lockedInWorkspace() throws NodeFailure, TransportException, ApplyRefusedException, IOException {
+        RunSource source = context.source();
+        NodeLock lock = NodeLock.take(
+                        source.workspace(), node.name(), source.operator().holder())
+                .orElseThrow(() -> new NodeFailure(
+                        Messages.text("ApplyChannel.locked", NodeLock.holder(source.workspace(), node.name())),
+                        Messages.text("ApplyChannel.lockedHint")));
+        try (lock) {
+            return stages();
+        }
+    }
+
+    /** Returns why the record could not be written. */
+    private Optional<NodeFailure> write(@Nullable RunFolder folder, NodeResult result, @Nullable NodeFailure failure) {
+        try {
+            return session.timeline().step(Step.RECORD, () -> {
+                record.write(folder, result, failure);
+                return Optional.empty();
+            });
+        } catch (NodeFailure | IOException | RuntimeException | Error e) {
+            return Optional.of(new NodeFailure(
+                    Messages.text("NodeRun.cannotRecord", NodeFailure.of(e).getMessage()),
+                    Messages.text("NodeRun.cannotRecordHint")));
+        }
+    }
+}
