@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
 import dev.suil.resource.ResourceId;
+import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.ShownChange;
@@ -66,6 +67,21 @@ final class OverviewTest {
 
         assertThat(text(false))
                 .isEqualTo("\nFAILED on b\n  web: disk full (file /never)\nChanged on a\n  web  service needed\n\n");
+    }
+
+    @Test
+    void removalsAreNamedAsWhatTheyAre() {
+        plan("a", "old", "leftover", "package bind9", "absent", false);
+        plan("a", "old", "leftover", "user temp", "closed", false);
+        events.add(new RunEvent.LeftoverFound(
+                "a", new PlannedLeftover("old", "user temp", true, PlannedLeftover.PRUNED, "its home stays")));
+        List<ShownChange> purge = List.of(new ShownChange("others", "rule", "absent", null, false));
+        events.add(new RunEvent.ResourcePlanned(
+                "a", "web", new ResourceId("directory", "/rules"), null, purge, List.of(), false));
+        end("a", NodeResult.CHANGED);
+
+        assertThat(text(false))
+                .isEqualTo("\nChanged on a\n  old  remove package bind9; prune user temp\n  web  directory /rules\n\n");
     }
 
     @Test

@@ -117,7 +117,7 @@ folder_steps() {
       }
       for (name in old) {
         wanted = back[name]
-        for (up = name; sub(/\/[^\/]*$/, "", up) && up != ".";) if (now[up] != "" && now[up] != "folder") wanted = 0
+        for (up = name; sub("/[^/]*$", "", up) && up != ".";) if (now[up] != "" && now[up] != "folder") wanted = 0
         if (!wanted) print "skip " old[name] "  " name
       }
     }' "$item.written" "$item.old" "$item.now"

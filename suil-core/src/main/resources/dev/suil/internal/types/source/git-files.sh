@@ -6,13 +6,13 @@
   suil_entries
 } </dev/null | awk '
   /^\// { part++; next }
-  !part { for (name = "./" $0; name != "." && !(name in tracked); sub(/\/[^\/]*$/, "", name)) tracked[name]; next }
+  !part { for (name = "./" $0; name != "." && !(name in tracked); sub("/[^/]*$", "", name)) tracked[name]; next }
   part == 1 { changed["./" $0]; next }
   {
     name = substr($0, length($1) + 3)
     if (name ~ /^\.\/\.git(\/|$)/) { if (name !~ /^\.\/\.git\/refs\/(heads\/|stash)/) print; next }
     sub(/\/\.git$/, "", name)
     if (!(name in tracked)) next
-    for (; name != "."; sub(/\/[^\/]*$/, "", name)) if (name in changed) next
+    for (; name != "."; sub("/[^/]*$", "", name)) if (name in changed) next
     print
   }' | suil_digested >&7 || :

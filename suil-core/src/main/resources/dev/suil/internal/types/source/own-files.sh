@@ -37,8 +37,8 @@ suil_select() {
 suil_take_back() {
   awk '{
     name = folder = substr($0, length($1) + 3)
-    sub(/\/[^\/]*$/, "", folder)
-    if (name ~ /^\.\//) printf "%05d %d%s//%s\n", length(folder), $1 != "folder", folder, substr(name, length(folder) + 2)
+    sub("/[^/]*$", "", folder)
+    if (name ~ /^\.\//) print 100000 + length(folder), ($1 != "folder") folder "//" substr(name, length(folder) + 2)
   }' | sort -r | {
     set --
     suil_group=

@@ -55,6 +55,9 @@ final class ReasonTest {
                         ls: unrecognized option '--al'
                         Try 'ls --help' for more information.
                         """, "ls: unrecognized option"),
+                Arguments.of(
+                        "AH00526: Syntax error on line 1 of /a:\nInvalid command 'X'\nThe error log may have more.\n",
+                        "AH00526: Syntax error on line 1 of /a: Invalid command 'X'"),
                 Arguments.of("step 1\nstep 2\nthe disk is full\n", "the disk is full"),
                 Arguments.of("\tonly this\n", "only this"));
     }

@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.run;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.resource.Sh;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Connector;
 import dev.suil.ssh.Exec;
@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A host in a scratch folder whose applies can be broken at any operation. */
 final class BreakableHost implements Connector {
@@ -50,8 +51,10 @@ final class BreakableHost implements Connector {
     final Path root;
     final List<RunEvent> events = new ArrayList<>();
 
-    /** How many operations the last apply sent. */
-    int operations;
+    /** The program that runs commands on the host, with the arguments {@code -c COMMAND}. */
+    String login = "/bin/sh";
+
+    private int operations;
 
     private int broken = -1;
     private String instead = "";
@@ -75,13 +78,12 @@ final class BreakableHost implements Connector {
     /** Applies a module, and breaks the operation with this number. */
     void apply(String module, Break how, int operation, String others) throws IOException {
         broken = operation;
-        instead = how.script.replace("OTHERS", "(cd " + root + "\n" + others + "\n) </dev/null");
+        instead = how.script.replace("OTHERS", "(cd " + root + " 2>/dev/null || exit\n" + others + "\n) </dev/null");
         run(module, how == Break.UNDO);
         broken = -1;
         if (how == Break.UNDO) {
-            shell(
-                    folder,
-                    "for undo in \"$PWD\"/state/undo.*/undo.sh; do [ ! -e \"$undo\" ] || sh \"$undo\" start; done");
+            onHost("for undo in ${SUIL_NODE_STATE:-/var/lib/suil}/undo.*/undo.sh; do [ ! -e $undo ] || sh $undo "
+                    + (login.equals("/bin/sh") ? "start" : "watch 0 1") + "; done");
         }
     }
 
@@ -116,6 +118,10 @@ final class BreakableHost implements Connector {
                 .collect(Collectors.joining());
     }
 
+    String onHost(String script) throws IOException {
+        return shell(folder, login + " -c " + Sh.quote(script));
+    }
+
     /** Runs a script, which must succeed, and returns its output. */
     static String shell(Path folder, String script) throws IOException {
         ProcessBuilder builder = new ProcessBuilder("sh", "-ec", "umask 022\n" + script).directory(folder.toFile());
@@ -129,7 +135,7 @@ final class BreakableHost implements Connector {
 
     @Override
     public Connection connect(String node, String host) {
-        Connection real = new ShellConnection("/bin/sh", "/bin/sh", folder.resolve("state"))
+        Connection real = new ShellConnection("/bin/sh", login, folder.resolve("state"))
                 .with("PATH", folder + "/bin:" + System.getenv("PATH"));
         return with(
                 Connection.class,

@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.ssh.RunEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.host.LinuxTools;
+import dev.suil.ssh.RunEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,8 +97,8 @@ final class DataInFoldersTest {
     @Test
     void busyBoxIsEnough() throws IOException {
         assumeTrue(Files.exists(Path.of("/bin/busybox")), "needs busybox");
-        shell(
-                "for name in awk cp find grep mv rm sed sha256sum sort stat tr xargs; do ln -s /bin/busybox ../bin/$name; done");
+        shell("for name in awk cp find grep mv rm sed sha256sum sort stat tr xargs; do"
+                + " cp /bin/busybox ../bin/$name; done");
 
         pruningRemovesAFolderWithOnlyOwnFiles(ARCHIVE);
         upgradeInPlaceGoesBackAroundTheData(ARCHIVE);

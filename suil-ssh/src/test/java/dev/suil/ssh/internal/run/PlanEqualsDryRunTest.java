@@ -1,28 +1,30 @@
 package dev.suil.ssh.internal.run;
 
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeEach;
-import dev.suil.resource.Change;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.Run;
 import dev.suil.internal.plan.ContentDiff;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
 import dev.suil.plan.NodePlan;
-import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.suil.plan.PlannedResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import java.util.Random;
-import dev.suil.Run;
-import dev.suil.ssh.RunEvent;
+import dev.suil.resource.Change;
 import dev.suil.resource.Sh;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
+import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.SuilRun;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** {@code OpenWorkspace.plan} gives the answer of a dry run, and says what it cannot know. */
 final class PlanEqualsDryRunTest extends WorkspaceFixture {
     private static final List<String> ITEMS = List.of(

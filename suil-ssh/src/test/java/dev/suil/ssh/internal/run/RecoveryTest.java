@@ -1,23 +1,24 @@
 package dev.suil.ssh.internal.run;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.suil.internal.host.LinuxTools;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import dev.suil.ssh.RunEvent;
-import java.nio.file.StandardOpenOption;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.suil.internal.host.LinuxTools;
+import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.internal.run.BreakableHost.Break;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a failed apply takes back, repeats and says. */
 @Tag("slow")
@@ -139,7 +140,7 @@ final class RecoveryTest {
             strings = {
                 "line: ROOT/ini, text: k=1",
                 "replace: ROOT/ini, match: a, text: c",
-                "file: ROOT/ini, url: 'file://ROOT/source'"
+                "file: ROOT/ini, url: 'file://ROOT/source', force: no"
             })
     void pruningLeavesWhatOthersAddedDuringTheApply(String item) throws IOException {
         Files.writeString(host.root.resolve(item.startsWith("file") ? "source" : "ini"), "[a]\n");

@@ -1,14 +1,10 @@
 package dev.suil.ssh.internal.node.record;
 
-import dev.suil.internal.prune.ChangeStatus;
-import java.util.stream.Collectors;
-import dev.suil.ssh.internal.node.journal.JournalEntry;
-import dev.suil.resource.ResourceId;
-import java.util.stream.Stream;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.internal.memory.HostMemory;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.prune.ChangeStatus;
 import dev.suil.internal.prune.RemovalOrder;
 import dev.suil.internal.prune.Removing;
 import dev.suil.internal.resolve.ResolvedRun;
@@ -17,6 +13,7 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.TransportException;
@@ -28,6 +25,7 @@ import dev.suil.ssh.internal.node.Timeline;
 import dev.suil.ssh.internal.node.apply.ApplyResult;
 import dev.suil.ssh.internal.node.inspect.Inspection;
 import dev.suil.ssh.internal.node.journal.Journal;
+import dev.suil.ssh.internal.node.journal.JournalEntry;
 import dev.suil.ssh.internal.node.plan.CheckedPlan;
 import dev.suil.ssh.internal.node.plan.PlanReporter;
 import dev.suil.ssh.internal.record.RunFolder;
@@ -38,6 +36,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
