@@ -80,7 +80,7 @@ public record NodePlan(
      */
     @Override
     public String toString() {
-        return PlanText.of(this);
+        return PlanText.of(this, true);
     }
 
     /** Whether there is nothing to do. If there are no {@link #problems} either, the node matches its data. */

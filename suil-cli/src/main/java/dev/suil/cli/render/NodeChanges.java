@@ -78,7 +78,10 @@ final class NodeChanges {
 
     /** The first line of the message of a failed node. If an operation failed, its reason comes first. */
     String cause(String message) {
-        String line = message.lines().findFirst().orElse("");
+        String line = message.replaceFirst("\\A(.*:)\\n\\s*", "$1 ")
+                .lines()
+                .findFirst()
+                .orElse("");
         RunEvent.@Nullable OperationEnded last = failed;
         return last == null || last.status() < 0 || !line.contains("'" + last.summary() + "'")
                 ? line

@@ -48,6 +48,7 @@ public final class OpenConditions {
         Map<Fact<?, ?>, Boolean> answers = new HashMap<>();
         BuiltInResource.conditionsOf(resource).forEach((fact, answer) -> {
             if (unforeseen
+                    || !notDue.isEmpty()
                     || (fact.key() instanceof CommandCheck.Exists exists ? touches(exists.path() + "/") : anyChange)) {
                 answers.put(fact, answer == due);
             }

@@ -15,11 +15,16 @@ public final class PlanText {
 
     private PlanText() {}
 
-    public static String of(NodePlan plan) {
+    /** @param marked whether to say which resources are undecided. The golden files of module tests do not */
+    public static String of(NodePlan plan, boolean marked) {
         StringBuilder text = new StringBuilder();
         for (ModulePlan module : plan.modules()) {
             for (PlannedResource resource : module.resources()) {
-                text.append(resource.id()).append('\n');
+                text.append(
+                                marked && resource.undecided()
+                                        ? Messages.text("PlanText.undecided", resource.id())
+                                        : resource.id())
+                        .append('\n');
                 resource.changes().forEach(change -> add(text, change));
                 resource.operations().forEach(operation -> add(text, operation));
             }

@@ -3,6 +3,7 @@ package dev.suil.internal.planning;
 import dev.suil.internal.memory.Probe;
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
+import dev.suil.internal.prune.Removing;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileState;
@@ -101,7 +102,7 @@ public final class Foresight {
 
     /** The folders that going back would restore. */
     private static Stream<String> folders(PlannedResource resource) {
-        return resource.notifies().isEmpty()
+        return resource.notifies().isEmpty() && !(resource.declared().resource() instanceof Removing)
                 ? Stream.empty()
                 : Undo.files(resource.declared().resource().footprint()).stream()
                         .filter(claim -> claim.backup() == Backup.Copy.TREE)

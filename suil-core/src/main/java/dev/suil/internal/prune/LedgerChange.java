@@ -1,5 +1,7 @@
 package dev.suil.internal.prune;
 
+import dev.suil.resource.Claim;
+import java.util.stream.Stream;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
@@ -30,5 +32,12 @@ public record LedgerChange(Ledger added, Set<String> ended, Map<String, Before> 
                 return new Before(Holding.Beginning.UNKNOWN, "");
             }
         }
+    }
+
+    /** Whether nothing was at {@code path} before the change. */
+    public boolean creates(String path) {
+        return Stream.concat(Claims.OF_ONE_TYPE.stream(), Stream.of(Claim.PATH, Claim.ENTRIES))
+                .flatMap(kind -> Stream.ofNullable(before.get(kind + " " + path)))
+                .anyMatch(was -> was.how() == Holding.Beginning.CREATED);
     }
 }

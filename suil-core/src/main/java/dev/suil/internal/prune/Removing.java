@@ -66,8 +66,10 @@ public record Removing(Holding holding, Removable thing, Past past) implements B
                         : change)
                 .toList();
         Plan shown = new Plan(changes, plan.operations(), plan.predicted(), plan.unforeseen(), plan.risks());
-        return holding.removal().access() || thing.givesAccess()
-                ? shown.withRisk(Messages.text("Removing.accessEnds", holding.name()))
-                : shown;
+        return endsAccess() ? shown.withRisk(Messages.text("Removing.accessEnds", holding.name())) : shown;
+    }
+
+    public boolean endsAccess() {
+        return holding.removal().access() || thing.givesAccess();
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.undo;
 
+import dev.suil.plan.PlannedChange;
 import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
@@ -85,6 +86,9 @@ public final class Undo {
                 saving(claim).forEach(call -> calls.add(isFile(claim) ? ofFile + call : call));
             }
         }
+        if (!calls.isEmpty() && change.changes().stream().anyMatch(PlannedChange::secret)) {
+            calls.add("secret");
+        }
         return calls;
     }
 
@@ -158,9 +162,18 @@ public final class Undo {
 
     /** The errors in the output of such a handler. */
     public static List<String> loggedErrors(String output) {
+        return lines("logged error: ", output);
+    }
+
+    /** What the host says, in the output of an operation, about files of others that it has kept. */
+    public static List<String> setAside(String output) {
+        return lines("set aside: ", output);
+    }
+
+    private static List<String> lines(String start, String output) {
         return output.lines()
-                .filter(line -> line.startsWith("logged error: "))
-                .map(line -> line.substring(line.indexOf(':') + 2))
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.substring(start.length()))
                 .toList();
     }
 

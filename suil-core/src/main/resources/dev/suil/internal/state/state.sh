@@ -65,7 +65,7 @@ remove_pending() { [ ! -e "$state/owed" ] || set_pending "$(grep -v "$@" "$state
 
 # Records the value with which a command succeeded: $1 is its key, a salt and the digest.
 store_trigger() { { grep -sv "^${1%% *} " "$state/triggers"; printf '%s\n' "$1"; } | store triggers; }
-forget_trigger() { [ ! -e "$state/triggers" ] || grep -v "^$1 " "$state/triggers" | store triggers; }
+forget_trigger() { ! grep -qs "^$1 " "$state/triggers" || grep -v "^$1 " "$state/triggers" | store triggers; }
 
 # ---- Originals. The list has every path that suil has written, so that it never takes its own file for an original.
 

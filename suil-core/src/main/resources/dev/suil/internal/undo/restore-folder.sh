@@ -32,7 +32,28 @@ folder_ended() {
   read_path
   list_written sure >"$item.written" || rm -f "$item.written"
   suil_flush_files "$item.written"
-  [ "$1" != 0 ] || [ ! -e "$item.list" ] || store_files_list "$path" "$item.list" "$item.written"
+  [ "$1" = 0 ] && [ -e "$item.list" ] || return 0
+  store_files_list "$path" "$item.list" "$item.written"
+  # In a folder that an older suil filled, every file would look like someone else's.
+  if [ "$how" = unpacked ] && suil_is_folder "$item.was" && { [ -s "$item.list" ] || [ ! -e "$item.was/.suil-archive" ]; }; then
+    keep_replaced
+  fi
+}
+
+# Sets aside the files of others that an archive has replaced, and prints where they are.
+keep_replaced() {
+  old_entries "$item.written" >"$item.old"
+  suil_select others "$item.list" <"$item.old" | suil_select others "$item.written" |
+    folder=$path list=$state/originals.list awk '
+      BEGIN { while ((getline line <ENVIRON["list"]) > 0) declared[line] }
+      { name = substr($0, length($1) + 3) }
+      FILENAME == ARGV[1] { wrote[name]; next }
+      $1 != "odd" && (name in wrote) && !((ENVIRON["folder"] substr(name, 2)) in declared)' "$item.written" - >"$item.replaced"
+  read -r _ first <"$item.replaced" || return 0
+  aside=$state/aside/${undo##*.}.${item##*/}$path
+  (umask 077; mkdir -p "${aside%/*}") && cp -a -- "$item.was" "$aside" && cd -P "$aside" || return 0
+  suil_select others "$item.replaced" <"$item.old" | suil_take_back
+  printf 'set aside: the archive replaced what suil did not write, such as %s; the old versions are in %s\n' "$path${first#.}" "$aside"
 }
 put_files_list() {
   if [ -s "$item.list" ]; then store_files_list "$path" "$item.list"; else rm -f "$(files_list "$path")"; fi

@@ -25,6 +25,7 @@ put() {
   item=$undo/$1
   read_path
   [ -n "$path" ] || return 0 # the host lost its power before the operation started
+  [ ! -e "$item.user" ] || keep_owner
   if [ -e "$item.new" ]; then
     put_nothing
   elif suil_is "$item.was"; then
@@ -62,7 +63,24 @@ put_nothing() {
   fi
   [ "$missing" = "$path" ] || suil_unmake "$above"
 }
-note_data() { note "$path stays, because it has files that suil did not write"; }
+note_data() {
+  printf '%s\n' "$path" >>"$undo/data" || :
+  note "$path stays, because it has files that suil did not write"
+}
+
+# The item is the home of a new user. If that user owns data that stays, the next new account would get its ID and the data.
+keep_owner() {
+  read -r user <"$item.user"
+  uid=$(id -u -- "$user" 2>/dev/null) || return 0
+  owned=$(
+    [ ! -e "$item.written" ] || new_entries "$item.written" | suil_select others "$item.written" | sed '/^folder /d'
+    [ ! -e "$undo/data" ] || while IFS= read -r folder; do find "$folder" -xdev -user "$uid" | head -n 1; done <"$undo/data"
+  )
+  [ -n "$owned" ] || return 0
+  printf '%s\n' "$user" "$(id -gn -- "$user")" >>"$undo/data-owners"
+  note "the user $user stays, because it owns files that suil did not write"
+  exit 4
+}
 
 put_copy() {
   suil_enter "${above:-/}"
@@ -97,7 +115,7 @@ keep_changed() {
   # shellcheck disable=SC3013 # every shell has -nt
   if [ ! -s "$stats" ]; then
     # The operation left no file, or the host does not know its end. A full disk must not stop the undo then.
-    (set_aside "$path" link_or_copy) 2>/dev/null || :
+    [ -e "${item%.*}.secret" ] || (set_aside "$path" link_or_copy) 2>/dev/null || :
   elif ! grep -qxF -e "$(stat -c '%s %Y' "./$name") $path" "$stats" || { [ ! -L "./$name" ] && [ "./$name" -nt "$stats" ]; }; then
     set_aside "$path" link_or_copy
   fi

@@ -11,8 +11,12 @@ entry() {
 }
 # Restoring does not take all of the entry back.
 stays() { echo "$entry" >>"$undo/stays"; }
-# The operation is a command that may be repeated, and has a trigger with the key $1.
+# The operation writes a secret, which is not set aside on a mere suspicion.
+secret() { : >"$undo/$n.secret"; }
+# The operation is a command that may be repeated, and has a trigger with the key $1. Once it starts, what it did for
+# its last trigger may be gone.
 trigger() {
+  forget_trigger "$1"
   echo "$1" >"$undo/$n.trigger"
   # shellcheck disable=SC2034 # undo.sh reads it
   unflushed=yes

@@ -138,7 +138,7 @@ user() {
   accounts "$1"
   [ -z "$(home "$1")" ] || return 0
   home=${2:-$(useradd -D | sed -n 's/^HOME=//p')/$1}
-  suil_is "$home" || tree "$home"
+  suil_is "$home" || { tree "$home"; printf '%s\n' "$1" >"$item.user"; }
 }
 # Saves a path such as ~ann/.ssh/known_hosts with the function $1.
 in_home() {
@@ -261,11 +261,12 @@ saved() {
   done
 }
 
-# Adds the users and groups that packages have created meanwhile: the packages stay, and need them.
+# Adds the users and groups that packages have created meanwhile: the packages stay, and need them. So does data.
 keep_accounts() {
   for name in $account_files; do
     [ -e "$undo/$name.now" ] && [ -e "/etc/$name" ] || continue
-    awk -F : 'FILENAME != ARGV[3] { is[$1]; next } !($1 in is)' "$undo/accounts" "/etc/$name" "$undo/$name.now" >"$undo/more"
+    if [ -s "$undo/data-owners" ]; then grep -vxF -f "$undo/data-owners"; else cat; fi <"$undo/accounts" |
+      awk -F : 'FILENAME != ARGV[3] { is[$1]; next } !($1 in is)' - "/etc/$name" "$undo/$name.now" >"$undo/more"
     cat "$undo/more" >>"/etc/$name"
   done
 }

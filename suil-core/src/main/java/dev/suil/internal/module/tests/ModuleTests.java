@@ -168,7 +168,7 @@ public final class ModuleTests {
     record Outcome(NodePlan plan, List<Problem> problems) {
         String text() {
             if (problems.isEmpty()) {
-                return PlanText.of(plan);
+                return PlanText.of(plan, false);
             }
             StringBuilder text = new StringBuilder();
             problems.forEach(problem -> text.append(problem.code().id())

@@ -12,5 +12,7 @@ suil_contents() (
     others=$(suil_entries | suil_digested "$list" | suil_select others "$list" | sed -n 1,100p)
   fi
   [ -z "$others" ] || printf '%s\n' "$others"
+  # A commit that was made here may be on no branch.
+  [ ! -f .git/logs/HEAD ] || ! grep -q "$(printf '\t')commit" .git/logs/HEAD || echo 'git  ./.git/logs/HEAD'
   echo end
 )

@@ -95,6 +95,43 @@ final class DataInFoldersTest {
     }
 
     @Test
+    void goingBackReturnsTheReleaseThatWasPruned() throws IOException {
+        String link = "link: ROOT/current, notify: restart app, target: app-";
+        host.apply(module(ARCHIVE.formatted("app-1", 1), link + 1));
+
+        reject(module(ARCHIVE.formatted("app-2", 2), link + 2), ":");
+
+        assertThat(host.root.resolve("current/code")).hasContent("1");
+        host.apply(module());
+        assertThat(host.root).isEmptyDirectory();
+    }
+
+    @Test
+    void archiveKeepsTheFilesOfOthersThatItReplaces() throws IOException {
+        host.apply(module(release(ARCHIVE, "app", 1)));
+        shell("echo precious >app/lib/same; echo data >app/data");
+
+        host.apply(module(release(ARCHIVE, "app", 2)));
+
+        assertThat(shell("grep -rh '' ../state/aside")).isEqualTo("precious\n");
+        assertThat(host.events)
+                .filteredOn(RunEvent.Notice.class::isInstance)
+                .asString()
+                .contains("app/lib/same");
+    }
+
+    @Test
+    void pruningKeepsACheckoutWithACommitOnNoBranch() throws IOException {
+        host.apply(module(release(GIT, "app", 1)));
+        shell("cd app; echo fix >code; git -c user.name=t -c user.email=t@example.com commit -qam fix");
+        host.apply(module(release(GIT, "app", 2)));
+
+        host.apply(module());
+
+        assertThat(shell("git -C app show HEAD@{1}:code")).isEqualTo("fix\n");
+    }
+
+    @Test
     void busyBoxIsEnough() throws IOException {
         assumeTrue(Files.exists(Path.of("/bin/busybox")), "needs busybox");
         shell("for name in awk cp find grep mv rm sed sha256sum sort stat tr xargs; do"

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.run;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -64,8 +65,7 @@ final class RealNodesFailedApplyTest {
         FINISH_BY_HAND
     }
 
-    @TestFactory
-    List<DynamicTest> histories(@TempDir Path folder) throws IOException {
+    private static BreakableHost cleanHost(Path folder) throws IOException {
         String hosts = System.getProperty("suil.nodes", "");
         assumeTrue(!hosts.isEmpty(), "needs real hosts: -Dsuil.nodes=<hosts.json of suil-testkit/nodes/nodes>");
         BreakableHost host = new BreakableHost(folder);
@@ -76,6 +76,28 @@ final class RealNodesFailedApplyTest {
                 .toString();
         BreakableHost.shell(folder, "chmod +x login");
         host.onHost(CLEAN);
+        return host;
+    }
+
+    @Test
+    void undoKeepsANewUserWhoOwnsData(@TempDir Path folder) throws IOException {
+        BreakableHost host = cleanHost(folder);
+
+        host.apply(
+                host.module("", "user: law", "command: touch /home/law/data, as: law, triggers: '1'"),
+                Break.UNDO,
+                1,
+                ":");
+
+        assertThat(host.onHost("stat -c %U:%G /home/law/data; cat /var/lib/suil/undone"))
+                .contains("law:law", "the user law stays");
+        host.apply(NOTHING);
+        assertThat(inForce(host)).isEmpty();
+    }
+
+    @TestFactory
+    List<DynamicTest> histories(@TempDir Path folder) throws IOException {
+        BreakableHost host = cleanHost(folder);
         host.apply(MODULE);
         List<String> operations = host.events.stream()
                 .flatMap(event ->

@@ -95,6 +95,38 @@ final class RecoveryTest {
     }
 
     @Test
+    void buildThatFailedRunsAgainAfterARevert() throws IOException {
+        String build = "command: 'rm -f ROOT/built; test %1$d = 1 && touch ROOT/built', name: build, triggers: '%1$d'";
+        host.apply(host.module("", build.formatted(1)));
+        assertThat(fail(RESTART, GOOD, build.formatted(2))).contains("for the changes that stay: restart app");
+
+        host.apply(host.module("", build.formatted(1)));
+
+        assertThat(host.root.resolve("built")).exists();
+    }
+
+    @Test
+    void retrySaysWhyItCannotGoBack() throws IOException {
+        host.apply(host.module(RESTART, BAD), Break.KILL, 0, ":");
+
+        assertThat(fail(RESTART, BAD)).contains("an earlier apply changed the files");
+    }
+
+    @Test
+    void undecidedCommandLeavesLaterOnesUndecided() throws IOException {
+        Files.writeString(host.root.resolve("made"), "old");
+
+        host.apply(host.module(
+                RESTART,
+                GOOD,
+                "command: rm ROOT/made, only_if: test -e ROOT/conf -a -s ROOT/made",
+                "command: touch ROOT/made, creates: ROOT/made",
+                "command: cp ROOT/made ROOT/copy, triggers: '1'"));
+
+        assertThat(host.root.resolve("copy")).isEmptyFile();
+    }
+
+    @Test
     void goBackIsYesOrNo() {
         assertThatThrownBy(() -> fail("a: {command: 'true', go_back: maybe}"))
                 .hasMessageContainingAll("module.yaml:2", "go_back must be yes or no");

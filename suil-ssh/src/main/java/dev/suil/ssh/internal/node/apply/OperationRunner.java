@@ -182,7 +182,9 @@ public final class OperationRunner implements AutoCloseable {
     }
 
     private void succeeded(Task task, Outcome outcome) {
-        List<String> errors = Undo.loggedErrors(log.ended(task, outcome));
+        String output = log.ended(task, outcome);
+        Undo.setAside(output).forEach(text -> session.notice(Messages.text("RunEngine.warning", text)));
+        List<String> errors = Undo.loggedErrors(output);
         if (task.changes().isEmpty() && !errors.isEmpty()) {
             session.notice(
                     Messages.text("OperationRunner.loggedErrors", task.summary(), String.join("\n  | ", errors)));

@@ -4,6 +4,7 @@ import dev.suil.Node;
 import dev.suil.internal.memory.StepItem;
 import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.prune.ChangeStatus;
+import dev.suil.internal.prune.Removing;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -71,9 +73,17 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                 .toList();
     }
 
-    /** A file or a filled folder is restored whole, so suil's other changes to it go too. */
+    /**
+     * The old files may need what pruning took from their modules, such as the last release; ended access stays ended. A
+     * file or a filled folder is restored whole, so suil's other changes to it go too.
+     */
     List<JournalEntry> restoredWith(List<JournalEntry> rejected) {
-        List<Claim> claims = rejected.stream()
+        Set<String> modules = rejected.stream().map(JournalEntry::module).collect(Collectors.toSet());
+        Stream<JournalEntry> pruned = changed()
+                .filter(entry -> entry.resource().declared().resource() instanceof Removing removal
+                        && !removal.endsAccess()
+                        && modules.contains(removal.holding().applied().module()));
+        List<Claim> claims = Stream.concat(rejected.stream(), pruned)
                 .flatMap(entry -> Undo.files(entry.footprint()).stream())
                 .toList();
         return changed()

@@ -63,7 +63,10 @@ record GoingBack(NodeSession session, Inspection found, OperationRunner runner, 
         List<HandlerRef> rejecting = blame.rejecting(failure);
         List<JournalEntry> rejected = blame.rejected(rejecting);
         Optional<StepItem> forbidding = blame.forbidding(rejected);
-        if (rejected.isEmpty() || forbidding.isPresent()) {
+        if (rejected.isEmpty() && !Collections.disjoint(rejecting, found.probe().pending())) {
+            return Optional.of(new NodeFailure(
+                    Messages.text("GoingBack.earlierApply"), failure.cause().hint()));
+        } else if (rejected.isEmpty() || forbidding.isPresent()) {
             return forbidding.map(GoingBack::irreversible);
         }
         // suil's own handlers print the log when they fail.
@@ -99,13 +102,12 @@ record GoingBack(NodeSession session, Inspection found, OperationRunner runner, 
         String output = runner.recover(
                 rejecting.get(0), ApplyChannel.goingBack(Messages.text("GoingBack.restore"), calls), List.of());
         report.restored(session.safe().ofOutput(journal.restored(output)));
-        report.files(
-                selected.stream()
-                        .filter(entry -> !journal.entry(entry.id()).isDone())
-                        .flatMap(entry -> Blame.paths(entry).stream())
-                        .distinct()
-                        .toList(),
-                secret);
+        Map<String, Boolean> paths = new LinkedHashMap<>();
+        selected.stream()
+                .filter(entry -> !journal.entry(entry.id()).isDone())
+                .forEach(entry -> Blame.paths(entry)
+                        .forEach(path -> paths.putIfAbsent(path, entry.ledger().creates(path))));
+        report.files(paths, secret);
         markRestored(journal.restorable().stream()
                 .filter(entry -> HandlerUnits.units(entry.footprint()).anyMatch(report::isStopped))
                 .toList());

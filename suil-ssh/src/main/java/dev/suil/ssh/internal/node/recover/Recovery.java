@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.node.recover;
 
+import dev.suil.internal.prune.ChangeStatus;
+import java.util.stream.Collectors;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;
@@ -66,6 +68,7 @@ public final class Recovery {
         if (module == null) {
             return failure;
         }
+        int before = journal.handlers().size();
         // Each handler waits for the one before, because going back can make it unnecessary.
         for (PlannedHandler handler : module.due(journal.done())) {
             try {
@@ -80,6 +83,13 @@ public final class Recovery {
                 return failure.and(lost);
             }
         }
-        return failure;
+        String ran = journal.handlers().stream()
+                .skip(before)
+                .filter(run -> run.status() == ChangeStatus.DONE)
+                .map(run -> run.handler().handler().name())
+                .collect(Collectors.joining(", "));
+        return ran.isEmpty()
+                ? failure
+                : failure.and(new NodeFailure(Messages.text("Recovery.handlersRan", ran), failure.hint()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.recover;
 
+import java.util.Map;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.ResourceId;
@@ -81,9 +82,18 @@ final class WentBack {
         return stopped.contains(service);
     }
 
-    /** @param secret the paths that hold a secret, such as a password */
-    void files(List<String> restored, Set<String> secret) {
-        List<String> access = restored.stream()
+    /**
+     * @param paths those that were taken back, each with whether it was new
+     * @param secret the paths that hold a secret, such as a password
+     */
+    void files(Map<String, Boolean> paths, Set<String> secret) {
+        List<String> restored = paths.keySet().stream()
+                .filter(path -> !paths.getOrDefault(path, false))
+                .toList();
+        List<String> added = paths.keySet().stream()
+                .filter(path -> paths.getOrDefault(path, false))
+                .toList();
+        List<String> access = paths.keySet().stream()
                 .filter(path -> secret.contains(path) || ACCESS.matcher(path).find())
                 .toList();
         if (!access.isEmpty()) {
@@ -91,6 +101,9 @@ final class WentBack {
         }
         if (!restored.isEmpty()) {
             lines.add(Messages.text("WentBack.restored", names(restored)));
+        }
+        if (!added.isEmpty()) {
+            lines.add(Messages.text("WentBack.removed", names(added)));
         }
         lines.addAll(notes);
         left.forEach(this::failed);
