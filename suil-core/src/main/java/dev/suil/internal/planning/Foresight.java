@@ -142,12 +142,14 @@ public final class Foresight {
                                 "handler " + handler.handler().name(),
                                 Messages.text("Foresight.noUnit", unit),
                                 cause,
-                                cause.undecided()
-                                        || earlier.stream()
-                                                .anyMatch(claim -> UNIT_SOURCE
-                                                        .matcher(claim.name())
-                                                        .find()))));
+                                cause.undecided() || earlier.stream().anyMatch(Foresight::mayBringUnit))));
         installs |= Desired.handler(desired, handler.handler()).isPresent();
+    }
+
+    /** Enabling a unit creates its aliases. */
+    private static boolean mayBringUnit(Claim claim) {
+        return claim.backup() == Backup.Copy.UNIT
+                || UNIT_SOURCE.matcher(claim.name()).find();
     }
 
     private void report(String step, String missing, PlannedResource at, boolean unsure) {

@@ -1,14 +1,14 @@
 package dev.suil.internal.prune;
 
-import dev.suil.resource.Claim;
-import java.util.stream.Stream;
 import dev.suil.internal.types.removal.Removable;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
 import dev.suil.resource.PlanException;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What one change means for the ledger if it takes effect. The host's journal stores the first two components.

@@ -1,6 +1,5 @@
 package dev.suil.internal.undo;
 
-import dev.suil.plan.PlannedChange;
 import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
@@ -13,6 +12,7 @@ import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.service.SystemdScripts;
 import dev.suil.internal.types.source.OwnFiles;
 import dev.suil.internal.types.source.TreeMerge;
+import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;

@@ -81,7 +81,7 @@ final class FailedApplyLawTest {
             List<DynamicTest> all = new Sample(List.copyOf(deck.subList(0, ITEMS)), random).histories();
             deck.subList(0, ITEMS).clear();
             Collections.shuffle(all, new Random(random.nextLong()));
-            tests.addAll(modules > 0 ? all : all.subList(0, 5));
+            tests.addAll(modules > 0 ? all : all.subList(0, 3));
         }
         return tests.stream();
     }

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a failed apply takes back, repeats and says. */
 @Tag("slow")
+@Tag("lengthy")
 final class RecoveryTest {
     private static final String RESTART = "restart app: {command: '! grep -s bad ROOT/conf'}";
     private static final String BAD = "file: ROOT/conf, content: bad, notify: restart app";

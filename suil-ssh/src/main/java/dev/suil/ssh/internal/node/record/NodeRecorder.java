@@ -146,7 +146,8 @@ public final class NodeRecorder {
             String id = item.id().toString();
             if (Removing.is(item)) {
                 continue; // it may hold a secret
-            } else if (item.hasSecret()) {
+            }
+            if (item.hasSecret()) {
                 // A facts-only run does not decrypt secrets to compare them. The value on the node may be secret.
                 if (!context.factsOnly()) {
                     shown.put(id, Map.of("matches", matches(item.applied().confidential(), facts)));

@@ -1,7 +1,6 @@
 package dev.suil.ssh.internal.node.recover;
 
 import dev.suil.internal.prune.ChangeStatus;
-import java.util.stream.Collectors;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;
@@ -16,6 +15,7 @@ import dev.suil.ssh.internal.node.once.NodeSteps;
 import dev.suil.ssh.internal.node.plan.CheckedPlan;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.recover;
 
-import java.util.Map;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.ResourceId;
@@ -8,6 +7,7 @@ import dev.suil.ssh.internal.node.NodeFailure;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
