@@ -102,8 +102,10 @@ final class DryRunLawsTest {
         }
         List<ResourcePlanned> planned = of(dry, ResourcePlanned.class);
         // A command may create a path that must be absent. These commands do not, but only the apply can know that.
-        List<ResourcePlanned> certain =
-                planned.stream().filter(one -> !one.undecided()).toList();
+        // Nor do they create each other's paths, so each of them runs.
+        List<ResourcePlanned> certain = planned.stream()
+                .filter(one -> !one.undecided() || one.resource().type().equals("command"))
+                .toList();
         assertThat(of(made, OperationStarted.class).stream()
                         .filter(operation -> !operation.summary().equals("count"))
                         .map(OperationStarted::summary))
