@@ -3,6 +3,8 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -105,12 +107,22 @@ final class RealNodesAptTest {
     }
 
     @Test
-    void installHasTheDigestThatReleasedPlansHold() {
+    void installAppliesWithTheDigestThatReleasedPlansHold() throws IOException {
+        String module = "resources: [{package: logrotate}]\n";
+        String released = "sha256:293e8861ebeab6cc8ac1f62d7be81e6e4376e0f1aef5858ddd9e01260273c13a";
         Path plan = scratch.resolve("plan.json");
+        run(module, "apply", "--all", "--dry-run", "--out", plan.toString());
+        Files.writeString(
+                plan,
+                Files.readString(plan)
+                        .replaceAll("sha256:\\w+", released)
+                        .replaceAll("\"suil\": \".*\"", "\"suil\": \"0.2.0\""));
 
-        run("resources: [{package: logrotate}]\n", "apply", "--all", "--dry-run", "--out", plan.toString());
+        SuilCommand.Result result = run(module, "apply", "--plan", plan.toString(), "--confirm");
 
-        assertThat(plan).content().contains("sha256:293e8861ebeab6cc8ac1f62d7be81e6e4376e0f1aef5858ddd9e01260273c13a");
+        assertThat(plan).content().contains(released);
+        assertThat(result.exit()).as(result.all()).isZero();
+        assertThat(nodes.shell(HOST, "dpkg -s logrotate")).contains("install ok installed");
     }
 
     @Test

@@ -125,8 +125,9 @@ final class RealNodesComposeTest {
         assertThat(shop.applyShop(1, "web: unknown, password: third-s3cret")).contains("cannot pull");
         assertThat(shop.applyShop(1, "web: broken, restart: always, password: third-s3cret"))
                 .contains("the shop cannot start", "old containers");
-        assertThat(shop.applyShop(1, "web: '1', page: gone")).contains("old containers");
-        assertThat(shop.version(8080)).isEqualTo("2");
+        String failedCheck = shop.applyShop(1, "web: '1', page: gone");
+        assertThat(failedCheck).contains("old containers");
+        assertThat(shop.version(8080)).as(failedCheck).isEqualTo("2");
         assertThat(shop.engine("exec DB cat /run/secrets/password")).isEqualTo(ComposeShop.PASSWORD);
 
         shop.apply(1, "modules: [shop]\nshop: {page: gone}\ndeployment: {on_failure: keep}");
