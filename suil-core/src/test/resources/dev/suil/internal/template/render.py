@@ -44,5 +44,7 @@ for source in job["templates"]:
         missing = (len(source) - len(source.rstrip("\n"))) - (len(text) - len(text.rstrip("\n")))
         results.append(text + "\n" * missing)
     except Exception as error:
-        results.append(False if not ansible and " named '" in str(error) else None)
+        # Only Ansible's own "unique" accepts mappings and lists as items.
+        needs_ansible = " named '" in str(error) or ("| unique" in source and "unhashable" in str(error))
+        results.append(False if needs_ansible and not ansible else None)
 json.dump(results, sys.stdout)
