@@ -73,7 +73,10 @@ keep_owner() {
   read -r user <"$item.user"
   uid=$(id -u -- "$user" 2>/dev/null) || return 0
   owned=$(
-    [ ! -e "$item.written" ] || new_entries "$item.written" | suil_select others "$item.written" | sed '/^folder /d'
+    # What is mounted on the home may belong to others entirely.
+    if [ -e "$item.written" ] && [ -n "$(find "$path" -user "$uid" 2>/dev/null | head -n 1)" ]; then
+      new_entries "$item.written" | suil_select others "$item.written" | sed '/^folder /d'
+    fi
     [ ! -e "$undo/data" ] || while IFS= read -r folder; do find "$folder" -xdev -user "$uid" | head -n 1; done <"$undo/data"
   )
   [ -n "$owned" ] || return 0
