@@ -123,8 +123,9 @@ final class RealNodesComposeTest {
         shop.engine("tag localhost/shop:2 localhost/shop:stable");
 
         assertThat(shop.applyShop(1, "web: unknown, password: third-s3cret")).contains("cannot pull");
-        assertThat(shop.applyShop(1, "web: broken, restart: always, password: third-s3cret"))
-                .contains("the shop cannot start", "old containers");
+        String crashLoop = shop.applyShop(1, "web: broken, restart: always, password: third-s3cret");
+        assertThat(crashLoop).contains("the shop cannot start", "old containers");
+        assertThat(shop.version(8080)).as(crashLoop).isEqualTo("2");
         String failedCheck = shop.applyShop(1, "web: '1', page: gone");
         assertThat(failedCheck).contains("old containers");
         assertThat(shop.version(8080)).as(failedCheck).isEqualTo("2");
