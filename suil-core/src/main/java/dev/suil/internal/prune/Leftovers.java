@@ -192,7 +192,7 @@ public final class Leftovers {
         if (leftover.pruned()) {
             removals.put(candidate.key(), new Removing(candidate.holding(), candidate.thing(), past));
         }
-        if (candidate.thing().goesFirst() || candidate.cover() == Claims.Cover.IN_THE_WAY) {
+        if (candidate.thing().serves() || candidate.cover() == Claims.Cover.IN_THE_WAY) {
             first.add(candidate.key());
         }
     }

@@ -38,7 +38,7 @@ public final class RemovalOrder {
         this.ledger = ledger;
         this.first = first;
         for (Leftover leftover : leftovers) {
-            if (leftover.thing().goesFirst() && leftover.verdict().changes()) {
+            if (leftover.thing().serves() && leftover.verdict().changes()) {
                 dismantled.add(leftover.holding().applied().module());
                 if (leftover.holding().beginning() == Holding.Beginning.CREATED
                         && !leftover.holding().key().startsWith("file ")) {

@@ -69,7 +69,7 @@ public final class ComposeRemoval implements Removable {
     }
 
     @Override
-    public boolean goesFirst() {
+    public boolean serves() {
         return true;
     }
 }

@@ -283,7 +283,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     }
 
     @Override
-    public boolean goesFirst() {
+    public boolean serves() {
         return unit().isPresent();
     }
 

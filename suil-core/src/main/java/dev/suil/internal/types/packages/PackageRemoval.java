@@ -1,5 +1,7 @@
 package dev.suil.internal.types.packages;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.removal.Past;
@@ -146,7 +148,8 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
                 changes,
                 List.of(Operation.of(Messages.text("Operation.remove", name), script)),
                 PackageManager.known(then, facts),
-                true);
+                true,
+                List.of(Messages.text("PackageRemoval.risk", String.join(", ", removed))));
     }
 
     private String script(List<String> removed) {
@@ -164,7 +167,15 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
     }
 
     @Override
-    public boolean goesFirst() {
+    public Set<String> takesAlong(Facts facts) {
+        return needs().filter(facts::has).map(facts::get).stream()
+                .flatMap(others -> Stream.concat(others.needing().stream(), others.brought().stream()))
+                .map(other -> "package " + other)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean serves() {
         return true;
     }
 }

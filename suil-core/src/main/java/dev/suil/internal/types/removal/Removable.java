@@ -88,9 +88,14 @@ public interface Removable {
         return givesAccess();
     }
 
-    /** Whether it must go before any module is applied, because it can hold a port or a name. */
-    default boolean goesFirst() {
+    /** Whether it is a service or brings one, and so can hold a port or a name. */
+    default boolean serves() {
         return false;
+    }
+
+    /** The keys of the other things that go with it. The facts include {@link #readsToPrune}. */
+    default Set<String> takesAlong(Facts facts) {
+        return Set.of();
     }
 
     /** Whether it can only go after {@code other} has gone. The facts include {@link #readsToPrune}. */

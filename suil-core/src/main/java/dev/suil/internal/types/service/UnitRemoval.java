@@ -95,7 +95,7 @@ public record UnitRemoval(String unit, String declared, boolean openRc) implemen
     }
 
     @Override
-    public boolean goesFirst() {
+    public boolean serves() {
         return true;
     }
 }
