@@ -1,5 +1,6 @@
 package dev.suil.internal.planning;
 
+import dev.suil.internal.prune.Revisions;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Run;
@@ -90,7 +91,7 @@ public final class ShellPlanner {
                     declarer.declare(node, host, new Revealer(identities), false),
                     declarer.facts(node, host));
             Set<ResourceId> elsewhere = elsewhere(declared, facts(NodePlanner.reads(declared.desired())));
-            PlanScope scope = new PlanScope(directory, declarer, false, false, () -> "", commit -> true);
+            PlanScope scope = new PlanScope(directory, declarer, false, false, leftover -> false, Revisions.UNKNOWN);
             return withUnknowns(
                     new NodePlanner(scope, declared).plan(elsewhere, (desired, facts) -> desired, this::facts),
                     declared,

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.base;
 
+import java.util.HashSet;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -41,6 +42,13 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
         List<Need> needs = new ArrayList<>(resource.needs());
         needs.add(Needs.user(user));
         return needs;
+    }
+
+    @Override
+    public Set<String> uses() {
+        Set<String> uses = new HashSet<>(BuiltInResource.usesOf(resource));
+        uses.add("user " + user);
+        return uses;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.command;
 
+import java.util.stream.Collectors;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandChecks;
@@ -163,6 +164,11 @@ public record CommandResource(
     public Footprint footprint() {
         Footprint command = Footprint.of(Claim.of(id()));
         return when.creates() == null ? command : command.and(Claim.uses(when.creates()));
+    }
+
+    @Override
+    public Set<String> uses() {
+        return Needs.programName(run.command()).map(name -> "program " + name).collect(Collectors.toSet());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.compose;
 
+import dev.suil.resource.Plan;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.removal.Past;
@@ -53,8 +54,11 @@ public final class ComposeRemoval implements Removable {
             return Verdict.keep(Messages.text("ComposeRemoval.found"));
         }
         List<String> data = facts.get(project.state()).data();
+        Plan plan = new ComposeAbsent(project).withoutContainers(facts, false);
         return new Verdict(
-                new ComposeAbsent(project).withoutContainers(facts, false),
+                facts.get(project.state()).present().isEmpty()
+                        ? plan
+                        : plan.withRisk(Messages.text("UnitRemoval.risk", project.unit())),
                 data.isEmpty() ? null : Messages.text("ComposeRemoval.data", String.join(", ", data)));
     }
 

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.database;
 
+import java.util.Set;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.OtherUsers;
@@ -109,6 +110,18 @@ public record DatabaseServer(String product, String instance) {
             return "";
         }
         return " " + (instance.contains("/") ? instance : Messages.text("DatabaseServer.onPort", instance));
+    }
+
+    /** The units and programs of the server, as in {@link dev.suil.internal.types.base.BuiltInResource#uses}. */
+    public Set<String> parts() {
+        if (isMariadb()) {
+            return Set.of("unit mariadb.service");
+        } else if (!instance.contains("/")) {
+            return Set.of("unit postgresql.service");
+        }
+        return Set.of(
+                "unit postgresql@" + instance.replace('/', '-') + ".service",
+                "program /usr/lib/postgresql/" + instance.replaceFirst("/.*", "") + "/bin/postgres");
     }
 
     /** The name used in messages, such as {@code PostgreSQL on port 5433}. */

@@ -1,5 +1,8 @@
 package dev.suil.internal.types.service;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.nio.charset.StandardCharsets;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.file.FileResource;
@@ -18,6 +21,9 @@ import java.util.Set;
 public record CronResource(FileResource file) implements BuiltInResource {
 
     private static final String FOLDER = "/etc/cron.d/";
+
+    /** The user and the program in the line of a job. */
+    private static final Pattern JOB = Pattern.compile("(?m)^(?:@\\w+|[\\d*]\\S*(?: +\\S+){4}) +(\\S+) +([\\w./+-]*)");
 
     /** A job to remove. */
     static CronResource absent(String name) {
@@ -50,6 +56,13 @@ public record CronResource(FileResource file) implements BuiltInResource {
                 ? this
                 : new CronResource(new FileResource(
                         file.path(), file.content(), new Attributes("root", "root", "0600"), false, null, true));
+    }
+
+    @Override
+    public Set<String> uses() {
+        Bytes content = file.content();
+        Matcher job = JOB.matcher(content == null ? "" : new String(content.toArray(), StandardCharsets.UTF_8));
+        return job.find() ? Set.of("user " + job.group(1), "program " + job.group(2), "program cron") : Set.of();
     }
 
     @Override

@@ -61,10 +61,10 @@ final class RunLog {
     /**
      * Records the end of the run.
      *
-     * @param commit the workspace's commit; null if no host was written to
+     * @param commit the workspace's commit; null if it has none
      */
-    synchronized void end(boolean interrupted, @Nullable Optional<WorkspaceCommit> commit) throws IOException {
-        write(Instant.now(), interrupted, commit == null ? null : commit.orElse(null));
+    synchronized void end(boolean interrupted, @Nullable WorkspaceCommit commit) throws IOException {
+        write(Instant.now(), interrupted, commit);
     }
 
     /** Where the nodes are recorded; null if they are not. */

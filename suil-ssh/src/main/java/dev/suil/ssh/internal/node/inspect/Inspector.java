@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.inspect;
 
+import dev.suil.ssh.PlannedLeftover;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
@@ -22,7 +23,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.internal.git.CommitHistory;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -111,9 +111,7 @@ public final class Inspector {
         Set<Fact<?, ?>> expected = asked(declarer.assuming(context.facts().named(name))
                 .declare(node, host, null, context.settings().force()));
         expected.addAll(declarer.probes(node, host));
-        new LeftoverCache(context.source().workspace(), name)
-                .read()
-                .forEach(inquiry -> expected.addAll(inquiry.reads(Removables.of(inquiry.removal(), host))));
+        expected.addAll(new LeftoverCache(context.source().workspace(), name).read().reads(host));
         return expected;
     }
 
@@ -174,14 +172,14 @@ public final class Inspector {
     }
 
     private PlanScope scope() {
-        RunSource source = context.source();
         return new PlanScope(
                 context.directory(),
                 declarer,
                 context.settings().prune(),
                 prepared.anyFailed(),
-                () -> source.commit().get().map(WorkspaceCommit::id).orElse(""),
-                commit -> CommitHistory.contains(source.workspace(), commit));
+                name -> context.settings().pruneAnyway().stream()
+                        .anyMatch(new PlannedLeftover("", name, false, PlannedLeftover.KEPT, null)::matches),
+                context.source().checkout());
     }
 
     private static Set<String> changedCode(List<LoadedModule> modules, Probe probe) {

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.plan;
 
+import java.util.stream.Stream;
 import dev.suil.Node;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.planning.Foresight;
@@ -94,9 +95,10 @@ final class PlanReview {
                 shownInFull(planned.plan(), planned.desired()));
     }
 
-    /** 0.2.0 did not show the risks of large folders, of commands that are not due yet, and of items with {@code as}. */
+    /** 0.2.0 did not show the risks of removals, of large folders, of commands that are not due yet, and of items with {@code as}. */
     private static boolean isNew(String risk, NodePlan due) {
         return Foresight.isAboutSize(risk)
+                || Stream.of(Messages.text("UnitRemoval.risk", ""), Messages.text("PackageRemoval.risk", "")).anyMatch(risk::contains)
                 || due.resources().stream()
                         .filter(resource -> !(resource.declared().resource() instanceof RunAs))
                         .flatMap(resource -> resource.risks().stream())

@@ -46,7 +46,7 @@ final class Forgetting {
             try (ApplyChannel channel = session.lock()) {
                 HostRecorder.store(
                         memory,
-                        memory.withLedger(planner.bookkeeper(found.declared()).without(named.keySet())),
+                        memory.withLedger(planner.without(named.keySet())),
                         found,
                         channel);
             } catch (ApplyRefusedException e) {

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.recover;
 
+import java.util.Set;
 import dev.suil.internal.prune.ChangeStatus;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.ModulePlan;
@@ -58,11 +59,12 @@ public final class Recovery {
         Journal journal = runner.journal();
         Blame blame = new Blame(journal, units, plan.found().node(), steps.open());
         GoingBack goingBack = new GoingBack(
-                session, plan.found(), runner, blame, plan.ledgerChanges(applied.declared(), applied.desired()));
+                session, plan, runner, blame, plan.ledgerChanges(applied.declared(), applied.desired()));
         NodeFailure failure = stopped.cause();
         if (stopped.failedBefore() && !journal.done().isEmpty()) {
             failure = failure.and(new NodeFailure(Messages.text("Recovery.failedBefore"), failure.hint()));
         }
+        Set<String> halted = plan.found().deployment().goesBack() ? goingBack.successors().keySet() : Set.of();
         failure = goingBack.after(stopped).stream().reduce(failure, NodeFailure::and);
         @Nullable ModulePlan module = stopped.unfinished();
         if (module == null) {
@@ -73,7 +75,7 @@ public final class Recovery {
         for (PlannedHandler handler : module.due(journal.done())) {
             try {
                 Optional<NodeFailure> next =
-                        blame.isStillDue(handler) ? runner.run(module, handler, units) : Optional.empty();
+                        blame.isStillDue(handler) && units.units(handler.handler()).noneMatch(unit -> halted.contains(unit + ".service")) ? runner.run(module, handler, units) : Optional.empty();
                 if (next.isPresent()) {
                     List<NodeFailure> done = goingBack.after(ApplyFailure.ofHandler(next.get(), handler, module));
                     failure =
