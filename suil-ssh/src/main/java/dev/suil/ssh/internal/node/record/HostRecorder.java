@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.node.record;
 
+import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.Node;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.lookup.Lookups.NodeLookup;
@@ -103,7 +104,8 @@ public final class HostRecorder {
                 || probe.unconfirmed()
                 || !probe.journal().isEmpty()
                 || steps.isUnfinished();
-        if (worthLogging || !now.hasRevisionsOf(ledger)) {
+        // Only a workspace with a name can prune, and so needs its revisions.
+        if (worthLogging || !DeploymentReader.workspace(node).isEmpty() && !now.hasRevisionsOf(ledger)) {
             try (ApplyChannel channel = session.lock()) {
                 channel.forget(plan.work().forgotten());
                 steps.finished(Set.of(), channel);
