@@ -1,12 +1,12 @@
 package dev.suil.cli.nodes;
 
-import org.junit.jupiter.api.BeforeEach;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Pruning beside services that must go on working. A client asks them after each apply. */
 final class RealNodesRemovalTest {
@@ -80,7 +80,9 @@ final class RealNodesRemovalTest {
 
         assertThat(apply(0, service("store", 8080, ""))).contains("a service stops: shop.service");
         assertThat(get(8080)).isEqualTo("store");
-        assertThat(apply(0, service("store", 8080, ""))).contains("nothing to do").doesNotContain("leftover");
+        assertThat(apply(0, service("store", 8080, "")))
+                .contains("nothing to do")
+                .doesNotContain("leftover");
     }
 
     @Test
@@ -132,7 +134,8 @@ final class RealNodesRemovalTest {
         String failed = apply(1, service("shop", 80, ""), FAILS);
         assertThat(get(80)).as(failed).contains("nginx");
 
-        assertThat(apply(0, service("shop", 80, ""))).contains("a service stops: nginx.service", "are removed: nginx-light");
+        assertThat(apply(0, service("shop", 80, "")))
+                .contains("a service stops: nginx.service", "are removed: nginx-light");
         assertThat(get(80)).isEqualTo("shop");
         assertThat(nodes.shell(HOST, "command -v nginx || :")).isEmpty();
     }

@@ -1,9 +1,10 @@
 package dev.suil.internal.check;
 
-import dev.suil.internal.host.Declarer;
 import dev.suil.Directory;
 import dev.suil.Node;
+import dev.suil.internal.host.Declarer;
 import java.util.Optional;
+
 /** Finds the mistakes in the input of a node that can explain why a thing is no longer declared. */
 public final class LikelyMistakes {
 

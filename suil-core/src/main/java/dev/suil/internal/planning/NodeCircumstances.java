@@ -1,12 +1,11 @@
 package dev.suil.internal.planning;
 
-import dev.suil.internal.prune.Revisions;
-import dev.suil.internal.check.LikelyMistakes;
-import java.util.Optional;
 import dev.suil.Run;
+import dev.suil.internal.check.LikelyMistakes;
 import dev.suil.internal.lookup.Lookups.NodeLookup;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.prune.Circumstances;
+import dev.suil.internal.prune.Revisions;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.NodeContext;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package dev.suil.internal.planning;
 
-import java.util.Map;
 import dev.suil.internal.memory.HostSteps;
 import dev.suil.internal.memory.RunElsewhere;
 import dev.suil.internal.plan.Desired;
@@ -19,6 +18,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 
@@ -87,7 +87,8 @@ public final class NodePlanner {
             asked.addAll(beforeRemoving);
             Facts facts = host.facts(asked);
             listed = leftovers.judge(
-                    facts, Planner.plan(built.apply(own, facts), facts, Set.of()).resources());
+                    facts,
+                    Planner.plan(built.apply(own, facts), facts, Set.of()).resources());
         }
         List<Desired> desired = leftovers.into(own, Set.of());
         Facts first = host.facts(reads(desired));
@@ -112,7 +113,14 @@ public final class NodePlanner {
                 ? List.of()
                 : new Narrowed(scope.directory(), scope.declarer())
                         .problems(declared.node(), declared.probe().memory().lookups());
-        return new Result(whole, whole.without(conditions.notDue()), desired, facts, leftovers, narrowed, beforeRemoving.stream().map(fact -> fact.key().toString()).toList());
+        return new Result(
+                whole,
+                whole.without(conditions.notDue()),
+                desired,
+                facts,
+                leftovers,
+                narrowed,
+                beforeRemoving.stream().map(fact -> fact.key().toString()).toList());
     }
 
     /** Only the leftovers that a plan would list. */

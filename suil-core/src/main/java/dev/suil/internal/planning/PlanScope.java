@@ -1,10 +1,9 @@
 package dev.suil.internal.planning;
 
-import dev.suil.internal.prune.Revisions;
 import dev.suil.Directory;
 import dev.suil.internal.host.Declarer;
+import dev.suil.internal.prune.Revisions;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * What the plan of a node must know of its run.
@@ -18,4 +17,5 @@ public record PlanScope(
         Declarer declarer,
         boolean prune,
         boolean anyFailed,
-        Predicate<String> overruled, Revisions checkout) {}
+        Predicate<String> overruled,
+        Revisions checkout) {}

@@ -1,6 +1,5 @@
 package dev.suil.internal.planning;
 
-import dev.suil.internal.prune.Revisions;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Run;
@@ -16,6 +15,7 @@ import dev.suil.internal.memory.Probe;
 import dev.suil.internal.memory.StepItem;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.prune.Removing;
+import dev.suil.internal.prune.Revisions;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Identities;

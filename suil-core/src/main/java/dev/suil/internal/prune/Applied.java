@@ -12,7 +12,12 @@ import java.util.List;
  * @param dataOnly the node's modules that had no code, sorted
  */
 public record Applied(
-        String module, String workspace, String node, List<String> revisions, List<String> nullFacts, List<String> dataOnly) {
+        String module,
+        String workspace,
+        String node,
+        List<String> revisions,
+        List<String> nullFacts,
+        List<String> dataOnly) {
 
     /** The commit of the latest revision; empty for none. */
     public String commit() {

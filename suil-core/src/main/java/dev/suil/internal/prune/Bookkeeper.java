@@ -53,11 +53,7 @@ public final class Bookkeeper {
      * @param skipped the leftovers that the run was to prune and had to keep
      */
     public Ledger succeeded(
-            List<Desired> desired,
-            Facts facts,
-            Leftovers leftovers,
-            List<LedgerChange> changes,
-            Set<Holding> skipped) {
+            List<Desired> desired, Facts facts, Leftovers leftovers, List<LedgerChange> changes, Set<Holding> skipped) {
         Map<String, Before> seen = new HashMap<>();
         Map<Fact<?, ?>, Object> written = new HashMap<>();
         for (LedgerChange change : changes) {
@@ -124,13 +120,19 @@ public final class Bookkeeper {
 
     /** A thing that had left the data starts anew: the checkouts from the time in between have not seen it return. */
     private Applied applied(String module, @Nullable Holding old) {
-        List<String> revisions = old == null || old.leftover() ? List.of() : old.applied().revisions();
+        List<String> revisions =
+                old == null || old.leftover() ? List.of() : old.applied().revisions();
         Applied now = modules.computeIfAbsent(
                 module,
                 name -> new Applied(
                         name, run.workspace(), run.host().name(), List.of(), run.nullFacts(name), run.dataOnly()));
         return new Applied(
-                module, now.workspace(), now.node(), run.checkout().declaring(revisions), now.nullFacts(), now.dataOnly());
+                module,
+                now.workspace(),
+                now.node(),
+                run.checkout().declaring(revisions),
+                now.nullFacts(),
+                now.dataOnly());
     }
 
     /** @param was null if the resource was not changed */

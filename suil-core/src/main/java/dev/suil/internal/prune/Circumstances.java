@@ -1,8 +1,8 @@
 package dev.suil.internal.prune;
 
-import java.util.Optional;
 import dev.suil.resource.NodeContext;
 import java.util.List;
+import java.util.Optional;
 
 /** What a run knows that decides whether a thing that is no longer declared may be pruned. */
 public interface Circumstances {

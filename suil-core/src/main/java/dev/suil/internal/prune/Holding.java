@@ -65,7 +65,8 @@ public record Holding(
 
     /** A copy with {@code other} as its key and name, which notifies nothing. */
     Holding named(String other) {
-        return new Holding(other, other, other, removal, List.of(), applied, beginning, found, left, others, doubt, true);
+        return new Holding(
+                other, other, other, removal, List.of(), applied, beginning, found, left, others, doubt, true);
     }
 
     Holding undeclared() {

@@ -123,7 +123,9 @@ public final class LedgerJson {
                     text(group, "module", ""),
                     text(group, "workspace", ""),
                     text(group, "node", ""),
-                    group.containsKey("commit") && !group.containsKey("revisions") ? List.of(text(group, "commit", "")) : texts(group, "revisions"),
+                    group.containsKey("commit") && !group.containsKey("revisions")
+                            ? List.of(text(group, "commit", ""))
+                            : texts(group, "revisions"),
                     texts(group, "null_facts"),
                     texts(group, "data_only"));
             for (Object thing : as(List.class, group.get("things"))) {

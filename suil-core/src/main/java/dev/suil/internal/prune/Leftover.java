@@ -13,7 +13,13 @@ import dev.suil.plan.NodePlan;
  * @param waits whether only a doubt keeps this run from removing it
  */
 public record Leftover(
-        Holding holding, Removable thing, Verdict verdict, boolean givesAccess, boolean pruned, String note, boolean waits) {
+        Holding holding,
+        Removable thing,
+        Verdict verdict,
+        boolean givesAccess,
+        boolean pruned,
+        String note,
+        boolean waits) {
 
     Leftover(Holding holding, Removable thing, Verdict verdict, boolean givesAccess, boolean pruned, String note) {
         this(holding, thing, verdict, givesAccess, pruned, note, false);
@@ -35,6 +41,6 @@ public record Leftover(
                 givesAccess,
                 fate,
                 removable || stays != null ? stays : note,
- waits);
+                waits);
     }
 }

@@ -1,18 +1,17 @@
 package dev.suil.internal.prune;
 
-import dev.suil.internal.types.service.Dependencies;
-import dev.suil.resource.FactException;
-import java.util.function.Function;
-import dev.suil.plan.PlannedResource;
-import dev.suil.internal.types.account.UserRemoval;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.account.UserRemoval;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Untouchable;
 import dev.suil.internal.types.removal.Verdict;
+import dev.suil.internal.types.service.Dependencies;
+import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
+import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -178,7 +178,8 @@ public final class Leftovers {
                 .things(
                         facts,
                         changes.stream()
-                                .flatMap(change -> RemovalPlaces.paths(change.declared().resource().footprint()))
+                                .flatMap(change -> RemovalPlaces.paths(
+                                        change.declared().resource().footprint()))
                                 .collect(Collectors.toSet()),
                         candidates.stream()
                                 .flatMap(candidate -> candidate.thing().wholePath().stream())
@@ -221,8 +222,9 @@ public final class Leftovers {
                 listed.add(leftover);
             } else if (leftover.waits()
                     || !candidate.isHidden()
-                    && !(candidate.revoked() && leftover.ends())
-                    && candidate.thing().inside().stream().noneMatch(whole -> present.contains(whole.toString()))) {
+                            && !(candidate.revoked() && leftover.ends())
+                            && candidate.thing().inside().stream()
+                                    .noneMatch(whole -> present.contains(whole.toString()))) {
                 listed.add(leftover);
             }
         }
@@ -252,18 +254,19 @@ public final class Leftovers {
         if (byIdentity.isEmpty()) {
             return;
         }
-        declaredThings().forEach((key, declared) -> known(declared, thing -> thing.decides(facts).stream())
-                .flatMap(identity -> Stream.ofNullable(byIdentity.remove(identity)))
-                .forEach(same -> {
-                    candidates.remove(same);
-                    cleared.add(same.key());
-                    if (declared.getClass() == same.thing().getClass()
-                            && ledger.holdings().stream()
-                                    .noneMatch(own ->
-                                            own.key().equals(key) && own.beginning() != Holding.Beginning.FOUND)) {
-                        inherited.put(key, same.holding());
-                    }
-                }));
+        declaredThings()
+                .forEach((key, declared) -> known(declared, thing -> thing.decides(facts).stream())
+                        .flatMap(identity -> Stream.ofNullable(byIdentity.remove(identity)))
+                        .forEach(same -> {
+                            candidates.remove(same);
+                            cleared.add(same.key());
+                            if (declared.getClass() == same.thing().getClass()
+                                    && ledger.holdings().stream()
+                                            .noneMatch(own -> own.key().equals(key)
+                                                    && own.beginning() != Holding.Beginning.FOUND)) {
+                                inherited.put(key, same.holding());
+                            }
+                        }));
     }
 
     /** The answer to a question about a thing; none if the facts do not tell. */
@@ -344,7 +347,7 @@ public final class Leftovers {
                 .filter(holding -> holding.beginning() == Holding.Beginning.CREATED)
                 .flatMap(holding -> known(
                         Removables.of(holding.removal(), run.host()),
- thing -> thing.givesAccess() && thing.exists(facts) && !thing.givesAccess(facts)
+                        thing -> thing.givesAccess() && thing.exists(facts) && !thing.givesAccess(facts)
                                 ? Stream.of(holding.name())
                                 : Stream.empty()))
                 .toList();

@@ -1,15 +1,19 @@
 package dev.suil.internal.prune;
 
+import dev.suil.internal.plan.Desired;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.database.DatabaseEntries;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.service.Dependencies;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
-import java.util.stream.Collectors;
-import dev.suil.internal.types.database.DatabaseEntries;
-import dev.suil.internal.types.service.Dependencies;
-import dev.suil.internal.plan.Desired;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.internal.types.file.FileResource;
+import dev.suil.resource.Removal;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceId;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,14 +21,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import dev.suil.internal.types.removal.Removable;
-import dev.suil.resource.Removal;
-import dev.suil.resource.Resource;
-import dev.suil.resource.ResourceId;
 import java.util.Set;
-import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** What the declared resources of a node need on its host in order to go on working. */
 final class Needed {
 
@@ -48,7 +49,8 @@ final class Needed {
 
     /** What only removes a database or a user needs no server. */
     private static Stream<String> servers(Resource resource) {
-        return resource.footprint().claims().stream().allMatch(claim -> claim.removal().equals(Removal.CLEARED))
+        return resource.footprint().claims().stream()
+                        .allMatch(claim -> claim.removal().equals(Removal.CLEARED))
                 ? Stream.empty()
                 : resource.reads().stream()
                         .flatMap(fact -> fact.key() instanceof DatabaseEntries.Question question
@@ -99,7 +101,8 @@ final class Needed {
     static Optional<ResourceId> by(Map<String, ResourceId> things, Unclaimed leftover, Facts facts) {
         Removable thing = leftover.thing();
         boolean created = leftover.holding().beginning() == Holding.Beginning.CREATED;
-        if (thing.givesAccess() || !created && (!thing.serves() || thing.wholePath().isPresent())) {
+        if (thing.givesAccess()
+                || !created && (!thing.serves() || thing.wholePath().isPresent())) {
             return Optional.empty();
         }
         Set<String> keys = new HashSet<>(thing.takesAlong(facts));

@@ -1,25 +1,26 @@
 package dev.suil.internal.prune;
 
-import dev.suil.resource.Claim;
-import java.util.Comparator;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.removal.Past;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
 import dev.suil.internal.types.service.Dependencies;
+import dev.suil.internal.types.service.SystemdServiceResource;
+import dev.suil.internal.types.service.SystemdUnits;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import dev.suil.internal.text.Messages;
 import java.util.Optional;
-import dev.suil.internal.types.base.Parts;
-import dev.suil.internal.types.removal.Past;
-import dev.suil.internal.types.removal.Removable;
 import java.util.Set;
-import dev.suil.internal.types.service.SystemdServiceResource;
-import dev.suil.internal.types.service.SystemdUnits;
 import java.util.TreeMap;
-import dev.suil.internal.types.removal.Verdict;
+
 /**
  * The running services of a package that is pruned. The package goes last, but its ports may be needed before that.
  *
@@ -42,7 +43,8 @@ record PackageServices(Removing pruned, Map<String, String> units, boolean resum
 
     private static Set<String> going(Removing pruned, Facts facts) {
         Set<String> going = new HashSet<>();
-        if (pruned.past().created() && pruned.verdict(facts).filter(Verdict::changes).isPresent()) {
+        if (pruned.past().created()
+                && pruned.verdict(facts).filter(Verdict::changes).isPresent()) {
             going.add(pruned.holding().key());
             going.addAll(pruned.thing().takesAlong(facts));
         }
@@ -58,9 +60,10 @@ record PackageServices(Removing pruned, Map<String, String> units, boolean resum
         String name = pruned.holding().name();
         return new Removing(
                 pruned.holding()
-                        .named(resume
-                                ? Messages.text("PackageServices.staying", name)
-                                : Messages.text("PackageServices.going", name)),
+                        .named(
+                                resume
+                                        ? Messages.text("PackageServices.staying", name)
+                                        : Messages.text("PackageServices.going", name)),
                 this,
                 pruned.past());
     }
@@ -87,7 +90,8 @@ record PackageServices(Removing pruned, Map<String, String> units, boolean resum
         Parts parts = new Parts(facts, false);
         // A socket would start its service again, and cannot start while that runs.
         List<String> concerned = units.keySet().stream()
-                .filter(unit -> resume ? isInstalled(unit, facts) : going(pruned, facts).contains(units.get(unit)))
+                .filter(unit ->
+                        resume ? isInstalled(unit, facts) : going(pruned, facts).contains(units.get(unit)))
                 .filter(unit -> facts.get(SystemdUnits.of(unit)).running() != resume)
                 .sorted(Comparator.comparing(unit -> !unit.endsWith(".socket")))
                 .toList();

@@ -1,16 +1,15 @@
 package dev.suil.internal.prune;
 
-import java.util.stream.Collectors;
-import dev.suil.resource.Facts;
-import java.util.HashMap;
-import dev.suil.resource.ResourceId;
 import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
+import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /** Puts the removals of a run among the declared resources, at their {@link RemovalPlaces}, with their handlers. */
 public final class RemovalOrder {
@@ -97,8 +97,8 @@ public final class RemovalOrder {
     /** The steps by place. One that has made room is not checked again: it would find its successor there. */
     private Map<Integer, List<Removing>> steps(RemovalPlaces places, Set<ResourceId> done) {
         Map<Integer, List<Removing>> steps = new HashMap<>();
-        BiConsumer<Integer, Removing> add =
-                (at, step) -> steps.computeIfAbsent(at, any -> new ArrayList<>()).add(step);
+        BiConsumer<Integer, Removing> add = (at, step) ->
+                steps.computeIfAbsent(at, any -> new ArrayList<>()).add(step);
         Map<String, Integer> at = placed(places);
         int stop = places.beforeServicesStart();
         List<Removing> resuming = new ArrayList<>();

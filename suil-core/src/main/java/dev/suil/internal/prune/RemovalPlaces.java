@@ -1,26 +1,26 @@
 package dev.suil.internal.prune;
 
-import java.util.ArrayList;
-import dev.suil.resource.Backup;
 import dev.suil.internal.plan.BuiltInHandlers;
-import dev.suil.internal.types.base.Check;
-import dev.suil.resource.Claim;
 import dev.suil.internal.plan.Desired;
-import dev.suil.resource.Footprint;
+import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.RunHandlers;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
-import java.util.stream.IntStream;
-import dev.suil.module.Item;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Footprint;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
-import dev.suil.internal.types.removal.Removable;
-import dev.suil.resource.ResourceId;
-import dev.suil.internal.types.base.RunHandlers;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import dev.suil.internal.undo.Undo;
+import org.jspecify.annotations.Nullable;
+
 /** Decides at which point of a node's apply each removal happens: as late as the declared changes allow. */
 final class RemovalPlaces {
 
@@ -89,8 +89,8 @@ final class RemovalPlaces {
 
     /** The last point at which no other service can have asked for a port or a name. */
     int beforeServicesStart() {
-        Optional<Integer> starts = first(changed(item ->
-                saves(footprint(item), Backup.Copy.UNIT) || saves(footprint(item), Backup.Copy.PACKAGES)));
+        Optional<Integer> starts = first(changed(
+                item -> saves(footprint(item), Backup.Copy.UNIT) || saves(footprint(item), Backup.Copy.PACKAGES)));
         Optional<Integer> restarts =
                 first(changed(item -> !item.declared().notifies().isEmpty())).map(this::beforeHandlers);
         return Math.min(starts.orElse(LAST), restarts.orElse(LAST));
@@ -119,7 +119,9 @@ final class RemovalPlaces {
 
     /** Whether a change of the same type has notified its handlers already, as a new release does. */
     boolean isReplaced(Holding holding) {
-        return first(sharing(holding).and(item(item -> holding.resource().startsWith(item.id().type() + " "))))
+        return first(sharing(holding)
+                        .and(item(
+                                item -> holding.resource().startsWith(item.id().type() + " "))))
                 .isPresent();
     }
 

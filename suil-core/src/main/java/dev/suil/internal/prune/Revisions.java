@@ -2,6 +2,7 @@ package dev.suil.internal.prune;
 
 import java.util.List;
 import java.util.Optional;
+
 /**
  * Compares a workspace's Git checkout with the revisions that a host remembers: those that declared a thing, and the one
  * that was applied last. They are strings that start with the commit, up to a colon.

@@ -1,15 +1,16 @@
 package dev.suil.internal.prune;
 
-import dev.suil.resource.Facts;
-import java.util.Map;
 import dev.suil.internal.text.Messages;
-import java.util.Optional;
 import dev.suil.internal.types.removal.Past;
-import dev.suil.resource.PlanException;
 import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.Verdict;
+import dev.suil.resource.Facts;
+import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
-import dev.suil.internal.types.removal.Verdict;
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * Decides what becomes of one leftover.
  *
@@ -80,7 +81,11 @@ record Verdicts(Circumstances run, Doubts doubts, Map<String, ResourceId> needed
         }
         Optional<Verdict> verdict = new Removing(holding, thing, past).verdict(facts);
         if (doubt.isPresent()) {
-            return kept(candidate, access, doubt.get(), pruned && verdict.filter(Verdict::changes).isPresent());
+            return kept(
+                    candidate,
+                    access,
+                    doubt.get(),
+                    pruned && verdict.filter(Verdict::changes).isPresent());
         }
         return verdict.map(
                 decided -> new Leftover(holding, thing, decided, access, pruned, Messages.text("Leftovers.nothing")));

@@ -1,6 +1,5 @@
 package dev.suil.internal.undo;
 
-import java.util.stream.Stream;
 import dev.suil.internal.state.StateFolder;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
@@ -29,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a footprint into the calls of {@code undo.sh} that save it on a host. */

@@ -1,6 +1,5 @@
 package dev.suil.internal.prune;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.ReferenceTest;
@@ -14,6 +13,7 @@ import dev.suil.resource.Removal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What a plan says of a service when its module leaves the node. */

@@ -170,8 +170,8 @@ public record UserRemoval(String name) implements Removable {
         if (!needed && crontabs().stream().anyMatch(path -> facts.get(CommandChecks.exists(path)))) {
             changes.add(new Change.Attribute("crontab", Check.presence(true), Messages.text("UserRemoval.crontab")));
         }
-        String script = "name=" + Sh.quote(name) + " mark=" + Sh.quote(MARK) + (needed ? " needed=yes\n" : "\n") + OtherUsers.ENTER
-                + UserActivity.FUNCTIONS + Bundled.script(UserRemoval.class, "user-lock.sh");
+        String script = "name=" + Sh.quote(name) + " mark=" + Sh.quote(MARK) + (needed ? " needed=yes\n" : "\n")
+                + OtherUsers.ENTER + UserActivity.FUNCTIONS + Bundled.script(UserRemoval.class, "user-lock.sh");
         return new Plan(changes, List.of(Operation.of(Messages.text("UserRemoval.close", name), script)), predicted);
     }
 

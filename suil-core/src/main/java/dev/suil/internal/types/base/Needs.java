@@ -1,6 +1,5 @@
 package dev.suil.internal.types.base;
 
-import java.util.stream.Stream;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.resource.Command;
@@ -12,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

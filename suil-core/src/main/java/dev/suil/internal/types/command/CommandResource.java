@@ -1,6 +1,5 @@
 package dev.suil.internal.types.command;
 
-import java.util.stream.Collectors;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandChecks;
@@ -29,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package dev.suil.internal.types.compose;
 
-import dev.suil.resource.Plan;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.removal.Past;
@@ -9,6 +8,7 @@ import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
+import dev.suil.resource.Plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

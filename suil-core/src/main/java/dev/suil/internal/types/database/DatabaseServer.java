@@ -1,6 +1,5 @@
 package dev.suil.internal.types.database;
 
-import java.util.Set;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.OtherUsers;
@@ -10,6 +9,7 @@ import dev.suil.resource.Sh;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A database server on the node. suil reaches it over its local socket, as the superuser. All SQL goes through standard

@@ -188,9 +188,10 @@ public record FileRemoval(String path, Part part, String written, List<String> m
                 FilesSource.predict(path, FileState.ABSENT));
         Plan whole = reloading(plan, before);
         // A unit that was declared too has its own removal, which names this risk.
-        return Verdict.remove(unit().filter(unit -> !before.isEmpty() && !past.going().contains("unit " + unit))
-                .map(unit -> whole.withRisk(Messages.text("UnitRemoval.risk", unit)))
-                .orElse(whole));
+        return Verdict.remove(
+                unit().filter(unit -> !before.isEmpty() && !past.going().contains("unit " + unit))
+                        .map(unit -> whole.withRisk(Messages.text("UnitRemoval.risk", unit)))
+                        .orElse(whole));
     }
 
     /** Makes systemd forget a file that it has read. */

@@ -1,7 +1,5 @@
 package dev.suil.internal.types.packages;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.removal.Past;
@@ -27,6 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Removes a package that suil installed and that nothing needs, with the dependencies that only it needs. */
 public record PackageRemoval(PackageManager manager, String name) implements Removable {

@@ -1,8 +1,5 @@
 package dev.suil.internal.types.service;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.file.FileResource;
@@ -14,8 +11,11 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A cron job, in its own file under {@code /etc/cron.d}. */
 public record CronResource(FileResource file) implements BuiltInResource {

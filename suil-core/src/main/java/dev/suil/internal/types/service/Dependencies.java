@@ -1,19 +1,20 @@
 package dev.suil.internal.types.service;
 
-import dev.suil.internal.types.base.AnswerReader;
-import java.util.ArrayList;
 import dev.suil.internal.text.Bundled;
+import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
+import dev.suil.resource.Sh;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import dev.suil.resource.Sh;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
+
 /** What units and programs need on a host: other units, accounts, paths, and the packages of those paths. */
 public final class Dependencies implements FactSource<String, Dependencies.Found> {
 

@@ -1,6 +1,5 @@
 package dev.suil.internal.types.service;
 
-import dev.suil.resource.Plan;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.HostFacts;
 import dev.suil.internal.types.removal.Past;
@@ -12,6 +11,7 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.NodeContext;
+import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import java.util.List;

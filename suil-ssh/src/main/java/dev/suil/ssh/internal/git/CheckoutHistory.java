@@ -1,17 +1,17 @@
 package dev.suil.ssh.internal.git;
 
 import dev.suil.resource.Bytes;
-import java.util.stream.Collectors;
+import dev.suil.ssh.internal.git.GitProgram.GitException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.suil.ssh.internal.git.GitProgram.GitException;
 
 /** Asks Git about the checkout of a workspace. It fetches nothing, and writes nothing. */
 final class CheckoutHistory {
@@ -44,7 +44,9 @@ final class CheckoutHistory {
     Set<String> ancestors(String commit) throws GitException {
         Set<String> commits = new HashSet<>();
         StringBuilder oldest = new StringBuilder();
-        for (String line : git.run(workspace, "rev-list", "--parents", commit, "--").lines().toList()) {
+        for (String line : git.run(workspace, "rev-list", "--parents", commit, "--")
+                .lines()
+                .toList()) {
             commits.add(line.split(" ", 2)[0]);
             oldest.append(line.contains(" ") ? "" : line + "\n");
         }

@@ -1,20 +1,20 @@
 package dev.suil.ssh.internal.git;
 
 import dev.suil.internal.prune.Revisions;
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.util.HashMap;
+import dev.suil.internal.text.Messages;
+import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.suil.internal.text.Messages;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
-import dev.suil.ssh.internal.git.GitProgram.GitException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The checkout from which a run starts. All nodes of the run share it, so Git is asked each question once. A revision is
@@ -40,7 +40,10 @@ public final class GitCheckout implements Revisions {
      * @param commit null if the workspace has none, or Git has failed
      * @param error Git's message; null if it has not failed
      */
-    private record Head(@Nullable WorkspaceCommit commit, String revision, @Nullable String error) {}
+    private record Head(
+            @Nullable WorkspaceCommit commit,
+            String revision,
+            @Nullable String error) {}
 
     /** @param machine the name of this machine */
     public GitCheckout(Path workspace, String machine) {
@@ -67,7 +70,9 @@ public final class GitCheckout implements Revisions {
             return commit == null
                     ? new Head(null, "", null)
                     : new Head(
-                            commit, commit.id() + ":" + (commit.dirty() ? ":" + place : history.content(commit.id())), null);
+                            commit,
+                            commit.id() + ":" + (commit.dirty() ? ":" + place : history.content(commit.id())),
+                            null);
         } catch (GitException e) {
             return new Head(null, "", e.getMessage());
         }

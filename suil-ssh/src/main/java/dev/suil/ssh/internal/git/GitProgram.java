@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.git;
 
-import java.io.OutputStream;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

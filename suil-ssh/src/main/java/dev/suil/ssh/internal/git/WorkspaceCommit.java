@@ -3,9 +3,7 @@ package dev.suil.ssh.internal.git;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**

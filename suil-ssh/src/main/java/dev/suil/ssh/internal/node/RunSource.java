@@ -1,11 +1,8 @@
 package dev.suil.ssh.internal.node;
 
-import dev.suil.ssh.internal.git.GitCheckout;
 import dev.suil.Run;
-import dev.suil.ssh.internal.git.WorkspaceCommit;
+import dev.suil.ssh.internal.git.GitCheckout;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Where a run comes from, as its locks and records state it.

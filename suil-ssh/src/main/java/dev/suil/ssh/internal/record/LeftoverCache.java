@@ -1,26 +1,26 @@
 package dev.suil.ssh.internal.record;
 
-import dev.suil.internal.types.service.Dependencies;
-import dev.suil.resource.Fact;
-import java.util.LinkedHashSet;
-import dev.suil.resource.NodeContext;
-import dev.suil.internal.prune.Removables;
-import java.util.Set;
 import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.prune.Inquiry;
 import dev.suil.internal.prune.LedgerJson;
+import dev.suil.internal.prune.Removables;
+import dev.suil.internal.types.service.Dependencies;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.internal.yaml.YamlWriter;
+import dev.suil.resource.Fact;
+import dev.suil.resource.NodeContext;
 import dev.suil.resource.Removal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The leftovers that the last run saw on a node, so that the next one reads them in its first exec. */
@@ -83,18 +83,22 @@ public final class LeftoverCache {
     /** Errors are ignored: without the cache, a run only takes one more exec. */
     public void write(Expected expected) {
         List<Object> items = new ArrayList<>();
-        expected.leftovers().forEach(inquiry -> items.add(new TreeMap<>(Map.of(
-                "removal",
-                LedgerJson.words(inquiry.removal()),
-                "deep",
-                inquiry.deep(),
-                "folders",
-                inquiry.folders()))));
+        expected.leftovers()
+                .forEach(inquiry -> items.add(new TreeMap<>(Map.of(
+                        "removal",
+                        LedgerJson.words(inquiry.removal()),
+                        "deep",
+                        inquiry.deep(),
+                        "folders",
+                        inquiry.folders()))));
         try {
             if (items.isEmpty()) {
                 Files.deleteIfExists(file);
             } else {
-                PrivateFiles.write(file, YamlWriter.write(new TreeMap<>(Map.of("leftovers", items, "dependencies", expected.dependencies()))));
+                PrivateFiles.write(
+                        file,
+                        YamlWriter.write(
+                                new TreeMap<>(Map.of("leftovers", items, "dependencies", expected.dependencies()))));
             }
         } catch (IOException e) {
             // A dry run also works in a read-only workspace.

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.ssh.internal.git.GitCheckout;
 import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Node;
@@ -16,7 +15,7 @@ import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
-import dev.suil.ssh.internal.git.WorkspaceCommit;
+import dev.suil.ssh.internal.git.GitCheckout;
 import dev.suil.ssh.internal.node.HostLock;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.node.NodeLinks;
@@ -218,7 +217,10 @@ public final class RunEngine {
                 once.ended(name);
             }
             log.ended(name, result);
-            if (result == NodeResult.FAILED && started.filter(NodeRun::isComplete).isEmpty() && failures.incrementAndGet() > phase.maxFailures() && limited) {
+            if (result == NodeResult.FAILED
+                    && started.filter(NodeRun::isComplete).isEmpty()
+                    && failures.incrementAndGet() > phase.maxFailures()
+                    && limited) {
                 context.stop();
             }
             return true;

@@ -1,9 +1,5 @@
 package dev.suil.ssh.internal.node.apply;
 
-import java.util.stream.Stream;
-import dev.suil.resource.Facts;
-import dev.suil.plan.PlannedResource;
-import dev.suil.internal.prune.RemovalOrder;
 import dev.suil.SuilException;
 import dev.suil.internal.memory.RunElsewhere;
 import dev.suil.internal.plan.AffectedModules;
@@ -14,7 +10,10 @@ import dev.suil.internal.plan.Remarks.Verdict;
 import dev.suil.internal.planning.DeclaredNode;
 import dev.suil.internal.prune.ChangeStatus;
 import dev.suil.internal.prune.LedgerChanges;
+import dev.suil.internal.prune.RemovalOrder;
 import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Retries;
 import dev.suil.ssh.NodeRecord;
@@ -35,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -182,9 +182,8 @@ public final class NodeApply {
     /** Anything may have needed a thing that was removed, so a removal concerns every module. */
     private Set<String> changedModules(Stream<JournalEntry> entries) {
         return entries.filter(JournalEntry::isDone)
-                .flatMap(entry -> entry.removal().isPresent()
-                        ? desired.stream().map(Desired::module)
-                        : Stream.of(entry.module()))
+                .flatMap(entry ->
+                        entry.removal().isPresent() ? desired.stream().map(Desired::module) : Stream.of(entry.module()))
                 .collect(Collectors.toSet());
     }
 
@@ -192,7 +191,9 @@ public final class NodeApply {
     private List<Desired> toCheck(Set<String> changed) {
         Set<String> affected = AffectedModules.of(declared.node(), changed);
         return desired.stream()
-                .map(module -> module.with(module.touched() && affected.contains(module.module()) && (cleaningUp || !isLast(module)), false))
+                .map(module -> module.with(
+                        module.touched() && affected.contains(module.module()) && (cleaningUp || !isLast(module)),
+                        false))
                 .toList();
     }
 
@@ -215,7 +216,8 @@ public final class NodeApply {
         Assertions assertions = plan.assertions();
         Set<String> affected = AffectedModules.of(
                 declared.node(),
-changedModules(journal.entries().filter(entry -> entry.round() == 0 || entry.removal().isPresent())));
+                changedModules(journal.entries()
+                        .filter(entry -> entry.round() == 0 || entry.removal().isPresent())));
         List<Verdict> failing = assertions.failing(verdicts(), affected);
         for (int tries = 1; !failing.isEmpty() && awaitTry(tries); tries++) {
             Set<String> modules = modules(failing);

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.inspect;
 
-import dev.suil.ssh.PlannedLeftover;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
@@ -13,7 +12,6 @@ import dev.suil.internal.planning.DeclaredNode;
 import dev.suil.internal.planning.Narrowed;
 import dev.suil.internal.planning.NodePlanner;
 import dev.suil.internal.planning.PlanScope;
-import dev.suil.internal.prune.Removables;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.text.Messages;
@@ -21,15 +19,14 @@ import dev.suil.internal.types.base.HostFacts;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
+import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.NodeStart;
 import dev.suil.ssh.internal.node.RunContext;
-import dev.suil.ssh.internal.node.RunSource;
 import dev.suil.ssh.internal.node.Timeline;
 import dev.suil.ssh.internal.record.LeftoverCache;
 import dev.suil.ssh.internal.record.RecordedMemory;
@@ -111,7 +108,8 @@ public final class Inspector {
         Set<Fact<?, ?>> expected = asked(declarer.assuming(context.facts().named(name))
                 .declare(node, host, null, context.settings().force()));
         expected.addAll(declarer.probes(node, host));
-        expected.addAll(new LeftoverCache(context.source().workspace(), name).read().reads(host));
+        expected.addAll(
+                new LeftoverCache(context.source().workspace(), name).read().reads(host));
         return expected;
     }
 

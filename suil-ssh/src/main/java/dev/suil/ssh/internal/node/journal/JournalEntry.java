@@ -1,12 +1,12 @@
 package dev.suil.ssh.internal.node.journal;
 
-import java.util.Optional;
-import dev.suil.internal.prune.Removing;
 import dev.suil.internal.prune.ChangeStatus;
 import dev.suil.internal.prune.LedgerChange;
+import dev.suil.internal.prune.Removing;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.ResourceId;
+import java.util.Optional;
 
 /**
  * One change of an apply.

@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.node.plan;
 
-import dev.suil.internal.prune.Bookkeeper;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.planning.DeclaredNode;
 import dev.suil.internal.planning.NodePlanner;
+import dev.suil.internal.prune.Bookkeeper;
 import dev.suil.internal.prune.LedgerChanges;
 import dev.suil.plan.NodePlan;
 import dev.suil.ssh.internal.node.NodeFailure;

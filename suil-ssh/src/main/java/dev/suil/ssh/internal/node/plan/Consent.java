@@ -1,18 +1,18 @@
 package dev.suil.ssh.internal.node.plan;
 
-import java.util.stream.Collectors;
+import dev.suil.internal.planning.NodePlanner;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.plan.NodePlan;
+import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.inspect.Inspection;
 import java.util.List;
-import dev.suil.internal.text.Messages;
-import dev.suil.ssh.internal.node.NodeFailure;
-import dev.suil.plan.NodePlan;
-import dev.suil.internal.planning.NodePlanner;
-import dev.suil.ssh.internal.node.NodeSession;
 import java.util.Optional;
-import dev.suil.ssh.RunSettings;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.suil.ssh.RunEvent.NodeResult;
 
 /** Decides what the removals of a plan ask of the user: consent, a reviewed plan, or an answer to a doubt. */
 public record Consent(NodeSession session, Inspection found, NodePlanner.Result planned) {

@@ -1,18 +1,18 @@
 package dev.suil.ssh.internal.node.plan;
 
-import java.util.ArrayList;
-import dev.suil.internal.text.Messages;
 import dev.suil.internal.prune.RemovalOrder;
 import dev.suil.internal.prune.Removing;
-import java.util.stream.Stream;
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Translates a plan of suil 0.2.0, whose digests cover scripts, into today's terms. */
@@ -71,21 +71,23 @@ public final class OlderPlan {
     /** That version removed first, and stopped the services of a package as a part of its removal. */
     private static List<PlannedNode.Resource> removalsAsSaved(List<PlannedNode.Resource> now, PlannedNode reviewed) {
         String services = Removing.TYPE + " " + Messages.text("PackageServices.going", "");
-        List<String> removals = removals(reviewed).map(PlannedNode.Resource::resource).toList();
+        List<String> removals =
+                removals(reviewed).map(PlannedNode.Resource::resource).toList();
         List<PlannedNode.Resource> steps = new ArrayList<>(now);
         steps.removeIf(step -> step.resource().startsWith(services) || removals.contains(step.resource()));
-        removals(reviewed).forEach(old -> now.stream()
-                .filter(step -> step.resource().equals(old.resource()))
-                .forEach(step -> steps.add(
-                        Math.min(reviewed.resources().indexOf(old), steps.size()),
-                        new PlannedNode.Resource(
-                                old.module(),
-                                step.resource(),
-                                step.place(),
-                                step.changes(),
-                                step.operations(),
-                                old.undecided(),
-                                step.digest()))));
+        removals(reviewed)
+                .forEach(old -> now.stream()
+                        .filter(step -> step.resource().equals(old.resource()))
+                        .forEach(step -> steps.add(
+                                Math.min(reviewed.resources().indexOf(old), steps.size()),
+                                new PlannedNode.Resource(
+                                        old.module(),
+                                        step.resource(),
+                                        step.place(),
+                                        step.changes(),
+                                        step.operations(),
+                                        old.undecided(),
+                                        step.digest()))));
         return steps;
     }
 
@@ -99,7 +101,8 @@ public final class OlderPlan {
                                                 && (RemovalOrder.isOwn(old.module())
                                                         || RemovalOrder.isOwn(handler.module()))))
                 && reviewed.handlers().stream()
-                        .allMatch(old -> now.stream().anyMatch(handler -> handler.handler().equals(old.handler())));
+                        .allMatch(old -> now.stream()
+                                .anyMatch(handler -> handler.handler().equals(old.handler())));
         return moved ? reviewed.handlers() : now;
     }
 

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.plan;
 
-import java.util.Optional;
 import dev.suil.Node;
 import dev.suil.data.Origin;
 import dev.suil.internal.memory.HostMemory;
@@ -31,6 +30,7 @@ import dev.suil.ssh.internal.node.inspect.Inspection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +60,12 @@ public final class PlanReporter {
      * @param behind what the checkout lacks of the host's last apply
      * @param changes whether the run has anything to send, so that the commands of the phase run
      */
-    Reported report(Inspection found, NodePlanner.Result result, Optional<String> behind, boolean changes, boolean afterPending) {
+    Reported report(
+            Inspection found,
+            NodePlanner.Result result,
+            Optional<String> behind,
+            boolean changes,
+            boolean afterPending) {
         Node node = found.node();
         NodePlan plan = result.plan();
         ResolvedRun run = ResolvedRun.of(context.directory());
@@ -80,9 +85,8 @@ public final class PlanReporter {
                             risks.add(module.module() + ": " + risk);
                             context.listener().on(new RunEvent.RiskPlanned(node.name(), module.module(), risk));
                         }));
-        List<PlannedLeftover> leftovers = plan.leftovers().stream()
-                .map(PlanReporter::shown)
-                .toList();
+        List<PlannedLeftover> leftovers =
+                plan.leftovers().stream().map(PlanReporter::shown).toList();
         leftovers.forEach(leftover -> context.listener().on(new RunEvent.LeftoverFound(node.name(), leftover)));
         result.leftovers()
                 .foreign()

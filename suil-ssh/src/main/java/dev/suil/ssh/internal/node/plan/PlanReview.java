@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.plan;
 
-import java.util.stream.Stream;
 import dev.suil.Node;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.planning.Foresight;
@@ -25,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares a node's planned changes with the reviewed plan. */
@@ -98,7 +98,8 @@ final class PlanReview {
     /** 0.2.0 did not show the risks of removals, of large folders, of commands that are not due yet, and of items with {@code as}. */
     private static boolean isNew(String risk, NodePlan due) {
         return Foresight.isAboutSize(risk)
-                || Stream.of(Messages.text("UnitRemoval.risk", ""), Messages.text("PackageRemoval.risk", "")).anyMatch(risk::contains)
+                || Stream.of(Messages.text("UnitRemoval.risk", ""), Messages.text("PackageRemoval.risk", ""))
+                        .anyMatch(risk::contains)
                 || due.resources().stream()
                         .filter(resource -> !(resource.declared().resource() instanceof RunAs))
                         .flatMap(resource -> resource.risks().stream())

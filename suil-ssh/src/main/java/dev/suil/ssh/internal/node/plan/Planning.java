@@ -59,8 +59,8 @@ public final class Planning {
             }
             refuse(found, planned, work);
             if (!work.isEmpty()) {
- consent.check();
- }
+                consent.check();
+            }
             judged = work.isEmpty() || !context.applies() ? assertions.withoutApply() : assertions.beforeApply();
         } catch (NodeFailure | SuilException e) {
             judged = new Assertions.Judgement(found.probe().memory().asserts(), NodeFailure.of(e));

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.record;
 
-import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.Node;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.lookup.Lookups.NodeLookup;
@@ -21,6 +20,7 @@ import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.source.FolderContents;
+import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.LogEntry;
@@ -165,7 +165,9 @@ public final class HostRecorder {
             } else if (journal.isComplete() && !channel.isUnconfirmed()) {
                 // Otherwise the host knows more than suil, and the next run reads the journal there.
                 write(
-                        memory.withAsserts(applied.asserts()).withLedger(plan.bookkeeper(applied.declared()).applied(ledger.after(journal.effects(), List.of()))),
+                        memory.withAsserts(applied.asserts())
+                                .withLedger(plan.bookkeeper(applied.declared())
+                                        .applied(ledger.after(journal.effects(), List.of()))),
                         channel);
             }
             log(applied, journal, channel);
@@ -201,7 +203,6 @@ public final class HostRecorder {
         return plan.bookkeeper(applied.declared())
                 .succeeded(applied.desired(), facts, leftovers, journal.effects(), skipped.keySet());
     }
-
 
     private void log(ApplyResult applied, Journal journal, ApplyChannel channel)
             throws TransportException, ApplyRefusedException {

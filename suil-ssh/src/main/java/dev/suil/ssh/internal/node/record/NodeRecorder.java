@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.record;
 
-import dev.suil.ssh.internal.node.plan.Consent;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.internal.memory.HostMemory;
@@ -28,6 +27,7 @@ import dev.suil.ssh.internal.node.inspect.Inspection;
 import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
 import dev.suil.ssh.internal.node.plan.CheckedPlan;
+import dev.suil.ssh.internal.node.plan.Consent;
 import dev.suil.ssh.internal.node.plan.PlanReporter;
 import dev.suil.ssh.internal.record.RunFolder;
 import java.io.IOException;

@@ -1,22 +1,21 @@
 package dev.suil.ssh.internal.node.recover;
 
-import dev.suil.resource.Fact;
-import dev.suil.resource.Facts;
-import java.util.HashSet;
-import dev.suil.internal.prune.Holding;
-import dev.suil.internal.types.service.SystemdUnit;
-import dev.suil.internal.types.service.SystemdUnits;
 import dev.suil.Node;
 import dev.suil.internal.memory.StepItem;
 import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.prune.ChangeStatus;
+import dev.suil.internal.prune.Holding;
 import dev.suil.internal.prune.Removing;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.service.SystemdUnit;
+import dev.suil.internal.types.service.SystemdUnits;
 import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.internal.node.apply.ApplyFailure;
 import dev.suil.ssh.internal.node.apply.HandlerUnits;
@@ -24,12 +23,12 @@ import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -89,7 +88,8 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                                         HandlerUnits.units(entry.footprint()).toList())
                                 .isEmpty())
                         .isPresent())
-                .filter(entry -> entry.isDone() || HandlerUnits.units(entry.footprint()).findAny().isPresent())
+                .filter(entry -> entry.isDone()
+                        || HandlerUnits.units(entry.footprint()).findAny().isPresent())
                 .filter(entry -> entry.footprint().claims().stream()
                         .anyMatch(claim -> !(claim.backup() instanceof Backup.Impossible)))
                 .toList();
@@ -115,8 +115,8 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                         || entry.isDone()
                                 && !endsAccess(entry)
                                 && paths(entry).stream()
-                                        .anyMatch(path ->
-                                                paths.contains(path) || folders.stream().anyMatch(path::startsWith)))
+                                        .anyMatch(path -> paths.contains(path)
+                                                || folders.stream().anyMatch(path::startsWith)))
                 .toList();
     }
 
@@ -144,12 +144,14 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
             // A package or a handler can start a service before its own turn.
             boolean reached = later.stream()
                     .anyMatch(other -> other.module().equals(entry.module()) && other.status() != ChangeStatus.PLANNED);
-            boolean isNew = entry.ledger().before().values().stream()
-                    .anyMatch(was -> was.how() == Holding.Beginning.CREATED);
+            boolean isNew =
+                    entry.ledger().before().values().stream().anyMatch(was -> was.how() == Holding.Beginning.CREATED);
             for (Claim claim : reached ? entry.footprint().claims() : List.<Claim>of()) {
                 Fact<String, SystemdUnit> unit = SystemdUnits.of(claim.name());
-                if (claim.backup() == Backup.Copy.UNIT && (before.has(unit) ? !before.get(unit).running() : isNew)) {
-                    successors.put(claim.name(), !before.has(unit) || !before.get(unit).mayBeEnabled());
+                if (claim.backup() == Backup.Copy.UNIT
+                        && (before.has(unit) ? !before.get(unit).running() : isNew)) {
+                    successors.put(
+                            claim.name(), !before.has(unit) || !before.get(unit).mayBeEnabled());
                 }
             }
         }

@@ -1,11 +1,10 @@
 package dev.suil.ssh.internal.node.recover;
 
-import dev.suil.ssh.internal.node.plan.CheckedPlan;
-import dev.suil.internal.prune.RemovalOrder;
 import dev.suil.internal.memory.StepItem;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.prune.ChangeStatus;
 import dev.suil.internal.prune.LedgerChanges;
+import dev.suil.internal.prune.RemovalOrder;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.GoesBack;
 import dev.suil.internal.undo.Undo;
@@ -19,9 +18,9 @@ import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.apply.ApplyFailure;
 import dev.suil.ssh.internal.node.apply.HandlerUnits;
 import dev.suil.ssh.internal.node.apply.OperationRunner;
-import dev.suil.ssh.internal.node.inspect.Inspection;
 import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
+import dev.suil.ssh.internal.node.plan.CheckedPlan;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import java.util.ArrayList;
@@ -67,7 +66,8 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
         List<JournalEntry> rejected = blame.rejected(rejecting);
         Optional<StepItem> forbidding = blame.forbidding(rejected);
         List<NodeFailure> done = new ArrayList<>();
-        if (rejected.isEmpty() && !Collections.disjoint(rejecting, plan.found().probe().pending())) {
+        if (rejected.isEmpty()
+                && !Collections.disjoint(rejecting, plan.found().probe().pending())) {
             done.add(new NodeFailure(
                     Messages.text("GoingBack.earlierApply"), failure.cause().hint()));
         }
@@ -108,8 +108,11 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
         Journal journal = runner.journal();
         Set<String> secret = secretPaths();
         Map<Integer, Boolean> entries = new LinkedHashMap<>();
-        selected.forEach(entry -> entries.put(entry.number(), !rejecting.isEmpty() && entry.removal().isEmpty() && Collections.disjoint(Blame.paths(entry), secret)));
-        List<JournalEntry> pruned = selected.stream().filter(entry -> entry.removal().isPresent()).toList();
+        selected.forEach(entry -> entries.put(
+                entry.number(),
+                !rejecting.isEmpty() && entry.removal().isEmpty() && Collections.disjoint(Blame.paths(entry), secret)));
+        List<JournalEntry> pruned =
+                selected.stream().filter(entry -> entry.removal().isPresent()).toList();
         List<String> more = new ArrayList<>();
         successors().forEach((unit, disable) -> more.add(Undo.halting(unit, disable)));
         pruned.forEach(entry -> Undo.returning(entry.footprint()).forEach(more::add));
@@ -120,10 +123,13 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
                 entries,
                 new LinkedHashSet<>(
                         rejecting.stream().flatMap(blame.units()::units).toList()),
-                new LinkedHashSet<>(started.flatMap(blame.units()::service).toList()), more);
+                new LinkedHashSet<>(started.flatMap(blame.units()::service).toList()),
+                more);
         String summary = Messages.text("GoingBack.restore");
         String output = runner.recover(
-                rejecting.isEmpty() ? new HandlerRef(RemovalOrder.FIRST, summary) : rejecting.get(0), ApplyChannel.goingBack(summary, calls), List.of());
+                rejecting.isEmpty() ? new HandlerRef(RemovalOrder.FIRST, summary) : rejecting.get(0),
+                ApplyChannel.goingBack(summary, calls),
+                List.of());
         report.restored(session.safe().ofOutput(journal.restored(output)));
         Map<String, Boolean> paths = new LinkedHashMap<>();
         selected.stream()

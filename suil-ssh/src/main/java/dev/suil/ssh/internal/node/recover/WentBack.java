@@ -1,12 +1,12 @@
 package dev.suil.ssh.internal.node.recover;
 
-import java.util.LinkedHashSet;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.internal.node.NodeFailure;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
