@@ -95,6 +95,38 @@ final class PruningConsentTest extends PruningHost {
     }
 
     @Test
+    void savedPlanKeepsItsWarningsAndTheDoubtsThatItOverrules() throws IOException {
+        prune("reviewed");
+        doubted("a", "a");
+        apply();
+        write("data/nodes/a.yaml", "role: web\ndeploymnet: {}");
+        String plan = folder.resolve("plan.json").toString();
+
+        assertThat(suil(0, "apply --all --dry-run --format markdown"))
+                .contains("1 removal waits", "**Warning:**", "deploymnet")
+                .doesNotContainIgnoringCase("nothing to change");
+        assertThat(suil(0, "apply --all --dry-run --json")).contains("\"waits\":true", "deploymnet");
+        suil(0, "apply --all --dry-run --prune-anyway 'file HOST/a' --out " + plan);
+        assertThat(suil(0, "apply --plan " + plan)).contains("**Warning:**", "deploymnet");
+        suil(0, "apply --confirm --plan " + plan);
+
+        assertThat(host.resolve("a")).doesNotExist();
+    }
+
+    @Test
+    void whatStaysOnPurposeTakesOneLineAndIsNoDrift() throws IOException {
+        prune("reviewed");
+        resources("{file: [HOST/a, HOST/b], content: '-----BEGIN PRIVATE KEY-----'}");
+        apply();
+        resources();
+        apply();
+
+        assertThat(suil(0, DRIFT))
+                .containsOnlyOnce("leftover")
+                .contains("HOST/a", "HOST/b", "private key", "nothing to do");
+    }
+
+    @Test
     void noPatternOverrulesTheRulesOnData() throws IOException {
         prune("yes");
         doubted("key", "-----BEGIN PRIVATE KEY-----");

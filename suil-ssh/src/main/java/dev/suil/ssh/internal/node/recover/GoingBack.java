@@ -72,7 +72,7 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
                     Messages.text("GoingBack.earlierApply"), failure.cause().hint()));
         }
         forbidding.map(GoingBack::irreversible).ifPresent(done::add);
-        List<JournalEntry> pruned = forbidding.isPresent() ? List.of() : blame.pruned();
+        List<JournalEntry> pruned = forbidding.isPresent() || runner.channel().isLost() ? List.of() : blame.pruned();
         if (forbidding.isPresent() || rejected.isEmpty() && pruned.isEmpty()) {
             return done;
         }
