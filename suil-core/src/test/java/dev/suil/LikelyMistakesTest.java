@@ -26,9 +26,7 @@ class LikelyMistakesTest {
     @BeforeEach
     void workspace() {
         new WorkspaceFolder(folder)
-                .file(
-                        "data/common.yaml",
-                        """
+                .file("data/common.yaml", """
                         hierarchy:
                           - modules/{module}.yaml
                           - places/{label.place}.yaml
@@ -41,7 +39,9 @@ class LikelyMistakesTest {
                 .file("data/roles/web.yaml", "modules: [nginx, cron]")
                 .file("data/roles/db.yaml", "modules: [redis]")
                 .file("modules/nginx/data/main.yaml", "nginx: {sites: []}")
-                .file("modules/nginx/module.yaml", "resources: [{file: '/{{ item.name }}', each: sites, when: item.enabled}]")
+                .file(
+                        "modules/nginx/module.yaml",
+                        "resources: [{file: '/{{ item.name }}', each: sites, when: item.enabled}]")
                 .file("modules/cron/data/main.yaml", "cron: {jobs: []}")
                 .file("modules/cron/module.yaml", "resources: [{file: '/{{ item }}', each: jobs}]")
                 .file("modules/redis/data/main.yaml", "cron: {jobs: [save]}")
@@ -49,10 +49,7 @@ class LikelyMistakesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     data/roles/web.yaml            | module: [nginx]                                  | nginx
                     data/roles/web.yaml            | ''                                               | cron nginx redis
                     data/roles/web.yaml            | '# modules: [nginx]'                             | cron nginx redis
@@ -85,10 +82,7 @@ class LikelyMistakesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     data/roles/web.yaml          | modules: []
                     data/roles/web.yaml          | modules: [nginx]~nginx: {sites: []}~cron: {jobs: [a]}
                     data/roles/web.yaml          | modules: [nginx]~nginx: {sites: []}~deleted: {size: 1}
@@ -119,8 +113,8 @@ class LikelyMistakesTest {
         OpenWorkspace workspace = Suil.open(folder);
         Directory directory = workspace.resolveProvisionally(Run.all());
         Node node = directory.probed("alpha", new OsFacts("debian", "12", "debian", "bookworm", "x86_64"));
-        Declarer declarer =
-                new Declarer(new ModuleLoader(WorkspaceFacade.layered(workspace)).loadAll(node.moduleNames()), Set.of());
+        Declarer declarer = new Declarer(
+                new ModuleLoader(WorkspaceFacade.layered(workspace)).loadAll(node.moduleNames()), Set.of());
         LikelyMistakes mistakes = new LikelyMistakes(directory, declarer, node);
         Map<String, String> hidden = new TreeMap<>();
         for (String module : List.of("nginx", "cron", "redis")) {

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The warnings for keys that a module without a schema does not read. */
 class UnreadKeysTest {
@@ -20,11 +23,7 @@ class UnreadKeysTest {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = ';',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
                     {% for site in sites %}{{ site.name }}{% endfor %}       ; {sites: [], site: []}          ; m.site
                     {% for s in sites %}{{ s.name }}{% endfor %}             ; {sites: [{name: a, nmae: 1}]}  ; m.sites.nmae
                     {% for s in sites %}{{ s.value.name }}{% endfor %}       ; {sites: {a: {name: a, b: 1}}}  ; m.sites.a.b
@@ -36,21 +35,26 @@ class UnreadKeysTest {
     void unreadKeyIsNamed(String template, String configuration, String path) {
         workspace(template, configuration);
 
-        assertThat(unread()).extracting(warning -> String.valueOf(warning.path())).containsExactly(path);
+        assertThat(unread())
+                .extracting(warning -> String.valueOf(warning.path()))
+                .containsExactly(path);
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = ';',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
                     {{ sites | to_json }}                                         ; {sites: [{name: a, extra: 1}]}
                     {{ sites | map(attribute='name') | join(',') }}               ; {sites: [{name: a, extra: 1}]}
                     {% set all = sites %}{{ all[0].name }}                        ; {sites: [{name: a, extra: 1}]}
                     {% for s in sites %}{% include which %}{% endfor %}           ; {which: part, sites: [{name: a}]}
                     {% for s in sites %}{% include 'part' %}{% endfor %}          ; {sites: [{name: a}]}
                     {% macro m(x) %}{{ x.name }}{% endmacro %}{{ m(sites[0]) }}   ; {sites: [{name: a}]}
+                    {{ (a if c else b).name }}                                    ; {a: {name: a}, b: {name: b}, c: yes}
+                    {{ [c][0].name }}{{ {'k': d}.k.name }}                        ; {c: {name: c}, d: {name: d}}
+                    {{ (a | default(b)).name }}{{ c.get('name') }}                ; {a: {name: a}, b: {name: b}, c: {name: c}}
+                    {% if 'a' in flags %}{{ other | length }}{% endif %}          ; {flags: {a: 1}, other: {b: 1}}
+                    {{ text | replace('a', to) | indent(width=n) }}{{ text[n:] }} ; {text: a, to: b, n: 1}
+                    {% filter replace('a', to) %}{{ text }}{% endfilter %}        ; {text: a, to: b}
+                    {% include 'part' with {'s': site} %}                         ; {site: {name: a}}
                     {{ site.name }}                                               ; {base: &b {name: a}, site: *b}
                     {{ name }}                                                    ; {root: a, name: !REF "{m.root}/b"}
                     """)
@@ -61,11 +65,7 @@ class UnreadKeysTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = ';',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
                     data/nodes/b.yaml      ; {role: other, x: {all: !LOOKUP {field: m.sites, nodes: "*"}}}
                     data/common.yaml       ; exports: {e: ".nodes[].config.m.sites[].extra"}
                     data/common.yaml       ; exports: {e: ".nodes[].config"}
@@ -81,12 +81,27 @@ class UnreadKeysTest {
         assertThat(unread()).noneMatch(warning -> String.valueOf(warning.path()).startsWith("m."));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{% macro m(x=a.name) %}{{ x }}{% endmacro %}{{ m() }}{{ b.name }}",
+                "{% macro m() %}{{ a.name }}{% endmacro %}{{ m() }}{{ b.name }}",
+                "{{ (a or b).name }}",
+                "{% with x = a %}{{ x.name }}{% endwith %}{% set y %}{{ b.name }}{% endset %}{{ y }}",
+                "{% for k in a %}{{ a[k] }}{% endfor %}{% for k, v in b | dictsort %}{{ v }}{% endfor %}",
+                "{% set n = namespace(x=a) %}{% set n.y = b %}{{ n.x.name }}{{ n.y.name }}",
+                "{% for x in [a] if b.name %}{{ x.name }}{% endfor %}"
+            })
+    void keyThatJinjaMayReadGetsNoWarning(String template) {
+        workspace(template, "{a: {name: a}, b: {name: b}}")
+                .file("modules/m/module.yaml", "templates: jinja\nresources: [{file: /a, template: main}]");
+
+        assertThat(unread()).isEmpty();
+    }
+
     @Test
     void itemOfEachIsCheckedAgainstItsOwnUses() {
-        workspace("", "{names: [a], sites: [{name: a, enabeld: no}]}")
-                .file(
-                        "modules/m/module.yaml",
-                        """
+        workspace("", "{names: [a], sites: [{name: a, enabeld: no}]}").file("modules/m/module.yaml", """
                         resources:
                           - {package: "{{ item }}", each: names}
                           - {file: "/{{ item.name }}", each: sites, when: item.enabled | default(true)}
@@ -101,6 +116,14 @@ class UnreadKeysTest {
                 .file(
                         "modules/m/module.yaml",
                         "resources: [{each: sites, resources: [{each: item.paths, file: '/{{ outer.item.name }}/{{ item }}'}]}]");
+
+        assertThat(unread()).isEmpty();
+    }
+
+    @Test
+    void unusedTemplateThatIsNotTextIsNoError() throws IOException {
+        workspace("{% include which %}", "{which: part, s: {name: a}}");
+        Files.write(folder.resolve("modules/m/templates/logo"), new byte[] {(byte) 0xff, (byte) 0xd8, 0});
 
         assertThat(unread()).isEmpty();
     }

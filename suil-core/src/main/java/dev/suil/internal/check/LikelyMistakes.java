@@ -8,7 +8,6 @@ import dev.suil.internal.resolve.NodeMistakes;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.text.Messages;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +22,6 @@ public final class LikelyMistakes {
     private final Directory directory;
     private final Node node;
     private final Map<String, LoadedModule> modules = new LinkedHashMap<>();
-    private final Map<String, Optional<String>> known = new HashMap<>();
     private @Nullable NodeMistakes inFiles;
 
     public LikelyMistakes(Directory directory, Declarer declarer, Node node) {
@@ -37,19 +35,22 @@ public final class LikelyMistakes {
      * have that module any more.
      */
     public Optional<String> hiding(String module) {
-        return known.computeIfAbsent(module, name -> Optional.ofNullable(modules.get(name))
+        return Optional.ofNullable(modules.get(module))
                 .flatMap(LoadedModule::likelyMistake)
-                .or(() -> inConfiguration(name))
-                .or(() -> inFiles(name)));
+                .or(() -> inConfiguration(module))
+                .or(() -> inFiles(module));
     }
 
     private Optional<String> inConfiguration(String module) {
-        UnreadKeys unread = new UnreadKeys(directory);
+        UnreadKeys unread = new UnreadKeys(directory, true);
         for (LoadedModule owner : modules.values()) {
             for (UnreadKeys.Key key : unread.of(node, owner)) {
                 if (owner.name().equals(module) && key.meant().isPresent()) {
                     return Optional.of(Messages.text(
-                            "NodeMistakes.misspelt", key.place(), key.name(), key.meant().get()));
+                            "NodeMistakes.misspelt",
+                            key.place(),
+                            key.name(),
+                            key.meant().get()));
                 } else if (isIndented(key, module)) {
                     return Optional.of(Messages.text("NodeMistakes.unused", key.place(), key.name()));
                 }
@@ -74,6 +75,8 @@ public final class LikelyMistakes {
     private boolean hasKey(String module, String key) {
         LoadedModule loaded = modules.get(module);
         return loaded != null && loaded.knows(key)
-                || node.config(module).filter(config -> config.entries().has(key)).isPresent();
+                || node.config(module)
+                        .filter(config -> config.entries().has(key))
+                        .isPresent();
     }
 }

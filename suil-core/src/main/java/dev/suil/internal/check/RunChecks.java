@@ -53,7 +53,7 @@ public final class RunChecks {
     static List<Problem> warnings(Directory directory, Function<Node, List<LoadedModule>> modules) {
         ProblemCollector warnings = new ProblemCollector();
         Set<String> seen = new HashSet<>();
-        UnreadKeys unread = new UnreadKeys(directory);
+        UnreadKeys unread = new UnreadKeys(directory, false);
         for (Node node : directory.nodes()) {
             List<LoadedModule> ofNode = modules.apply(node);
             warnings.addAll(ModuleSupport.of(node, node.os(), ofNode).warnings());

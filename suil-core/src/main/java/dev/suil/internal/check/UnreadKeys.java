@@ -15,7 +15,6 @@ import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.resolve.OtherReaders;
-import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.UsedKeys;
 import dev.suil.internal.resolve.WorkspaceData;
@@ -24,6 +23,7 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class UnreadKeys {
 
     private final @Nullable OtherReaders others;
+    private final Set<List<Object>> judged = new HashSet<>();
     private final Set<Value> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /**
@@ -55,23 +56,27 @@ final class UnreadKeys {
         }
     }
 
-    UnreadKeys(Directory directory) {
+    /** @param thorough whether to read the files of any number of other nodes; if not, a large fleet may get no result */
+    UnreadKeys(Directory directory, boolean thorough) {
         WorkspaceData data = ResolvedRun.of(directory).workspace();
-        this.others = data == null ? null : new OtherReaders(data);
+        this.others = data == null || !thorough && data.otherReaders().isSlowFor(directory.run())
+                ? null
+                : data.otherReaders();
     }
 
     List<Key> of(Node node, LoadedModule module) {
         List<Key> found = new ArrayList<>();
+        if (others == null) {
+            return found;
+        }
         node.config(module.name())
-                .ifPresent(config -> find(ResolvedNode.of(node), config, KeyPath.of(module.name()), module.reads(), found));
+                .ifPresent(config -> find(node, config, KeyPath.of(module.name()), module.reads(), found));
         return found;
     }
 
-    private void find(ResolvedNode node, Value value, KeyPath path, ReadKeys reads, List<Key> found) {
+    private void find(Node node, Value value, KeyPath path, ReadKeys reads, List<Key> found) {
         if (reads.isAll() || !(value instanceof Mapping || value instanceof Sequence) || !seen.add(value)) {
             return;
-        } else if (node.lookups().stream().anyMatch(lookup -> lookup.path().equals(path))) {
-            return; // these keys were written for another module
         }
         if (value instanceof Sequence list) {
             list.items().forEach(item -> find(node, item, path, reads.items(), found));
@@ -82,6 +87,7 @@ final class UnreadKeys {
                 if (!reads.at(key).isNothing()) {
                     find(node, entries.value(i), path.child(key), reads.at(key), found);
                 } else if (!UsedKeys.isForOthers(entries.keyOrigin(i))
+                        && judged.add(List.of(path, entries.keyOrigin(i)))
                         && others != null
                         && !others.read(path.child(key))
                         && !isCopied(node, entries.value(i))) {
@@ -94,9 +100,13 @@ final class UnreadKeys {
     }
 
     /** Whether an alias or a reference has put a part of {@code value} in a second place, where it may be read. */
-    private static boolean isCopied(ResolvedNode node, Value value) {
+    private static boolean isCopied(Node node, Value value) {
         List<Origin> own = Contents.leaves(value).map(Written::origin).toList();
         Set<Origin> places = own.stream().filter(place -> place.line() > 0).collect(Collectors.toSet());
-        return Contents.leaves(node.data()).map(Written::origin).filter(places::contains).count() > own.size();
+        return Contents.leaves(node.data())
+                        .map(Written::origin)
+                        .filter(places::contains)
+                        .count()
+                > own.size();
     }
 }

@@ -232,9 +232,13 @@ final class IgnoredKeys {
                         .map(name -> folder + "/" + family + "/" + name));
     }
 
+    static boolean hasManyOthers(WorkspaceData data, Run run) {
+        return run.kind() == Run.Kind.NODE
+                && data.layers().files().hasMore(data.common().hierarchy().nodesFolder(), MOST_OTHER_NODES);
+    }
+
     private Others readOthers() {
-        boolean complete = run.kind() != Run.Kind.NODE
-                || !data.layers().files().hasMore(data.common().hierarchy().nodesFolder(), MOST_OTHER_NODES);
+        boolean complete = !hasManyOthers(data, run);
         Map<String, LoadedNode> all = new HashMap<>();
         nodes.forEach(node -> all.put(node.name(), node));
         Map<String, Set<String>> modules = new HashMap<>();

@@ -65,8 +65,12 @@ public final class NodeMistakes {
                     .load(node.name());
             List<ExplainedLayer> explained = data.nodeLayers().explain(loaded.files(), List.of());
             explained.forEach(one -> Stream.ofNullable(one.layer()).forEach(layers::add));
-            new RunWarnings(data).of(Run.node(node.name()), List.of(loaded), List.of()).forEach(this::warning);
-            ofRun.stream().filter(one -> one.code() == ProblemCode.WORKSPACE_UNUSED_KEY).forEach(this::warning);
+            new RunWarnings(data)
+                    .of(Run.node(node.name()), List.of(loaded), List.of())
+                    .forEach(this::warning);
+            ofRun.stream()
+                    .filter(one -> one.code() == ProblemCode.WORKSPACE_UNUSED_KEY)
+                    .forEach(this::warning);
             new UnreadFiles(data).of(explained).forEach(this::unread);
         }
         emptyParts();
@@ -102,7 +106,8 @@ public final class NodeMistakes {
         String reason = Messages.text("NodeMistakes.unread", path);
         Entries<? extends Written> entries = entries(files.file(path));
         if (names.size() == 3 && names.get(0).equals(MODULES)) {
-            boolean requires = Suggest.nearest(stem(names.get(2)), List.of("requires")).isPresent();
+            boolean requires =
+                    Suggest.nearest(stem(names.get(2)), List.of("requires")).isPresent();
             add(reason, requires ? unlisted(root(files.file(path))) : names.get(1)::equals);
             return;
         } else if (entries.has(MODULES)) {
@@ -119,7 +124,8 @@ public final class NodeMistakes {
                 && !names.contains(node.role())
                 && names.stream()
                         .filter(name -> !modules.contains(name))
-                        .anyMatch(name -> data.roles().contains(name) || data.nodeNames().contains(name));
+                        .anyMatch(name ->
+                                data.roles().contains(name) || data.nodeNames().contains(name));
     }
 
     private static String stem(String name) {
@@ -129,7 +135,9 @@ public final class NodeMistakes {
     private void unused(String key, Origin place) {
         String file = YamlFiles.asYaml(place.file());
         if (node.modules().stream().anyMatch(one -> file.equals("modules/" + one.code() + "/requires.yaml"))) {
-            add(Messages.text("NodeMistakes.unused", place, key), unlisted(entries(files.file(file)).get(key)));
+            add(
+                    Messages.text("NodeMistakes.unused", place, key),
+                    unlisted(entries(files.file(file)).get(key)));
         }
         for (Layer layer : layers) {
             int index = layer.data().has(key) ? layer.data().indexOf(key) : -1;
@@ -142,8 +150,8 @@ public final class NodeMistakes {
 
     private void misspelt(String key, Origin place, Layer layer) {
         boolean common = YamlFiles.asYaml(layer.file()).equals(CommonFile.FILE);
-        Optional<String> meant = UsedKeys.meant(key, modules)
-                .or(() -> Suggest.nearest(key, common ? List.of("hierarchy") : List.of()));
+        Optional<String> meant =
+                UsedKeys.meant(key, modules).or(() -> Suggest.nearest(key, common ? List.of("hierarchy") : List.of()));
         if (meant.isEmpty() || data.modules().has(key)) {
             return;
         }
@@ -169,7 +177,8 @@ public final class NodeMistakes {
         }
         // The settings of a module that was taken out of the list are a mapping, and have the name of a module.
         return !data.modules().has(entries.key(index))
-                && (hasKey.test(module, entries.key(index)) || follows && Contents.entries(entries.value(index)) == null);
+                && (hasKey.test(module, entries.key(index))
+                        || follows && Contents.entries(entries.value(index)) == null);
     }
 
     private void emptyParts() {
@@ -178,7 +187,8 @@ public final class NodeMistakes {
             add(Messages.text("NodeMistakes.empty", files.stored(role)), module -> true);
         }
         for (Layer layer : layers) {
-            Entries<? extends Written> entries = entries(layer.file().startsWith("data/") ? files.layer(layer.file()) : null);
+            Entries<? extends Written> entries =
+                    entries(layer.file().startsWith("data/") ? files.layer(layer.file()) : null);
             if (isNull(entries.get(MODULES))) {
                 add(
                         Messages.text("NodeMistakes.noValue", entries.keyOrigin(entries.indexOf(MODULES)), MODULES),
@@ -193,14 +203,17 @@ public final class NodeMistakes {
                 .flatMap(pattern -> pattern.placeholders().stream())
                 .flatMap(placeholder -> Stream.ofNullable(LayerPattern.label(placeholder)))
                 .toList();
-        List<String> missing = known.stream().filter(name -> !node.labels().containsKey(name)).toList();
+        List<String> missing =
+                known.stream().filter(name -> !node.labels().containsKey(name)).toList();
         for (String file : List.of(data.roleFile(node.role()), data.nodeFile(node.name()))) {
-            Entries<? extends Written> labels = Contents.entries(entries(files.layer(file)).get("labels"));
+            Entries<? extends Written> labels =
+                    Contents.entries(entries(files.layer(file)).get("labels"));
             for (int i = 0; labels != null && i < labels.size(); i++) {
                 String name = labels.key(i);
                 Origin place = labels.keyOrigin(i);
                 Suggest.nearest(name, known.contains(name) ? List.of() : missing)
-                        .ifPresent(near -> add(Messages.text("NodeMistakes.misspelt", place, name, near), module -> true));
+                        .ifPresent(
+                                near -> add(Messages.text("NodeMistakes.misspelt", place, name, near), module -> true));
             }
         }
     }

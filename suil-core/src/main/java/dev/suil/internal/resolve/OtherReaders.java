@@ -1,5 +1,6 @@
 package dev.suil.internal.resolve;
 
+import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
@@ -9,27 +10,32 @@ import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.yaml.ReadFile;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What lookups, references, phases, exports and Nix can read of the data. Reads the layers when it is first asked. */
+/** What lookups, references, phases, exports and Nix can read of the data. Reads the layers when it is first asked. Thread-safe. */
 public final class OtherReaders {
 
     private final WorkspaceData data;
     private final Lazy<Boolean> nix;
     private final Lazy<String> expressions;
     private final Lazy<UsedKeys> used;
-    private final Map<KeyPath, Boolean> known = new HashMap<>();
+    private final Map<KeyPath, Boolean> known = new ConcurrentHashMap<>();
 
-    public OtherReaders(WorkspaceData data) {
+    OtherReaders(WorkspaceData data) {
         this.data = data;
         this.nix = new Lazy<>(() -> IgnoredKeys.goesToNix(data));
         this.expressions = new Lazy<>(this::expressions);
         this.used = new Lazy<>(this::used);
+    }
+
+    /** Whether {@link #read} would slow {@code run} down, because it needs the files of many other nodes. */
+    public boolean isSlowFor(Run run) {
+        return IgnoredKeys.hasManyOthers(data, run);
     }
 
     /** @param path a path of keys, without list positions */

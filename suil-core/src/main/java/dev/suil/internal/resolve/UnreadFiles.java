@@ -78,7 +78,8 @@ final class UnreadFiles {
                         data.nodeNames().stream().map(data::nodeFile))
                 .flatMap(path -> Stream.ofNullable(data.layers().own(path)))
                 .flatMap(file -> Optional.ofNullable(file.labels().get(label)).stream())
-                .anyMatch(one -> one.values().stream().anyMatch(word -> word.text().equals(value)));
+                .anyMatch(one ->
+                        one.values().stream().anyMatch(word -> word.text().equals(value)));
     }
 
     private boolean isRead(String path) {

@@ -71,7 +71,9 @@ public final class UsedKeys {
     /** Whether a lookup or a reference reads {@code path}, a part of it, or a value that contains it. */
     boolean reads(KeyPath path) {
         KeyPath keys = withoutPositions(path);
-        return paths.stream().map(UsedKeys::withoutPositions).anyMatch(read -> read.isPrefixOf(keys) || keys.isPrefixOf(read));
+        return paths.stream()
+                .map(UsedKeys::withoutPositions)
+                .anyMatch(read -> read.isPrefixOf(keys) || keys.isPrefixOf(read));
     }
 
     private static KeyPath withoutPositions(KeyPath path) {

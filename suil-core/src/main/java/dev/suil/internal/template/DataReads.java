@@ -24,6 +24,9 @@ public final class DataReads {
     /** With these, a file can see the variables of a loop in another file. */
     private static final Pattern SHARES_VARIABLES = Pattern.compile("%[-+]?\\s*(import|from|extends)\\b|#jinja2");
 
+    /** The default values of a macro's arguments are not in the syntax tree. */
+    private static final Pattern MACRO_DEFAULT = Pattern.compile("%[-+]?\\s*(macro|call)\\b[^%]*=");
+
     private final Templates templates;
     private final Set<List<String>> paths = new HashSet<>();
     private final Set<List<String>> looped = new HashSet<>();
@@ -47,7 +50,7 @@ public final class DataReads {
 
     public void text(Text text, Map<String, List<String>> scope) {
         if (text instanceof PebbleText compiled) {
-            anyFile |= SHARES_VARIABLES.matcher(compiled.source()).find();
+            source(compiled.source());
             visit(compiled.template().body(), scope, compiled.template().getName());
         } else if (text instanceof Text.YesOrNo one) {
             condition(one.condition(), scope);
@@ -79,19 +82,28 @@ public final class DataReads {
             return;
         }
         try {
-            anyFile |= SHARES_VARIABLES.matcher(templates.source(name)).find();
+            source(templates.source(name));
             text(templates.file(name), scope);
         } catch (TemplateException e) {
-            // reported where the file is used
+            paths.add(List.of()); // it may read anything; its error is reported where it is used
         } finally {
             open.remove(name);
+        }
+    }
+
+    private void source(String source) {
+        anyFile |= SHARES_VARIABLES.matcher(source).find();
+        if (MACRO_DEFAULT.matcher(source).find()) {
+            paths.add(List.of());
         }
     }
 
     private List<String> value(Expression expression, Map<String, List<String>> scope) {
         if (expression instanceof PebbleText compiled) {
             Node only = compiled.template().expression();
-            return only == null ? List.of() : value(only, scope, compiled.template().getName());
+            return only == null
+                    ? List.of()
+                    : value(only, scope, compiled.template().getName());
         }
         return expression.path().map(path -> resolved(path.segments(), scope)).orElse(List.of());
     }
@@ -185,6 +197,8 @@ public final class DataReads {
     }
 
     private static List<String> longer(List<String> path, String key) {
-        return path.isEmpty() ? path : Stream.concat(path.stream(), Stream.of(key)).toList();
+        return path.isEmpty()
+                ? path
+                : Stream.concat(path.stream(), Stream.of(key)).toList();
     }
 }

@@ -152,7 +152,9 @@ record ModuleYaml(
         return items == null
                 ? Optional.empty()
                 : Optional.of(Messages.text(
-                        "NodeMistakes.noValue", entries.keyOrigin(entries.indexOf(ModuleKeys.ITEMS)), ModuleKeys.ITEMS));
+                        "NodeMistakes.noValue",
+                        entries.keyOrigin(entries.indexOf(ModuleKeys.ITEMS)),
+                        ModuleKeys.ITEMS));
     }
 
     private static void unknownKeys(Entries<Value> entries, Problems problems) {

@@ -135,9 +135,10 @@ record YamlModule(
     public Optional<String> likelyMistake() {
         return folder.ready()
                 ? Optional.empty()
-                : ModuleYaml.emptyPart(folder).or(() -> keys.misspelt().stream()
-                        .map(problem -> problem.place() + ": " + problem.message())
-                        .findFirst());
+                : ModuleYaml.emptyPart(folder)
+                        .or(() -> keys.misspelt().stream()
+                                .map(problem -> problem.place() + ": " + problem.message())
+                                .findFirst());
     }
 
     @Override
