@@ -1,5 +1,6 @@
 package dev.suil.internal.planning;
 
+import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.internal.memory.HostSteps;
 import dev.suil.internal.memory.RunElsewhere;
 import dev.suil.internal.plan.Desired;
@@ -101,8 +102,11 @@ public final class NodePlanner {
         Foresight foresight = new Foresight(due, desired, declared.probe());
         Set<Fact<?, ?>> questions = Remarks.riskReads(desired, due);
         questions.addAll(foresight.reads(first));
+        Set<Fact<?, ?>> trials = AptTrials.reads(due);
+        questions.addAll(trials);
         Facts facts = questions.isEmpty() ? first : host.facts(questions);
-        if (!questions.isEmpty()
+        if (trials.stream().anyMatch(trial -> AptTrials.changesPlan(trial, facts))
+                || !questions.isEmpty()
                 && desired.stream()
                         .anyMatch(module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
             plan = Planner.plan(wanted, facts, declared.probe().pending(), new OpenConditions());

@@ -58,6 +58,13 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         return Optional.of(is.held() ? "held" : is.automatic() ? "automatic" : "installed");
     }
 
+    /** The packages that its installation removed, with spaces between them. */
+    @Override
+    public String left(String earlier, Facts facts) {
+        List<String> displaced = AptTrials.displacedBy(name, facts);
+        return displaced.isEmpty() ? earlier : String.join(" ", displaced);
+    }
+
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
         return needs().isPresent() && !stays(name) ? Set.of(needs().get()) : Set.of();
@@ -97,7 +104,18 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         Set<String> removed = new LinkedHashSet<>(List.of(name));
         removed.addAll(others.needing());
         removed.addAll(unwanted(others.brought(), past));
-        return Verdict.remove(removal(List.copyOf(removed), is, facts));
+        Plan plan = removal(List.copyOf(removed), is, facts);
+        List<String> lost = others.lost().stream().filter(removed::contains).toList();
+        if (!lost.isEmpty()) {
+            plan = plan.withRisk(Messages.text("PackageRemoval.lost", String.join(", ", lost)));
+        }
+        List<String> displaced = Stream.of(past.left().split(" ", -1))
+                .filter(other -> !other.isEmpty() && !past.declared().contains("package " + other))
+                .toList();
+        if (!displaced.isEmpty()) {
+            plan = plan.withRisk(Messages.text("PackageRemoval.displaced", String.join(", ", displaced)));
+        }
+        return Verdict.remove(plan);
     }
 
     /** Those of {@code packages} that this run prunes, and the dependencies that go with them. */
