@@ -102,8 +102,7 @@ public record HarmlessRewrite(String what, WorkspaceText result) {
                 .flatMap(file -> ALIAS.matcher(file.getValue()).results())
                 .map(alias -> new HarmlessRewrite(
                         "service called by its alias " + alias.group(1),
-                        workspace.with(
-                                path, workspace.text(path).replaceFirst("(?<=- service: ).*", alias.group(1)))))
+                        workspace.with(path, workspace.text(path).replaceFirst("(?<=- service: ).*", alias.group(1)))))
                 .toList();
     }
 

@@ -18,8 +18,8 @@ public record JsonRun(String line, int exit, List<JsonNode> events, String err) 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** An apply with its options, which ends where the sentence goes on. */
-    private static final Pattern APPLY = Pattern.compile("suil apply(?: (?:--(?:node|role|limit|out|plan|prune-anyway)"
-            + " (?:'[^']*'|[\\w./-]*\\w)|--[a-z-]+))+");
+    private static final Pattern APPLY = Pattern.compile(
+            "suil apply(?: (?:--(?:node|role|limit|out|plan|prune-anyway)" + " (?:'[^']*'|[\\w./-]*\\w)|--[a-z-]+))+");
 
     private static final Pattern NOISE =
             Pattern.compile("(run|phase|step)_.*|node_(started|planned)|operation_.*|module_unchanged");

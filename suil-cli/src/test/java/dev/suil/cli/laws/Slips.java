@@ -115,12 +115,11 @@ public final class Slips {
             int at = 1 + random.nextInt(word.length() - 1);
             String before = word.substring(0, at - 1);
             String pair = word.substring(at - 1, at + 1);
-            String typed =
-                    switch (random.nextInt(3)) {
-                        case 0 -> pair.substring(1) + pair.substring(0, 1);
-                        case 1 -> pair.substring(0, 1);
-                        default -> pair + pair.substring(1);
-                    };
+            String typed = switch (random.nextInt(3)) {
+                case 0 -> pair.substring(1) + pair.substring(0, 1);
+                case 1 -> pair.substring(0, 1);
+                default -> pair + pair.substring(1);
+            };
             wrong.add(before + typed + word.substring(at + 1));
         }
         return wrong;
