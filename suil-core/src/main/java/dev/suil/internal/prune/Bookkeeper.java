@@ -27,15 +27,11 @@ public final class Bookkeeper {
     private static final String UNRECORDED = "unrecorded";
 
     private final Ledger stored;
-    private final Map<String, Holding> inherited;
     private final Circumstances run;
     private final Map<String, Holding> before = new LinkedHashMap<>();
-    private final Map<String, Applied> modules = new HashMap<>();
 
-    /** @param inherited the records of things that have another key now, by that key */
-    public Bookkeeper(Ledger stored, Map<String, Holding> inherited, Circumstances run) {
+    public Bookkeeper(Ledger stored, Circumstances run) {
         this.stored = stored;
-        this.inherited = inherited;
         this.run = run;
         for (Holding holding : stored.holdings()) {
             before.put(holding.key(), holding);
@@ -51,9 +47,15 @@ public final class Bookkeeper {
      *
      * @param changes the changes that took effect, in order
      * @param skipped the leftovers that the run was to prune and had to keep
+     * @param commit empty if the result is only compared
      */
     public Ledger succeeded(
-            List<Desired> desired, Facts facts, Leftovers leftovers, List<LedgerChange> changes, Set<Holding> skipped) {
+            List<Desired> desired,
+            Facts facts,
+            Leftovers leftovers,
+            List<LedgerChange> changes,
+            Set<Holding> skipped,
+            String commit) {
         Map<String, Before> seen = new HashMap<>();
         Map<Fact<?, ?>, Object> written = new HashMap<>();
         for (LedgerChange change : changes) {
@@ -65,10 +67,11 @@ public final class Bookkeeper {
         Map<String, Claims.Tracked> declared = new Claims(desired).tracked();
         Map<String, Optional<Holding>> outcome = leftovers.outcome();
         skipped.forEach(kept -> outcome.put(kept.key(), Optional.of(kept.undeclared())));
+        Map<String, Applied> modules = new HashMap<>();
         Map<String, Holding> holdings = new LinkedHashMap<>();
         for (Claims.Tracked claim : declared.values()) {
             if (claim.module().touched()) {
-                Holding holding = holding(claim, seen.get(claim.key()));
+                Holding holding = holding(claim, seen.get(claim.key()), applied(claim.module(), commit, modules));
                 holdings.put(
                         claim.key(), holding.leaving(left(claim, seen.get(claim.key()), holding.left(), facts, own)));
             } else if (before.containsKey(claim.key())) {
@@ -85,28 +88,16 @@ public final class Bookkeeper {
         // Two workspaces on one host would otherwise reorder each other's things in every run.
         boolean shared = holdings.keySet().equals(before.keySet())
                 && !leftovers.foreign().isEmpty();
-        return applied(
-                ledger(shared ? before.keySet().stream().map(holdings::get).toList() : holdings.values(), desired));
-    }
-
-    /** Returns {@code ledger} with this run's revision as the last one of its workspace. */
-    public Ledger applied(Ledger ledger) {
-        Map<String, String> latest = new TreeMap<>(stored.latest());
-        if (run.isWhole() && !run.workspace().isEmpty()) {
-            latest.put(run.workspace(), run.checkout().applied(latest.getOrDefault(run.workspace(), "")));
-            latest.remove(run.workspace(), "");
-        }
-        return new Ledger(ledger.holdings(), ledger.handlers(), latest);
+        return ledger(shared ? before.keySet().stream().map(holdings::get).toList() : holdings.values(), desired);
     }
 
     /** The stored ledger without some things. */
     public Ledger without(Set<String> keys) {
-        Ledger rest = ledger(
+        return ledger(
                 before.values().stream()
                         .filter(holding -> !keys.contains(holding.key()))
                         .toList(),
                 List.of());
-        return new Ledger(rest.holdings(), rest.handlers(), stored.latest());
     }
 
     /** Takes this workspace off a thing that another one applied last. */
@@ -118,25 +109,15 @@ public final class Bookkeeper {
                 : holding;
     }
 
-    /** A thing that had left the data starts anew: the checkouts from the time in between have not seen it return. */
-    private Applied applied(String module, @Nullable Holding old) {
-        List<String> revisions =
-                old == null || old.leftover() ? List.of() : old.applied().revisions();
-        Applied now = modules.computeIfAbsent(
-                module,
+    private Applied applied(Desired module, String commit, Map<String, Applied> known) {
+        return known.computeIfAbsent(
+                module.module(),
                 name -> new Applied(
-                        name, run.workspace(), run.host().name(), List.of(), run.nullFacts(name), run.dataOnly()));
-        return new Applied(
-                module,
-                now.workspace(),
-                now.node(),
-                run.checkout().declaring(revisions),
-                now.nullFacts(),
-                now.dataOnly());
+                        name, run.workspace(), run.host().name(), commit, run.nullFacts(name), run.dataOnly()));
     }
 
     /** @param was null if the resource was not changed */
-    private Holding holding(Claims.Tracked claim, @Nullable Before was) {
+    private Holding holding(Claims.Tracked claim, @Nullable Before was, Applied applied) {
         String resource = claim.item().id().toString();
         Holding old = earlier(claim);
         Set<String> others = new TreeSet<>();
@@ -152,7 +133,7 @@ public final class Bookkeeper {
                 claim.name(),
                 claim.removal(),
                 claim.item().declared().notifies(),
-                applied(claim.module().module(), old),
+                applied,
                 beginning,
                 old == null ? "" : old.found(),
                 old == null ? "" : old.left(),
@@ -171,7 +152,7 @@ public final class Bookkeeper {
      * @param after the facts as the change leaves them
      */
     Holding changed(Claims.Tracked claim, Before was, Facts after) {
-        Holding begun = holding(claim, was);
+        Holding begun = holding(claim, was, applied(claim.module(), run.commit(), new HashMap<>()));
         Holding holding = begun.leaving(left(claim, was, begun.left(), after, after));
         Holding old = before.get(claim.key());
         return old != null
@@ -184,7 +165,7 @@ public final class Bookkeeper {
 
     /** A file, link or folder that takes the place of another one continues its past. */
     private @Nullable Holding earlier(Claims.Tracked claim) {
-        Holding same = inherited.getOrDefault(claim.key(), before.get(claim.key()));
+        Holding same = before.get(claim.key());
         if (same != null || !Claims.OF_ONE_TYPE.contains(claim.removal().kind())) {
             return same;
         }
@@ -240,13 +221,13 @@ public final class Bookkeeper {
     }
 
     Ledger ledger(Collection<Holding> holdings, List<Desired> desired) {
-        Map<String, Desired> byName = new HashMap<>();
+        Map<String, Desired> modules = new HashMap<>();
         for (Desired module : desired) {
-            byName.put(module.module(), module);
+            modules.put(module.module(), module);
         }
         Map<String, String> handlers = new TreeMap<>();
         for (Holding holding : holdings) {
-            Desired module = byName.get(holding.applied().module());
+            Desired module = modules.get(holding.applied().module());
             for (String notify : holding.notifies()) {
                 String name = holding.applied().module() + "/" + notify;
                 Desired.Handler own = module == null ? null : module.handlers().get(notify);

@@ -277,10 +277,9 @@ put_files() {
   [ ! -e "$undo/accounts" ] || keep_accounts
 }
 
-# Runs the scripts of resources that restore at the time $1, for the entries $2 or for all. The last operation comes first.
+# Runs the scripts of resources that restore at the time $1. The last operation comes first.
 put_scripted() {
   for at in $(saved "$1" | sort -t . -k 1,1nr -k 2,2n); do
-    is_selected "${2:-all}" "$(cat "$undo/$at.entry")" || continue
     read -r id what <"$undo/$at.$1"
     run_script "$id" restore 1000 || { left "$what"; cat "$undo/$at.entry" >>"$undo/unrestored"; }
   done
@@ -332,9 +331,9 @@ put_units() {
       enabled | disabled) systemctl unmask -- "$unit"; systemctl "${enabled%d}" -- "$unit" ;;
       masked) systemctl mask -- "$unit" ;;
     esac </dev/null || left "service $unit"
-  done <"$list"
+  done <"$undo/services"
   # Sockets come first, because starting one stops its service.
-  { grep '\.socket ' "$list"; grep -v '\.socket ' "$list"; } | while read -r unit active enabled; do
+  { grep '\.socket ' "$undo/services"; grep -v '\.socket ' "$undo/services"; } | while read -r unit active enabled; do
     set -- $(service_state "$unit")
     case $active in
       "$1") ;;
@@ -361,10 +360,8 @@ put_failed_sockets() {
     case $unit:$active in *.socket:active) ! systemctl -q is-failed -- "$unit" || start_unit "$unit" ;; esac </dev/null
   done <"$undo/services"
 }
-# Gives the services in the file $1, or all that were saved, their old state.
 put_services() {
-  list=${1:-$undo/services}
-  [ -s "$list" ] || return 0
+  [ -e "$undo/services" ] || return 0
   ! has_systemd || { put_units; return; }
   while read -r unit active enabled; do
     set -- $(service_state "$unit")
@@ -380,7 +377,7 @@ put_services() {
         *) rc-service "$unit" stop ;;
       esac
     fi </dev/null || left "service $unit"
-  done <"$list"
+  done <"$undo/services"
 }
 
 lost_packages() {

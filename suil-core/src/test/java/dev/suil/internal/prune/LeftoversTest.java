@@ -13,7 +13,6 @@ import dev.suil.resource.Removal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What a plan says of a service when its module leaves the node. */
@@ -40,13 +39,13 @@ final class LeftoversTest {
                 .readsToPrune()
                 .forEach(fact -> facts.put(fact, new PackageNeeds.Others(List.of(), List.of(), List.of())));
         return new Leftovers(new Ledger(List.of(installed, unit), Map.of()), List.of(), new Pruning())
-                .judge(Facts.of(facts), List.of()).stream()
+                .judge(Facts.of(facts)).stream()
                         .map(leftover -> leftover.holding().key())
                         .toList();
     }
 
     private static Holding holding(String key, Removal removal, Holding.Beginning beginning) {
-        Applied applied = new Applied("web", "ours", ReferenceTest.DEBIAN.name(), List.of(), List.of(), List.of());
+        Applied applied = new Applied("web", "ours", ReferenceTest.DEBIAN.name(), "", List.of(), List.of());
         return new Holding(key, key, key, removal, List.of(), applied, beginning, "", "", List.of(), "", false);
     }
 
@@ -93,18 +92,13 @@ final class LeftoversTest {
         }
 
         @Override
-        public boolean overrules(String name) {
-            return false;
+        public String commit() {
+            return "";
         }
 
         @Override
-        public Optional<String> mistake(String module) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Revisions checkout() {
-            return Revisions.UNKNOWN;
+        public boolean contains(String commit) {
+            return true;
         }
     }
 }

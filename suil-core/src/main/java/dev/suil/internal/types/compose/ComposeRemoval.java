@@ -8,7 +8,6 @@ import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.Plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,11 +53,8 @@ public final class ComposeRemoval implements Removable {
             return Verdict.keep(Messages.text("ComposeRemoval.found"));
         }
         List<String> data = facts.get(project.state()).data();
-        Plan plan = new ComposeAbsent(project).withoutContainers(facts, false);
         return new Verdict(
-                facts.get(project.state()).present().isEmpty()
-                        ? plan
-                        : plan.withRisk(Messages.text("UnitRemoval.risk", project.unit())),
+                new ComposeAbsent(project).withoutContainers(facts, false),
                 data.isEmpty() ? null : Messages.text("ComposeRemoval.data", String.join(", ", data)));
     }
 
@@ -73,7 +69,7 @@ public final class ComposeRemoval implements Removable {
     }
 
     @Override
-    public boolean serves() {
+    public boolean goesFirst() {
         return true;
     }
 }

@@ -11,7 +11,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.NodeContext;
-import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import java.util.List;
@@ -82,9 +81,7 @@ public record UnitRemoval(String unit, String declared, boolean openRc) implemen
         Resource service = openRc
                 ? new OpenRcServiceResource(unit, running, enabled)
                 : new SystemdServiceResource(unit, running, enabled, restored(found, 2));
-        Plan plan = service.plan(facts, false);
-        boolean stops = Boolean.FALSE.equals(running) && note(facts).orElse("").startsWith("y");
-        return Verdict.remove(stops ? plan.withRisk(Messages.text("UnitRemoval.risk", unit)) : plan);
+        return Verdict.remove(service.plan(facts, false));
     }
 
     private @Nullable Boolean restored(String found, int property) {
@@ -98,21 +95,7 @@ public record UnitRemoval(String unit, String declared, boolean openRc) implemen
     }
 
     @Override
-    public Set<Fact<?, ?>> readsToIdentify() {
-        return openRc ? Set.of() : Set.of(Dependencies.of("unit " + unit));
-    }
-
-    @Override
-    public Optional<String> identity(Facts facts) {
-        return Optional.of(Dependencies.of("unit " + unit))
-                .filter(facts::has)
-                .map(fact -> facts.get(fact).name())
-                .filter(name -> !name.isEmpty())
-                .map(name -> "unit " + name);
-    }
-
-    @Override
-    public boolean serves() {
+    public boolean goesFirst() {
         return true;
     }
 }

@@ -49,7 +49,6 @@ final class NodeRun {
     private final NodeSession session;
     private final Journal journal = new Journal();
     private final NodeRecorder record;
-    private boolean complete;
 
     NodeRun(RunContext run, NodeStart prepared, CommandHosts commandHosts, NodeSteps steps, Node node) {
         this.node = node;
@@ -129,8 +128,6 @@ final class NodeRun {
         try (link) {
             result = context.applies() ? lockedInWorkspace() : stages();
             prepared.build().notice(result, session.reader().known()).ifPresent(session::notice);
-            complete = result != NodeResult.INTERRUPTED;
-            result = complete ? record.withWaitingRemovals(result) : result;
         } catch (NodeFailure | TransportException | ApplyRefusedException | IOException | RuntimeException | Error e) {
             // Even an Error fails only this host, for example if its responses exhaust the heap.
             failure = NodeFailure.of(e);
@@ -139,7 +136,6 @@ final class NodeRun {
         Optional<NodeFailure> unrecorded =
                 context.settings().dryRun() ? Optional.empty() : write(folder, result, failure);
         if (failure == null && unrecorded.isPresent()) {
-            complete = false;
             failure = unrecorded.get();
             result = NodeResult.FAILED;
         }
@@ -154,11 +150,6 @@ final class NodeRun {
                 failure == null ? null : failure.hint(),
                 session.timeline().took()));
         return result;
-    }
-
-    /** Whether all stages have succeeded. The node can still have failed for a removal that waits, which stops no other. */
-    boolean isComplete() {
-        return complete;
     }
 
     private NodeResult lockedInWorkspace() throws NodeFailure, TransportException, ApplyRefusedException, IOException {

@@ -39,18 +39,17 @@ public final class Planning {
         NodePlanner planner = new NodePlanner(found.scope(), found.declared());
         NodePlanner.Result planned = session.timeline().step(Step.QUEUE, () -> ask(planner, found));
         new LeftoverCache(context.source().workspace(), session.name())
-                .write(new LeftoverCache.Expected(planned.leftovers().expected(), planned.dependencies()));
+                .write(planned.leftovers().expected());
         NodePlan work = !context.settings().handlersLater()
                 ? planned.plan()
                 : (planned.due().resources().isEmpty() ? planned.due() : planned.plan()).withoutHandlers();
         boolean afterPending = found.probe().memory().after()
                 && ResolvedRun.of(context.directory()).after(found.node()).isPresent();
         warn(found, planned, work);
-        Consent consent = new Consent(session, found, planned);
         PlanReview review = new PlanReview(context, found.node(), session.safe());
         PlanReporter.Reported reported = new PlanReporter(
                         review.context(), session.safe(), found.probe().memory())
-                .report(found, planned, consent.behind(), !work.isEmpty(), afterPending);
+                .report(found, planned, !work.isEmpty(), afterPending);
         Assertions assertions = new Assertions(session, found, planned);
         Assertions.Judgement judged;
         try {
@@ -58,9 +57,6 @@ public final class Planning {
                 review.check(planned, found.probe().pending());
             }
             refuse(found, planned, work);
-            if (!work.isEmpty()) {
-                consent.check();
-            }
             judged = work.isEmpty() || !context.applies() ? assertions.withoutApply() : assertions.beforeApply();
         } catch (NodeFailure | SuilException e) {
             judged = new Assertions.Judgement(found.probe().memory().asserts(), NodeFailure.of(e));
@@ -96,10 +92,6 @@ public final class Planning {
         }
         HostObstacles.warnings(planned.desired(), planned.facts()).forEach(session::notice);
         work.notes().forEach(session::notice);
-        context.settings().pruneAnyway().stream()
-                .filter(pattern -> work.leftovers().stream()
-                        .noneMatch(leftover -> PlanReporter.shown(leftover).matches(pattern)))
-                .forEach(pattern -> session.notice(Messages.text("Planning.overrulesNothing", pattern)));
     }
 
     private void refuse(Inspection found, NodePlanner.Result planned, NodePlan work) throws NodeFailure {
