@@ -37,13 +37,21 @@ public record NodePlan(
      * @param access whether it lets a user log in or gives a right
      * @param fate {@code pruned} by this plan, {@code prunable}, {@code kept} and listed again, or {@code forgotten}
      * @param reason why it stays, or why a part of it does; null if nothing stays
+     * @param waits whether pruning would remove it, but keeps it because it may have left the data by mistake
      */
     public record Leftover(
             String module,
             String name,
             boolean access,
             String fate,
-            @Nullable String reason) {}
+            @Nullable String reason,
+            boolean waits) {
+
+        /** A leftover whose removal does not wait. */
+        public Leftover(String module, String name, boolean access, String fate, @Nullable String reason) {
+            this(module, name, access, fate, reason, false);
+        }
+    }
 
     public NodePlan {
         modules = List.copyOf(modules);

@@ -25,6 +25,7 @@ final class ModuleEventJson {
             json.writeBooleanField("access", e.leftover().access());
             json.writeStringField("fate", e.leftover().fate());
             json.writeStringField("reason", e.leftover().reason());
+            json.writeBooleanField("waits", e.leftover().waits());
         } else if (event instanceof RunEvent.ResourceFails e) {
             json.writeStringField("node", e.node());
             json.writeStringField("place", e.place() == null ? null : e.place().toString());

@@ -11,21 +11,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Records the events of a dry run as a plan. Passes every event on to another listener. */
 public final class PlanRecorder implements RunListener {
+
+    private static final String WARNING = Messages.text("RunEngine.warning", "");
 
     private final Path workspace;
     private final RunSettings settings;
     private final RunListener inner;
     private final Map<String, List<RunEvent>> events = new HashMap<>();
     private final Map<String, PlannedNode> nodes = new LinkedHashMap<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
     private @Nullable Directory directory;
     private boolean dryRun;
     private boolean complete;
@@ -46,6 +51,8 @@ public final class PlanRecorder implements RunListener {
             complete = !e.result().interrupted() && !e.result().nodes().containsValue(NodeResult.NOT_REACHED);
         } else if (event instanceof RunEvent.RunResolved e) {
             directory = e.directory();
+        } else if (event instanceof RunEvent.Notice e && e.message().startsWith(WARNING)) {
+            warnings.add((e.node() == null ? "" : e.node() + ": ") + e.message().substring(WARNING.length()));
         } else if (event instanceof RunEvent.CommandPlanned e) {
             keep(e.node(), e);
         } else if (event instanceof RunEvent.RiskPlanned e) {
@@ -117,7 +124,9 @@ public final class PlanRecorder implements RunListener {
                         .toList(),
                 StoredFormat.NUMBER,
                 StoredFormat.VERSION,
-                settings.prune());
+                settings.prune(),
+                settings.pruneAnyway(),
+                List.copyOf(warnings));
     }
 
     /** A dry run may read many hosts at once, which is no reason to change that many at once. */

@@ -11,13 +11,20 @@ import org.jspecify.annotations.Nullable;
  * @param access whether it lets a user log in or gives a right
  * @param fate one of the constants of this class
  * @param reason why it stays, or why a part of it does; null if nothing stays
+ * @param waits whether pruning would remove it, but keeps it because it may have left the data by mistake
  */
 public record PlannedLeftover(
         String module,
         String name,
         boolean access,
         String fate,
-        @Nullable String reason) {
+        @Nullable String reason,
+        boolean waits) {
+
+    /** A leftover whose removal does not wait. */
+    public PlannedLeftover(String module, String name, boolean access, String fate, @Nullable String reason) {
+        this(module, name, access, fate, reason, false);
+    }
 
     /** The plan removes it. */
     public static final String PRUNED = "pruned";

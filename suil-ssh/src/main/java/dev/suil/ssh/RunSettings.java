@@ -31,6 +31,7 @@ public final class RunSettings {
     private boolean handlersLater;
     private boolean keepGoing;
     private boolean prune;
+    private List<String> pruneAnyway = List.of();
     private List<String> forgotten = List.of();
     private Set<String> modules = Set.of();
     private List<String> ageKeys = List.of();
@@ -59,6 +60,7 @@ public final class RunSettings {
         copy.handlersLater = handlersLater;
         copy.keepGoing = keepGoing;
         copy.prune = prune;
+        copy.pruneAnyway = pruneAnyway;
         copy.forgotten = forgotten;
         copy.modules = modules;
         copy.ageKeys = ageKeys;
@@ -82,9 +84,20 @@ public final class RunSettings {
         return with(copy -> copy.force = on);
     }
 
-    /** Removes leftovers, as {@code deployment.prune} does. Every node needs {@code deployment.workspace}. */
+    /**
+     * Removes leftovers, as {@code deployment.prune: yes} does. With {@code reviewed}, this is the consent. Every node
+     * needs {@code deployment.workspace}.
+     */
     public RunSettings withPrune(boolean on) {
         return with(copy -> copy.prune = on);
+    }
+
+    /**
+     * Removes the leftovers with these names although their removal {@linkplain PlannedLeftover#waits waits}. In a name,
+     * {@code *} matches any text. Data, and what suil's own login needs, still stay.
+     */
+    public RunSettings withPruneAnyway(List<String> names) {
+        return with(copy -> copy.pruneAnyway = List.copyOf(names));
     }
 
     RunSettings withForgotten(List<String> names) {
@@ -186,6 +199,11 @@ public final class RunSettings {
         return prune;
     }
 
+    /** The names of the leftovers that are removed in spite of a doubt. */
+    public List<String> pruneAnyway() {
+        return pruneAnyway;
+    }
+
     /** The names that {@link SuilRun#forget} was given; empty in any other run. */
     public List<String> forgotten() {
         return forgotten;
@@ -252,7 +270,7 @@ public final class RunSettings {
             problems.addAll(new PlanDifferences(plan, this, directory).problems());
         }
         directory.nodes().stream()
-                .filter(node -> prune || DeploymentReader.prunes(node))
+                .filter(node -> prune || !pruneAnyway.isEmpty() || DeploymentReader.prunes(node))
                 .filter(node ->
                         !node.provisional() && DeploymentReader.workspace(node).isEmpty())
                 .findFirst()

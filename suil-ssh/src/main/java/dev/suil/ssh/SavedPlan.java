@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * @param format the format of the plan; 1 if its file does not state it
  * @param suil the version of suil that made the plan; null in format 1
  * @param prune whether the settings asked for pruning
+ * @param pruneAnyway the patterns of {@link RunSettings#withPruneAnyway}
+ * @param warnings what the dry run warned of
  */
 public record SavedPlan(
         Map<String, Object> run,
@@ -53,13 +55,33 @@ public record SavedPlan(
         List<PlannedPhase> phases,
         int format,
         @Nullable String suil,
-        boolean prune) {
+        boolean prune,
+        List<String> pruneAnyway,
+        List<String> warnings) {
 
     public SavedPlan {
         format = Math.max(format, 1);
         modules = List.copyOf(modules);
         nodes = List.copyOf(nodes);
-        phases = phases == null ? List.of() : List.copyOf(phases); // a plan file may omit this field
+        phases = phases == null ? List.of() : List.copyOf(phases); // a plan file may omit these fields
+        pruneAnyway = pruneAnyway == null ? List.of() : List.copyOf(pruneAnyway);
+        warnings = warnings == null ? List.of() : List.copyOf(warnings);
+    }
+
+    /** Creates a plan without warnings, which overrules no doubt. */
+    public SavedPlan(
+            Map<String, Object> run,
+            @Nullable String commit,
+            boolean dirty,
+            List<String> modules,
+            boolean force,
+            String handlers,
+            List<PlannedNode> nodes,
+            List<PlannedPhase> phases,
+            int format,
+            @Nullable String suil,
+            boolean prune) {
+        this(run, commit, dirty, modules, force, handlers, nodes, phases, format, suil, prune, List.of(), List.of());
     }
 
     /** Creates a plan whose settings do not ask for pruning. */
@@ -158,6 +180,7 @@ public record SavedPlan(
                 .withPlan(this)
                 .withForce(force)
                 .withPrune(prune)
+                .withPruneAnyway(pruneAnyway)
                 .withHandlersLater(handlers.equals("later"));
     }
 

@@ -40,6 +40,7 @@ final class ApplyCommand implements Subcommand {
     private static final String DETAILED_EXIT_CODE = "--detailed-exit-code";
     private static final String FORCE = "--force";
     private static final String PRUNE = "--prune";
+    private static final String PRUNE_ANYWAY = "--prune-anyway";
     private static final String MODULE = "--module";
     private static final String TESTS = "--tests";
     private static final String HANDLERS = "--handlers";
@@ -58,6 +59,7 @@ final class ApplyCommand implements Subcommand {
                         Option.value(DIFF, Diffs.WORDS, Messages.text("ApplyCommand.diffOption")),
                         Option.flag(FORCE, Messages.text("ApplyCommand.forceOption")),
                         Option.flag(PRUNE, Messages.text("ApplyCommand.pruneOption")),
+                        Option.values(PRUNE_ANYWAY, "LEFTOVER", Messages.text("ApplyCommand.pruneAnywayOption")),
                         Option.value(HANDLERS, "later", Messages.text("ApplyCommand.handlersOption")),
                         Option.flag(KEEP_GOING, Messages.text("ApplyCommand.keepGoingOption")),
                         Option.value(KEEP, "N", Messages.text("ApplyCommand.keepRunsOption")),
@@ -79,12 +81,15 @@ final class ApplyCommand implements Subcommand {
         boolean dryRun = invocation.has(DRY_RUN);
         Optional<SavedPlan> plan = PlanOptions.read(
                 invocation,
-                Stream.concat(RunOptions.ALL.stream().map(Option::name), Stream.of(FORCE, PRUNE, HANDLERS, MODULE)));
+                Stream.concat(
+                        RunOptions.ALL.stream().map(Option::name),
+                        Stream.of(FORCE, PRUNE, PRUNE_ANYWAY, HANDLERS, MODULE)));
         Run run = plan.map(SavedPlan::applied).orElseGet(() -> RunOptions.of(invocation));
         RunSettings given = HostCommands.settings(invocation)
                 .withDryRun(dryRun)
                 .withForce(invocation.has(FORCE))
                 .withPrune(invocation.has(PRUNE))
+                .withPruneAnyway(invocation.options(PRUNE_ANYWAY))
                 .withHandlersLater(handlersLater(invocation))
                 .withKeepGoing(invocation.has(KEEP_GOING))
                 .withKeep(HostCommands.number(invocation, KEEP));

@@ -2,6 +2,7 @@ package dev.suil.cli.command;
 
 import dev.suil.OpenWorkspace.NodeName;
 import dev.suil.Run;
+import dev.suil.Suil;
 import dev.suil.SuilException;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.interactive.Choice;
@@ -15,6 +16,7 @@ import dev.suil.cli.process.RawTerminal;
 import dev.suil.cli.process.ShutdownHook;
 import dev.suil.cli.render.RunText;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -76,10 +78,9 @@ public final class InteractiveCommand implements Subcommand {
             } else if (answer.equals("d") && good) {
                 int ignored = suil(invocation, apply, "--dry-run"); // the command has reported its own problems
             } else if (answer.equals("a") && good) {
-                String sure = lines.ask(Messages.text("InteractiveCommand.confirmPrompt", apply.get(2)))
-                        .orElse("");
-                if (sure.equals("yes")) {
-                    return Optional.of(suil(invocation, apply, "--confirm"));
+                Optional<Integer> applied = apply(invocation, apply, lines);
+                if (applied.isPresent()) {
+                    return applied;
                 }
                 invocation.text().print(Messages.text("InteractiveCommand.nothingApplied"));
             } else {
@@ -88,6 +89,39 @@ public final class InteractiveCommand implements Subcommand {
                         .print(Messages.text("InteractiveCommand.unknownAnswer", good ? "d, a, r" : "r", answer));
             }
         }
+    }
+
+    /** Returns the exit code, or empty without a yes. A yes covers only the reviewed removals that a plan has shown. */
+    private static Optional<Integer> apply(Invocation invocation, List<String> apply, LineReader lines) {
+        String role = apply.get(2);
+        Run run = apply.contains("--scope") ? Run.role(role).scope(Run.Scope.WORKSPACE) : Run.role(role);
+        if (Suil.preview(invocation.open(), run).nodes().stream().anyMatch(DeploymentReader::isReviewed)) {
+            try (TemporaryPlan plan = new TemporaryPlan()) {
+                int ignored = suil(
+                        invocation, apply, "--dry-run", "--out", plan.file().toString());
+                int removals = plan.removals();
+                if (removals > 0) {
+                    return isYes(
+                                    lines,
+                                    Messages.text(
+                                            "InteractiveCommand.removalsPrompt",
+                                            role,
+                                            RunText.count(removals, "leftover")))
+                            ? Optional.of(suil(
+                                    invocation,
+                                    List.of("apply", "--plan", plan.file().toString()),
+                                    "--confirm"))
+                            : Optional.empty();
+                }
+            }
+        }
+        return isYes(lines, Messages.text("InteractiveCommand.confirmPrompt", role))
+                ? Optional.of(suil(invocation, apply, "--confirm"))
+                : Optional.empty();
+    }
+
+    private static boolean isYes(LineReader lines, String question) {
+        return lines.ask(question).orElse("").equals("yes");
     }
 
     /** The command for a role. Its lookups search the whole workspace if they find nothing in the role. */

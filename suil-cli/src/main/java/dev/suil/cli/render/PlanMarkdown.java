@@ -96,7 +96,9 @@ public final class PlanMarkdown {
         Map<Object, List<PlannedNode>> changed = new LinkedHashMap<>();
         List<PlannedNode> unchanged = new ArrayList<>();
         for (PlannedNode node : plan.nodes()) {
-            if (node.message() == null && node.isEmpty()) {
+            if (node.message() == null
+                    && node.isEmpty()
+                    && node.leftovers().stream().noneMatch(PlannedLeftover::waits)) {
                 unchanged.add(node);
             } else if (!node.isEmpty()) {
                 changed.computeIfAbsent(List.of(node.resources(), node.handlers()), key -> new ArrayList<>())
@@ -115,6 +117,13 @@ public final class PlanMarkdown {
         if (!failed.isEmpty()) {
             totals.add(Messages.text("PlanMarkdown.failed", failed.size()));
         }
+        long waiting = plan.nodes().stream()
+                .flatMap(node -> node.leftovers().stream())
+                .filter(PlannedLeftover::waits)
+                .count();
+        if (waiting > 0) {
+            totals.add(LeftoverText.waiting((int) waiting));
+        }
         if (totals.isEmpty()) {
             totals.add(Messages.text("PlanMarkdown.noChanges"));
         }
@@ -129,6 +138,9 @@ public final class PlanMarkdown {
             text.append(plan.dirty() ? " " + Messages.text("PlanMarkdown.localChanges") + "\n\n" : "\n\n");
         }
         risks(plan.nodes());
+        plan.warnings()
+                .forEach(warning -> text.append(Messages.text("PlanMarkdown.warning", code(warning)))
+                        .append("\n\n"));
         leftovers(plan.nodes());
         failed.forEach(node -> {
             List<String> lines = String.valueOf(node.message()).lines().toList();

@@ -1,6 +1,7 @@
 package dev.suil.cli.render;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
@@ -30,6 +31,7 @@ public final class ProgressText implements RunListener {
     private final boolean readingOnly;
     private final SummaryText summary;
     private final Map<String, List<RunEvent>> planned = new HashMap<>();
+    private final Map<String, List<PlannedLeftover>> staying = new HashMap<>();
     /** The files and lines that declare the planned resources, by node and resource. */
     private final Map<String, String> places = new HashMap<>();
     /** The last failed operation, by node. */
@@ -83,10 +85,12 @@ public final class ProgressText implements RunListener {
         } else if (event instanceof RunEvent.RiskPlanned e) {
             String risk = Messages.text("ProgressText.risk", e.module(), e.message());
             result(-1, e.node() + ": " + out.colours().failed(risk) + "\n");
+        } else if (event instanceof RunEvent.LeftoverFound e && LeftoverText.staysOnPurpose(e.leftover())) {
+            staying.computeIfAbsent(e.node(), node -> new ArrayList<>()).add(e.leftover());
         } else if (event instanceof RunEvent.LeftoverFound e) {
             summary.note(e.leftover());
             String line = LeftoverText.line(e.leftover());
-            boolean urgent = e.leftover().access() && LeftoverText.remains(e.leftover());
+            boolean urgent = e.leftover().waits() || e.leftover().access() && LeftoverText.remains(e.leftover());
             result(urgent ? -1 : 0, e.node() + ": " + (urgent ? out.colours().failed(line) : line) + "\n");
         } else if (event instanceof RunEvent.ModuleUnchanged e) {
             unchanged(e);
@@ -127,6 +131,8 @@ public final class ProgressText implements RunListener {
 
     /** Prints the planned changes of a node. They are complete when its next step begins. */
     private void reportPlan(String node) {
+        LeftoverText.lines(staying.getOrDefault(node, List.of())).forEach(line -> result(0, node + ": " + line + "\n"));
+        staying.remove(node);
         List<RunEvent> events = planned.remove(node);
         if (events != null) {
             result(0, new PlanTable(layout, out.colours(), dryRun, verbosity > 0).of(node, events));

@@ -25,6 +25,7 @@ final class SummaryText {
     private final Overview overview;
 
     private int leftovers;
+    private int waiting;
 
     SummaryText(int width, Colours colours, boolean readingOnly) {
         this.width = width;
@@ -43,7 +44,12 @@ final class SummaryText {
     }
 
     void note(PlannedLeftover leftover) {
-        leftovers += LeftoverText.remains(leftover) ? 1 : 0;
+        if (leftover.waits()) {
+            waiting++;
+        } else if (leftover.fate().equals(PlannedLeftover.PRUNABLE)
+                || leftover.fate().equals(PlannedLeftover.KEPT) && leftover.access()) {
+            leftovers++;
+        }
     }
 
     /**
@@ -76,12 +82,16 @@ final class SummaryText {
             text.append(overview.text(dryRun));
         }
         text.append(counts.isEmpty() ? Messages.text("RunsText.noNodes") : String.join(", ", counts));
-        if (!readingOnly && event.result().ok() && !event.result().changes()) {
+        if (!readingOnly && event.result().ok() && !event.result().changes() && waiting == 0) {
             text.append(": " + Messages.text("PlanText.nothingToDo"));
         } else if (dryRun && event.result().ok()) {
             text.append("; " + Messages.text("SummaryText.unchanged"));
         }
         text.append(" (").append(Durations.text(event.took())).append(")\n");
+        if (waiting > 0) {
+            text.append(Messages.text("SummaryText.waiting", LeftoverText.waiting(waiting)))
+                    .append('\n');
+        }
         if (leftovers > 0) {
             text.append(Messages.text("SummaryText.leftovers", RunText.count(leftovers, "leftover")))
                     .append('\n');

@@ -20,14 +20,15 @@ final class RealNodesTutorialTest {
         RealNodes nodes = RealNodes.orSkip(names);
         nodes.reset(names);
         Host first = nodes.host(names[0]);
+        String login = "  ssh_user: deploy\n  ssh_key: %s\n  ssh_known_hosts_file: %s\n"
+                .formatted(first.identityFile(), first.knownHosts());
         FollowedPage page = FollowedPage.of(Path.of(file))
                 .with(Map.of(
                         "192.0.2.11", first.address(),
                         "192.0.2.12", nodes.host(names[1]).address(),
                         "192.0.2.21", nodes.host(names[2]).address(),
-                        "  ssh_user: deploy\n",
-                                "  ssh_user: deploy\n  ssh_key: %s\n  ssh_known_hosts_file: %s\n"
-                                        .formatted(first.identityFile(), first.knownHosts())));
+                        "\n  ssh_user: deploy\n", "\n" + login,
+                        "\n+  ssh_user: deploy\n", "\n" + login.replaceAll("(?m)^ ", "+ ")));
 
         page.follow(SuilCommand.in(Files.createDirectory(scratch.resolve("workspace")), scratch), true);
     }

@@ -53,6 +53,7 @@ public final class RunChecks {
     static List<Problem> warnings(Directory directory, Function<Node, List<LoadedModule>> modules) {
         ProblemCollector warnings = new ProblemCollector();
         Set<String> seen = new HashSet<>();
+        UnreadKeys unread = new UnreadKeys(directory, false);
         for (Node node : directory.nodes()) {
             List<LoadedModule> ofNode = modules.apply(node);
             warnings.addAll(ModuleSupport.of(node, node.os(), ofNode).warnings());
@@ -62,6 +63,9 @@ public final class RunChecks {
                             .filter(warning -> warning.code() != ProblemCode.MODULE_UPGRADE)
                             .toList());
                 }
+                warnings.addAll(unread.of(node, module).stream()
+                        .map(UnreadKeys.Key::warning)
+                        .toList());
                 node.config(module.name())
                         .ifPresent(configuration -> warnings.addAll(module.warnings(configuration).stream()
                                 .map(warning -> warning.withNode(node.name()))

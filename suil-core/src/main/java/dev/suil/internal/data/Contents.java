@@ -5,11 +5,14 @@ import dev.suil.data.LookupMarker;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Sequence;
+import dev.suil.data.Tagged;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
 import dev.suil.data.WrittenSequence;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads mappings and lists of both types: resolved ones, and those with tags. */
@@ -68,5 +71,16 @@ public final class Contents {
     /** Whether {@code value} merges like a list. A lookup marker does. */
     public static boolean isListLike(Written value) {
         return isList(value) || value instanceof LookupMarker;
+    }
+
+    /** The values in {@code value} that are neither a list nor a mapping, at any depth. */
+    public static Stream<Written> leaves(Written value) {
+        Entries<? extends Written> entries = entries(value);
+        if (value instanceof Tagged tagged) {
+            return leaves(tagged.value());
+        } else if (entries != null) {
+            return IntStream.range(0, entries.size()).boxed().flatMap(i -> leaves(entries.value(i)));
+        }
+        return isList(value) ? items(value).stream().flatMap(Contents::leaves) : Stream.of(value);
     }
 }

@@ -81,6 +81,21 @@ public interface LoadedModule {
         return List.of();
     }
 
+    /** What the module can read of its configuration. Only known for a YAML module without a schema. */
+    default ReadKeys reads() {
+        return ReadKeys.ALL;
+    }
+
+    /** Whether the module's schema, defaults or code name {@code key} at the top of its configuration. */
+    default boolean knows(String key) {
+        return false;
+    }
+
+    /** A mistake in the module's code, with its place, that can make it declare less than intended. */
+    default Optional<String> likelyMistake() {
+        return Optional.empty();
+    }
+
     /** The key or value of the user that {@code output} quotes; always empty unless this is a ready module. */
     default Optional<UserData.Spot> mentioned(Mapping configuration, String output) {
         return Optional.empty();

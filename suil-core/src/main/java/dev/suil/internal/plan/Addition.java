@@ -55,6 +55,11 @@ record Addition(Resource resource, ResourceId id) implements BuiltInResource {
     }
 
     @Override
+    public Set<String> uses() {
+        return BuiltInResource.usesOf(adapted());
+    }
+
+    @Override
     public Resource adapted() {
         return BuiltInResource.innermost(resource);
     }

@@ -1,5 +1,6 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.prepared.PreparedResource;
@@ -207,10 +208,11 @@ public record Desired(
         return reads;
     }
 
-    /** More facts to read, to find out if operations would fail. */
+    /** More facts to read, to find out if operations would fail. The slow {@link AptTrials} are not among them. */
     public Set<Fact<?, ?>> needs() {
         Set<Fact<?, ?>> facts = new LinkedHashSet<>();
         resources.forEach(item -> item.declared().resource().needs().forEach(need -> facts.addAll(need.reads())));
+        facts.removeIf(AptTrials::isTrial);
         return facts;
     }
 

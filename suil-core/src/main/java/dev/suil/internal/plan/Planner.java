@@ -1,9 +1,9 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.SuilException;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class Planner {
 
     private final List<Desired> desired;
-    private final List<Part> parts;
+    private final List<ModulePart> parts;
     private final Handlers handlers;
     private final ClaimedPaths claimed;
     private final List<Problem> problems = new ArrayList<>();
@@ -77,12 +77,11 @@ public final class Planner {
      * exist afterwards.
      */
     private boolean unforeseen;
+    /** True if the host's repositories may offer other packages after the operations planned so far. */
+    private boolean otherPackages;
 
     /** Null to take every condition as it was read. */
     private @Nullable OpenConditions conditions;
-
-    /** Resources of a touched module up to the point where its handlers run. */
-    private record Part(Desired module, List<Desired.Item> resources) {}
 
     /** @param applied true if operations have changed the node since the facts about needs were read */
     private Planner(
@@ -92,7 +91,7 @@ public final class Planner {
             @Nullable Set<ResourceId> only,
             boolean applied) {
         this.desired = desired;
-        this.parts = parts(desired);
+        this.parts = ModulePart.of(desired);
         this.handlers = new Handlers(desired);
         this.claimed = new ClaimedPaths(desired);
         this.known = facts;
@@ -100,6 +99,7 @@ public final class Planner {
         this.pending = pending;
         this.only = only;
         this.unforeseen = applied;
+        this.otherPackages = applied;
         desired.forEach(module -> asked.addAll(module.reads()));
         this.dependent = asked.stream()
                 .filter(fact -> fact.source().dependsOnAnything())
@@ -159,25 +159,6 @@ public final class Planner {
                 .resources();
     }
 
-    private static List<Part> parts(List<Desired> desired) {
-        List<Part> parts = new ArrayList<>();
-        for (Desired module : desired) {
-            if (module.touched()) {
-                List<Desired.Item> resources = new ArrayList<>();
-                for (Desired.Item item : module.resources()) {
-                    if (item.applied() instanceof RunHandlers) {
-                        parts.add(new Part(module, resources));
-                        resources = new ArrayList<>();
-                    } else {
-                        resources.add(item);
-                    }
-                }
-                parts.add(new Part(module, resources));
-            }
-        }
-        return parts;
-    }
-
     private NodePlan plan() {
         collectNotifies();
         Set<HandlerRef> forgotten = placePending();
@@ -188,6 +169,8 @@ public final class Planner {
             Set<ResourceId> notDue = conditions == null ? Set.of() : conditions.notDue();
             unforeseen |=
                     run.stream().anyMatch(handler -> handler.pending() || !notDue.containsAll(handler.notifiedBy()));
+            otherPackages |= run.stream()
+                    .anyMatch(handler -> Desired.handler(desired, handler.handler()).isPresent());
             plans.add(new ModulePlan(parts.get(i).module().module(), resources, run));
         }
         return new NodePlan(plans, forgotten, problems, warnings);
@@ -210,7 +193,7 @@ public final class Planner {
     private Set<HandlerRef> placePending() {
         Set<HandlerRef> forgotten = new LinkedHashSet<>();
         for (HandlerRef handler : pending) {
-            int part = firstPart(handler.module());
+            int part = ModulePart.first(parts, handler.module());
             if (!handlers.isDeclared(handler)) {
                 forgotten.add(handler);
             } else if (part >= 0) {
@@ -220,7 +203,7 @@ public final class Planner {
         return forgotten;
     }
 
-    private List<PlannedResource> resources(Part part, int position) {
+    private List<PlannedResource> resources(ModulePart part, int position) {
         List<PlannedResource> resources = new ArrayList<>();
         for (Desired.Item item : part.resources()) {
             DeclaredResource shown = item.declared();
@@ -282,6 +265,7 @@ public final class Planner {
         Plan visible = secret ? publicly.confidential().plan(facts, force) : plan;
         List<PlannedChange> changes = SecretChanges.changes(plan, visible);
         List<String> missing = isDue ? missing(publicly, privately) : List.of();
+        otherPackages |= AptTrials.mayChangeRepositories(publicly, plan);
         if (!missing.isEmpty()) {
             if (!shown.optional()) {
                 foresee(plan, true);
@@ -337,11 +321,9 @@ public final class Planner {
 
     /** The unmet needs of the operations. Needs that depend on a secret were not read, and must not be shown. */
     private List<String> missing(Resource publicly, Resource privately) {
-        if (unforeseen) {
-            return List.of();
-        }
         Set<Set<Fact<?, ?>>> read = privately.needs().stream().map(Need::reads).collect(Collectors.toSet());
         return publicly.needs().stream()
+                .filter(need -> AptTrials.decides(need) ? !otherPackages : !unforeseen)
                 .filter(need -> read.contains(need.reads()) && !need.isMet(open, changed))
                 .map(need -> need.message(open))
                 .distinct()
@@ -397,21 +379,11 @@ public final class Planner {
 
     /** Plans a handler for the end of its module's first part, or of the notifying part if that comes later. */
     private Set<ResourceId> due(int notifying, HandlerRef handler) {
-        return need(Math.max(notifying, firstPart(handler.module())), handler);
+        return need(Math.max(notifying, ModulePart.first(parts, handler.module())), handler);
     }
 
     private Set<ResourceId> need(int position, HandlerRef handler) {
         return due.computeIfAbsent(position, at -> new LinkedHashMap<>())
                 .computeIfAbsent(handler, ref -> new LinkedHashSet<>());
-    }
-
-    /** The position of a module's first part; -1 if the module is not touched. */
-    private int firstPart(String module) {
-        for (int i = 0; i < parts.size(); i++) {
-            if (parts.get(i).module().module().equals(module)) {
-                return i;
-            }
-        }
-        return -1;
     }
 }

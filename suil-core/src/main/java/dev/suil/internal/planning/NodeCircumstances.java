@@ -1,9 +1,11 @@
 package dev.suil.internal.planning;
 
 import dev.suil.Run;
+import dev.suil.internal.check.LikelyMistakes;
 import dev.suil.internal.lookup.Lookups.NodeLookup;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.prune.Circumstances;
+import dev.suil.internal.prune.Revisions;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.NodeContext;
@@ -11,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +23,9 @@ final class NodeCircumstances implements Circumstances {
     private final PlanScope scope;
     private final DeclaredNode declared;
     private final NodeContext host;
-    private final Map<String, Boolean> commits = new HashMap<>();
+    private final Map<String, Optional<String>> hidden = new HashMap<>();
     private final Map<String, Boolean> narrowed = new HashMap<>();
+    private @Nullable LikelyMistakes mistakes;
 
     NodeCircumstances(PlanScope scope, DeclaredNode declared) {
         this.scope = scope;
@@ -102,12 +106,20 @@ final class NodeCircumstances implements Circumstances {
     }
 
     @Override
-    public String commit() {
-        return scope.commit().get();
+    public boolean overrules(String name) {
+        return !workspace().isEmpty() && scope.overruled().test(name);
     }
 
     @Override
-    public boolean contains(String commit) {
-        return commits.computeIfAbsent(commit, scope.inHistory()::test);
+    public Optional<String> mistake(String module) {
+        if (mistakes == null) {
+            mistakes = new LikelyMistakes(scope.directory(), scope.declarer(), declared.node());
+        }
+        return hidden.computeIfAbsent(module, mistakes::hiding);
+    }
+
+    @Override
+    public Revisions checkout() {
+        return scope.checkout();
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.internal.planning;
 
+import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.internal.memory.HostSteps;
 import dev.suil.internal.memory.RunElsewhere;
 import dev.suil.internal.plan.Desired;
@@ -18,6 +19,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 
@@ -46,6 +48,7 @@ public final class NodePlanner {
      * @param due the plan without the commands that are not due unless an earlier change makes them so
      * @param desired the declarations, with the removals among them
      * @param narrowed the values that the plan would shorten because its lookups see too few nodes
+     * @param dependencies the keys of the {@link Dependencies} that it has read, and the next run may read too
      */
     public record Result(
             NodePlan plan,
@@ -53,7 +56,8 @@ public final class NodePlanner {
             List<Desired> desired,
             Facts facts,
             Leftovers leftovers,
-            List<Problem> narrowed) {}
+            List<Problem> narrowed,
+            List<String> dependencies) {}
 
     public NodePlanner(PlanScope scope, DeclaredNode declared) {
         this.scope = scope;
@@ -76,8 +80,18 @@ public final class NodePlanner {
             Set<ResourceId> elsewhere, BiFunction<List<Desired>, Facts, List<Desired>> built, Host<E> host) throws E {
         List<Desired> own = RunElsewhere.in(declared.desired(), elsewhere);
         Leftovers leftovers = new Leftovers(ledger, own, new NodeCircumstances(scope, declared));
-        List<Leftover> listed = leftovers.judge(read(leftovers.reads(), host));
-        List<Desired> desired = leftovers.into(own);
+        List<Leftover> listed = leftovers.judge(read(leftovers.reads(), host), List.of());
+        Set<Fact<?, ?>> beforeRemoving = leftovers.mayRemove() ? leftovers.readsBeforeRemoving() : Set.of();
+        if (leftovers.mayRemove()) {
+            // What can go, and when, depends on what stays and what changes.
+            Set<Fact<?, ?>> asked = reads(own);
+            asked.addAll(beforeRemoving);
+            Facts facts = host.facts(asked);
+            listed = leftovers.judge(
+                    facts,
+                    Planner.plan(built.apply(own, facts), facts, Set.of()).resources());
+        }
+        List<Desired> desired = leftovers.into(own, Set.of());
         Facts first = host.facts(reads(desired));
         List<Desired> wanted = built.apply(desired, first);
         OpenConditions conditions = new OpenConditions();
@@ -88,8 +102,11 @@ public final class NodePlanner {
         Foresight foresight = new Foresight(due, desired, declared.probe());
         Set<Fact<?, ?>> questions = Remarks.riskReads(desired, due);
         questions.addAll(foresight.reads(first));
+        Set<Fact<?, ?>> trials = AptTrials.reads(due);
+        questions.addAll(trials);
         Facts facts = questions.isEmpty() ? first : host.facts(questions);
-        if (!questions.isEmpty()
+        if (trials.stream().anyMatch(trial -> AptTrials.changesPlan(trial, facts))
+                || !questions.isEmpty()
                 && desired.stream()
                         .anyMatch(module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
             plan = Planner.plan(wanted, facts, declared.probe().pending(), new OpenConditions());
@@ -100,18 +117,30 @@ public final class NodePlanner {
                 ? List.of()
                 : new Narrowed(scope.directory(), scope.declarer())
                         .problems(declared.node(), declared.probe().memory().lookups());
-        return new Result(whole, whole.without(conditions.notDue()), desired, facts, leftovers, narrowed);
+        return new Result(
+                whole,
+                whole.without(conditions.notDue()),
+                desired,
+                facts,
+                leftovers,
+                narrowed,
+                beforeRemoving.stream().map(fact -> fact.key().toString()).toList());
     }
 
     /** Only the leftovers that a plan would list. */
     public <E extends Exception> List<Leftover> leftovers(Host<E> host) throws E {
         Leftovers leftovers = new Leftovers(ledger, declared.desired(), new NodeCircumstances(scope, declared));
-        return leftovers.judge(read(leftovers.reads(), host));
+        return leftovers.judge(read(leftovers.reads(), host), List.of());
     }
 
     /** @param now the node as it is declared after the changes so far */
-    public Bookkeeper bookkeeper(DeclaredNode now) {
-        return new Bookkeeper(ledger, new NodeCircumstances(scope, now));
+    public Bookkeeper bookkeeper(Result planned, DeclaredNode now) {
+        return planned.leftovers().bookkeeper(new NodeCircumstances(scope, now));
+    }
+
+    /** The ledger without the things that have these keys. */
+    public Ledger without(Set<String> keys) {
+        return new Bookkeeper(ledger, Map.of(), new NodeCircumstances(scope, declared)).without(keys);
     }
 
     /** A leftover that cannot be read is only listed. It fails neither the node nor the other leftovers. */

@@ -15,6 +15,7 @@ import dev.suil.internal.memory.Probe;
 import dev.suil.internal.memory.StepItem;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.prune.Removing;
+import dev.suil.internal.prune.Revisions;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Identities;
@@ -90,7 +91,7 @@ public final class ShellPlanner {
                     declarer.declare(node, host, new Revealer(identities), false),
                     declarer.facts(node, host));
             Set<ResourceId> elsewhere = elsewhere(declared, facts(NodePlanner.reads(declared.desired())));
-            PlanScope scope = new PlanScope(directory, declarer, false, false, () -> "", commit -> true);
+            PlanScope scope = new PlanScope(directory, declarer, false, false, leftover -> false, Revisions.UNKNOWN);
             return withUnknowns(
                     new NodePlanner(scope, declared).plan(elsewhere, (desired, facts) -> desired, this::facts),
                     declared,

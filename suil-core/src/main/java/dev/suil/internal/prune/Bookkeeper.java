@@ -27,11 +27,15 @@ public final class Bookkeeper {
     private static final String UNRECORDED = "unrecorded";
 
     private final Ledger stored;
+    private final Map<String, Holding> inherited;
     private final Circumstances run;
     private final Map<String, Holding> before = new LinkedHashMap<>();
+    private final Map<String, Applied> modules = new HashMap<>();
 
-    public Bookkeeper(Ledger stored, Circumstances run) {
+    /** @param inherited the records of things that have another key now, by that key */
+    public Bookkeeper(Ledger stored, Map<String, Holding> inherited, Circumstances run) {
         this.stored = stored;
+        this.inherited = inherited;
         this.run = run;
         for (Holding holding : stored.holdings()) {
             before.put(holding.key(), holding);
@@ -47,15 +51,9 @@ public final class Bookkeeper {
      *
      * @param changes the changes that took effect, in order
      * @param skipped the leftovers that the run was to prune and had to keep
-     * @param commit empty if the result is only compared
      */
     public Ledger succeeded(
-            List<Desired> desired,
-            Facts facts,
-            Leftovers leftovers,
-            List<LedgerChange> changes,
-            Set<Holding> skipped,
-            String commit) {
+            List<Desired> desired, Facts facts, Leftovers leftovers, List<LedgerChange> changes, Set<Holding> skipped) {
         Map<String, Before> seen = new HashMap<>();
         Map<Fact<?, ?>, Object> written = new HashMap<>();
         for (LedgerChange change : changes) {
@@ -67,11 +65,10 @@ public final class Bookkeeper {
         Map<String, Claims.Tracked> declared = new Claims(desired).tracked();
         Map<String, Optional<Holding>> outcome = leftovers.outcome();
         skipped.forEach(kept -> outcome.put(kept.key(), Optional.of(kept.undeclared())));
-        Map<String, Applied> modules = new HashMap<>();
         Map<String, Holding> holdings = new LinkedHashMap<>();
         for (Claims.Tracked claim : declared.values()) {
             if (claim.module().touched()) {
-                Holding holding = holding(claim, seen.get(claim.key()), applied(claim.module(), commit, modules));
+                Holding holding = holding(claim, seen.get(claim.key()));
                 holdings.put(
                         claim.key(), holding.leaving(left(claim, seen.get(claim.key()), holding.left(), facts, own)));
             } else if (before.containsKey(claim.key())) {
@@ -88,16 +85,28 @@ public final class Bookkeeper {
         // Two workspaces on one host would otherwise reorder each other's things in every run.
         boolean shared = holdings.keySet().equals(before.keySet())
                 && !leftovers.foreign().isEmpty();
-        return ledger(shared ? before.keySet().stream().map(holdings::get).toList() : holdings.values(), desired);
+        return applied(
+                ledger(shared ? before.keySet().stream().map(holdings::get).toList() : holdings.values(), desired));
+    }
+
+    /** Returns {@code ledger} with this run's revision as the last one of its workspace. */
+    public Ledger applied(Ledger ledger) {
+        Map<String, String> latest = new TreeMap<>(stored.latest());
+        if (run.isWhole() && !run.workspace().isEmpty()) {
+            latest.put(run.workspace(), run.checkout().applied(latest.getOrDefault(run.workspace(), "")));
+            latest.remove(run.workspace(), "");
+        }
+        return new Ledger(ledger.holdings(), ledger.handlers(), latest);
     }
 
     /** The stored ledger without some things. */
     public Ledger without(Set<String> keys) {
-        return ledger(
+        Ledger rest = ledger(
                 before.values().stream()
                         .filter(holding -> !keys.contains(holding.key()))
                         .toList(),
                 List.of());
+        return new Ledger(rest.holdings(), rest.handlers(), stored.latest());
     }
 
     /** Takes this workspace off a thing that another one applied last. */
@@ -109,15 +118,25 @@ public final class Bookkeeper {
                 : holding;
     }
 
-    private Applied applied(Desired module, String commit, Map<String, Applied> known) {
-        return known.computeIfAbsent(
-                module.module(),
+    /** A thing that had left the data starts anew: the checkouts from the time in between have not seen it return. */
+    private Applied applied(String module, @Nullable Holding old) {
+        List<String> revisions =
+                old == null || old.leftover() ? List.of() : old.applied().revisions();
+        Applied now = modules.computeIfAbsent(
+                module,
                 name -> new Applied(
-                        name, run.workspace(), run.host().name(), commit, run.nullFacts(name), run.dataOnly()));
+                        name, run.workspace(), run.host().name(), List.of(), run.nullFacts(name), run.dataOnly()));
+        return new Applied(
+                module,
+                now.workspace(),
+                now.node(),
+                run.checkout().declaring(revisions),
+                now.nullFacts(),
+                now.dataOnly());
     }
 
     /** @param was null if the resource was not changed */
-    private Holding holding(Claims.Tracked claim, @Nullable Before was, Applied applied) {
+    private Holding holding(Claims.Tracked claim, @Nullable Before was) {
         String resource = claim.item().id().toString();
         Holding old = earlier(claim);
         Set<String> others = new TreeSet<>();
@@ -133,7 +152,7 @@ public final class Bookkeeper {
                 claim.name(),
                 claim.removal(),
                 claim.item().declared().notifies(),
-                applied,
+                applied(claim.module().module(), old),
                 beginning,
                 old == null ? "" : old.found(),
                 old == null ? "" : old.left(),
@@ -152,7 +171,7 @@ public final class Bookkeeper {
      * @param after the facts as the change leaves them
      */
     Holding changed(Claims.Tracked claim, Before was, Facts after) {
-        Holding begun = holding(claim, was, applied(claim.module(), run.commit(), new HashMap<>()));
+        Holding begun = holding(claim, was);
         Holding holding = begun.leaving(left(claim, was, begun.left(), after, after));
         Holding old = before.get(claim.key());
         return old != null
@@ -165,7 +184,7 @@ public final class Bookkeeper {
 
     /** A file, link or folder that takes the place of another one continues its past. */
     private @Nullable Holding earlier(Claims.Tracked claim) {
-        Holding same = before.get(claim.key());
+        Holding same = inherited.getOrDefault(claim.key(), before.get(claim.key()));
         if (same != null || !Claims.OF_ONE_TYPE.contains(claim.removal().kind())) {
             return same;
         }
@@ -221,13 +240,13 @@ public final class Bookkeeper {
     }
 
     Ledger ledger(Collection<Holding> holdings, List<Desired> desired) {
-        Map<String, Desired> modules = new HashMap<>();
+        Map<String, Desired> byName = new HashMap<>();
         for (Desired module : desired) {
-            modules.put(module.module(), module);
+            byName.put(module.module(), module);
         }
         Map<String, String> handlers = new TreeMap<>();
         for (Holding holding : holdings) {
-            Desired module = modules.get(holding.applied().module());
+            Desired module = byName.get(holding.applied().module());
             for (String notify : holding.notifies()) {
                 String name = holding.applied().module() + "/" + notify;
                 Desired.Handler own = module == null ? null : module.handlers().get(notify);

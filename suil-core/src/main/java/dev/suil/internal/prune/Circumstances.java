@@ -2,6 +2,7 @@ package dev.suil.internal.prune;
 
 import dev.suil.resource.NodeContext;
 import java.util.List;
+import java.util.Optional;
 
 /** What a run knows that decides whether a thing that is no longer declared may be pruned. */
 public interface Circumstances {
@@ -29,9 +30,11 @@ public interface Circumstances {
     /** Whether a lookup of {@code module} did not search a node that supplied a value before. */
     boolean isNarrowed(String module);
 
-    /** The workspace's commit; empty for none. The first call runs git. */
-    String commit();
+    /** Whether the run asks to remove the leftover with this name in spite of any doubt. */
+    boolean overrules(String name);
 
-    /** Whether the history of the checkout has {@code commit}. */
-    boolean contains(String commit);
+    /** A likely mistake in the input that can hide what {@code module} declared; empty for none. */
+    Optional<String> mistake(String module);
+
+    Revisions checkout();
 }

@@ -9,31 +9,40 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the reasons why a leftover is only listed, whatever it is: it may have left the data by accident, or be
- * someone else's.
+ * Finds the reasons why a leftover is only listed, whatever it is.
  *
  * @param modules the node's modules that have code
  */
 record Doubts(Circumstances run, Set<String> modules) {
 
-    /** Empty if nothing speaks against pruning. */
-    Optional<String> of(Unclaimed candidate, Facts facts) {
+    /** Why the thing cannot be pruned, whatever the run asks for. */
+    Optional<String> obstacle(Unclaimed candidate, Facts facts) {
         Holding holding = candidate.holding();
-        Applied applied = holding.applied();
         if (candidate.cover() == Claims.Cover.HIDDEN
                 || candidate.cover() == Claims.Cover.USED
                 || isAlias(candidate, facts)) {
             return Optional.of(Messages.text("Leftovers.used"));
         } else if (holding.beginning() == Holding.Beginning.UNKNOWN) {
             return Optional.of(Messages.text("Leftovers.unknown"));
-        } else if (!applied.workspace().equals(run.workspace()) && !candidate.revoked()) {
-            return Optional.of(Messages.text("Leftovers.unnamed"));
-        } else if (!applied.node().equals(run.host().name())) {
-            return Optional.of(Messages.text("Leftovers.otherNode", applied.node()));
+        } else if (!holding.applied().node().equals(run.host().name())) {
+            return Optional.of(
+                    Messages.text("Leftovers.otherNode", holding.applied().node()));
+        } else if (run.overrules(holding.name())) {
+            return Optional.empty();
         } else if (!holding.others().isEmpty()) {
             return Optional.of(Messages.text("Leftovers.shared", String.join(", ", holding.others())));
-        } else if (holding.doubt().equals(Holding.ONCE)) {
-            return Optional.of(Messages.text("Leftovers.once"));
+        }
+        return holding.doubt().equals(Holding.ONCE) ? Optional.of(Messages.text("Leftovers.once")) : Optional.empty();
+    }
+
+    /** Why the thing may have left the data by accident, so that its removal waits. */
+    Optional<String> of(Unclaimed candidate) {
+        Holding holding = candidate.holding();
+        Applied applied = holding.applied();
+        if (run.overrules(holding.name())) {
+            return Optional.empty();
+        } else if (!applied.workspace().equals(run.workspace()) && !candidate.revoked()) {
+            return Optional.of(Messages.text("Leftovers.unnamed"));
         } else if (holding.doubt().equals(Holding.UNFINISHED)) {
             return Optional.of(Messages.text("Leftovers.unfinished"));
         } else if (!holding.doubt().isEmpty() || run.isNarrowed(applied.module())) {
@@ -54,11 +63,8 @@ record Doubts(Circumstances run, Set<String> modules) {
             return Optional.of(Messages.text("Leftovers.nullFact", nullFacts.get(0)));
         } else if (!dataOnly.isEmpty() && !modules.contains(applied.module())) {
             return Optional.of(Messages.text("Leftovers.dataOnly", dataOnly.get(0)));
-        } else if (!applied.commit().isEmpty() && !run.contains(applied.commit())) {
-            String commit = applied.commit();
-            return Optional.of(Messages.text("Leftovers.commit", commit.substring(0, Math.min(7, commit.length()))));
         }
-        return Optional.empty();
+        return run.mistake(applied.module()).or(() -> run.checkout().doubt(applied.revisions()));
     }
 
     private static boolean isAlias(Unclaimed candidate, Facts facts) {

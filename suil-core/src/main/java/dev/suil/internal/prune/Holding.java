@@ -63,6 +63,12 @@ public record Holding(
                 key, resource, name, removal, notifies, applied, beginning, found, left, others, why, leftover);
     }
 
+    /** A copy with {@code other} as its key and name, which notifies nothing. */
+    Holding named(String other) {
+        return new Holding(
+                other, other, other, removal, List.of(), applied, beginning, found, left, others, doubt, true);
+    }
+
     Holding undeclared() {
         return new Holding(
                 key, resource, name, removal, notifies, applied, beginning, found, left, others, doubt, true);
@@ -73,7 +79,7 @@ public record Holding(
                 key, resource, name, removal, notifies, applied, beginning, found, left, workspaces, doubt, leftover);
     }
 
-    /** Whether the host would have to store {@code other}. Another commit alone is not worth a write. */
+    /** Whether {@code other} differs at most in its revisions. */
     boolean isSame(Holding other) {
         return key.equals(other.key)
                 && resource.equals(other.resource)

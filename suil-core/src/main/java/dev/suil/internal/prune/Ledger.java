@@ -16,14 +16,19 @@ import java.util.stream.Stream;
  *
  * @param holdings in the order in which they were declared
  * @param handlers the scripts of the modules' own handlers that they notify, by {@code module/handler}
+ * @param latest the revision that each workspace applied last
  */
-public record Ledger(List<Holding> holdings, Map<String, String> handlers) {
+public record Ledger(List<Holding> holdings, Map<String, String> handlers, Map<String, String> latest) {
 
     public static final Ledger EMPTY = new Ledger(List.of(), Map.of());
 
     /** The types of an older state that change nothing. */
     private static final Set<String> CHECKS =
             Set.of("http", "wait_for", "assert", "risk", "run_handlers", "upgrade", "restart", "nixos");
+
+    public Ledger(List<Holding> holdings, Map<String, String> handlers) {
+        this(holdings, handlers, Map.of());
+    }
 
     /**
      * Converts the state of a release that stored only ids, and not who created a thing.
@@ -33,7 +38,7 @@ public record Ledger(List<Holding> holdings, Map<String, String> handlers) {
     public static Ledger ofIds(Map<String, Set<String>> resources) {
         Map<String, Holding> holdings = new LinkedHashMap<>();
         resources.forEach((module, ids) -> {
-            Applied applied = new Applied(module, "", "", "", List.of(), List.of());
+            Applied applied = new Applied(module, "", "", List.of(), List.of(), List.of());
             for (String id : ids) {
                 claims(id)
                         .forEach((key, removal) -> holdings.put(
@@ -106,7 +111,7 @@ public record Ledger(List<Holding> holdings, Map<String, String> handlers) {
                                 .doubted(Holding.UNFINISHED));
             }
         }
-        return new Ledger(List.copyOf(all.values()), scripts);
+        return new Ledger(List.copyOf(all.values()), scripts, latest);
     }
 
     /** The paths that this ledger tracks and {@code now} does not. A later file there is someone else's. */
@@ -119,7 +124,16 @@ public record Ledger(List<Holding> holdings, Map<String, String> handlers) {
                 .toList();
     }
 
-    /** Whether the host would have to store {@code other}. */
+    /** For two ledgers that are {@link #isSame the same} otherwise. */
+    public boolean hasRevisionsOf(Ledger other) {
+        return latest.equals(other.latest) && revisions().equals(other.revisions());
+    }
+
+    private List<List<String>> revisions() {
+        return holdings.stream().map(holding -> holding.applied().revisions()).toList();
+    }
+
+    /** Whether {@code other} differs at most in its revisions. */
     public boolean isSame(Ledger other) {
         if (holdings.size() != other.holdings.size() || !handlers.equals(other.handlers)) {
             return false;

@@ -32,7 +32,7 @@ public final class LedgerJson {
         @Nullable Applied last = null;
         for (Holding holding : ledger.holdings()) {
             Applied applied = holding.applied();
-            if (last == null || !applied.isSame(last) || !applied.commit().equals(last.commit())) {
+            if (last == null || !applied.isSame(last) || !applied.revisions().equals(last.revisions())) {
                 things = new ArrayList<>();
                 groups.add(group(applied, things));
                 last = applied;
@@ -42,6 +42,7 @@ public final class LedgerJson {
         Map<String, Object> stored = new LinkedHashMap<>();
         stored.put("groups", groups);
         stored.put("handlers", new TreeMap<>(ledger.handlers()));
+        put(stored, "latest", new TreeMap<>(ledger.latest()));
         return stored;
     }
 
@@ -51,6 +52,7 @@ public final class LedgerJson {
         put(group, "workspace", applied.workspace());
         put(group, "node", applied.node());
         put(group, "commit", applied.commit());
+        put(group, "revisions", applied.revisions());
         put(group, "null_facts", applied.nullFacts());
         put(group, "data_only", applied.dataOnly());
         group.put("things", things);
@@ -76,7 +78,7 @@ public final class LedgerJson {
     }
 
     private static void put(Map<String, Object> map, String key, Object value) {
-        if (!value.equals("") && !value.equals(List.of()) && !value.equals(false)) {
+        if (!value.equals("") && !value.equals(List.of()) && !value.equals(Map.of()) && !value.equals(false)) {
             map.put(key, value);
         }
     }
@@ -121,19 +123,28 @@ public final class LedgerJson {
                     text(group, "module", ""),
                     text(group, "workspace", ""),
                     text(group, "node", ""),
-                    text(group, "commit", ""),
+                    group.containsKey("commit") && !group.containsKey("revisions")
+                            ? List.of(text(group, "commit", ""))
+                            : texts(group, "revisions"),
                     texts(group, "null_facts"),
                     texts(group, "data_only"));
             for (Object thing : as(List.class, group.get("things"))) {
                 holdings.add(holding(as(Map.class, thing), applied));
             }
         }
-        Map<String, String> handlers = new TreeMap<>();
-        Map<?, ?> scripts = as(Map.class, stored.get("handlers"));
-        for (Map.Entry<?, ?> handler : scripts.entrySet()) {
-            handlers.put(as(String.class, handler.getKey()), as(String.class, handler.getValue()));
+        return new Ledger(
+                holdings,
+                mapping(stored.get("handlers")),
+                stored.containsKey("latest") ? mapping(stored.get("latest")) : Map.of());
+    }
+
+    private static Map<String, String> mapping(@Nullable Object value) throws IOException {
+        Map<String, String> texts = new TreeMap<>();
+        Map<?, ?> entries = as(Map.class, value);
+        for (Map.Entry<?, ?> entry : entries.entrySet()) {
+            texts.put(as(String.class, entry.getKey()), as(String.class, entry.getValue()));
         }
-        return new Ledger(holdings, handlers);
+        return texts;
     }
 
     private static Holding holding(Map<?, ?> thing, Applied applied) throws IOException {

@@ -10,9 +10,20 @@ import dev.suil.plan.NodePlan;
  * @param givesAccess whether it lets a user log in or gives a right
  * @param pruned whether this run carries out the verdict
  * @param note why nothing is removed, if the verdict changes nothing and gives no reason; empty if the run has not asked
+ * @param waits whether only a doubt keeps this run from removing it
  */
 public record Leftover(
-        Holding holding, Removable thing, Verdict verdict, boolean givesAccess, boolean pruned, String note) {
+        Holding holding,
+        Removable thing,
+        Verdict verdict,
+        boolean givesAccess,
+        boolean pruned,
+        String note,
+        boolean waits) {
+
+    Leftover(Holding holding, Removable thing, Verdict verdict, boolean givesAccess, boolean pruned, String note) {
+        this(holding, thing, verdict, givesAccess, pruned, note, false);
+    }
 
     /** Whether the host stops tracking it after this run. */
     public boolean ends() {
@@ -29,6 +40,7 @@ public record Leftover(
                 holding.name(),
                 givesAccess,
                 fate,
-                removable || stays != null ? stays : note);
+                removable || stays != null ? stays : note,
+                waits);
     }
 }

@@ -2,12 +2,16 @@ package dev.suil.internal.prune;
 
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.account.UserRemoval;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Untouchable;
 import dev.suil.internal.types.removal.Verdict;
+import dev.suil.internal.types.service.Dependencies;
+import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
+import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
 import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
@@ -23,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,12 +50,18 @@ public final class Leftovers {
     private final List<Leftover> judged = new ArrayList<>();
     private final Set<String> gone = new HashSet<>();
     private final Map<String, Removing> removals = new LinkedHashMap<>();
-    private final Set<String> first = new HashSet<>();
+
+    /** The records of the leftovers that are declared under another key now, by that key. */
+    private final Map<String, Holding> inherited = new HashMap<>();
+
+    private final List<Desired> desired;
+    private @Nullable RemovalOrder order;
 
     public Leftovers(Ledger ledger, List<Desired> desired, Circumstances run) {
         this.ledger = ledger;
         this.claims = new Claims(desired);
         this.run = run;
+        this.desired = desired;
         for (Desired module : desired) {
             modules.add(module.module());
         }
@@ -89,10 +100,14 @@ public final class Leftovers {
             boolean touched = holding.beginning() == Holding.Beginning.CREATED
                     || holding.beginning() == Holding.Beginning.CHANGED;
             boolean revoked = holding.removal().revoked() && claims.declares(holding.resource());
-            boolean deep = touched && cover != Claims.Cover.HIDDEN && (!thing.isCostly() || run.prunes() || revoked);
+            boolean deep = touched && cover != Claims.Cover.HIDDEN && (!thing.isCostly() || prunes(holding, revoked));
             Inquiry inquiry = new Inquiry(holding.removal(), deep, folders(thing));
             candidates.add(new Unclaimed(holding, thing, cover, inquiry, revoked));
         }
+    }
+
+    private boolean prunes(Holding holding, boolean revoked) {
+        return run.prunes() || revoked || run.overrules(holding.name());
     }
 
     /** The folder of a path and those of its namesakes, if it has any. */
@@ -118,24 +133,63 @@ public final class Leftovers {
                 .toList();
     }
 
+    /** Whether {@link #judge} has found anything that pruning would remove, now or later. */
+    public boolean mayRemove() {
+        return judged.stream().anyMatch(leftover -> leftover.verdict().changes() || leftover.waits());
+    }
+
+    /** The facts that tell what the declared resources need, and what they are on the host. */
+    public Set<Fact<?, ?>> readsBeforeRemoving() {
+        Set<Fact<?, ?>> reads = new Needed(desired).reads();
+        for (Leftover leftover : judged) {
+            Removable thing = leftover.thing();
+            if (!thing.readsToIdentify().isEmpty()) {
+                reads.addAll(thing.readsToIdentify());
+                declaredThings().values().forEach(other -> reads.addAll(other.readsToIdentify()));
+            } else if (thing.serves() && thing.wholePath().isEmpty()) {
+                reads.add(Dependencies.RUNNING);
+            }
+        }
+        return reads;
+    }
+
+    private Map<String, Removable> declaredThings() {
+        Map<String, Removable> things = new LinkedHashMap<>();
+        claims.tracked().forEach((key, claim) -> things.put(key, Removables.of(claim.removal(), run.host())));
+        return things;
+    }
+
     /**
-     * Decides on every leftover. Call this once.
+     * Decides on every leftover. If it {@link #mayRemove}, call it again with {@link #readsBeforeRemoving} and the changes.
      *
      * @param facts as many of {@link #reads} as could be read
+     * @param changes what the declared resources are about to change
      * @return the leftovers that a plan lists, those that give access first
      */
-    public List<Leftover> judge(Facts facts) {
+    public List<Leftover> judge(Facts facts, List<PlannedResource> changes) {
         if (candidates.isEmpty()) {
             return List.of();
         }
-        Map<String, String> doubts = new HashMap<>();
-        Set<String> going = new HashSet<>();
+        judged.clear();
+        gone.clear();
+        removals.clear();
+        recognise(facts);
+        Map<String, ResourceId> needed = new Needed(desired)
+                .things(
+                        facts,
+                        changes.stream()
+                                .flatMap(change -> RemovalPlaces.paths(
+                                        change.declared().resource().footprint()))
+                                .collect(Collectors.toSet()),
+                        candidates.stream()
+                                .flatMap(candidate -> candidate.thing().wholePath().stream())
+                                .collect(Collectors.toSet()));
+        Verdicts verdicts = new Verdicts(run, new Doubts(run, modules), needed);
         Set<String> present = new HashSet<>();
+        Set<String> going = new HashSet<>();
         for (Unclaimed candidate : candidates) {
             (candidate.mayExist(facts) ? present : gone).add(candidate.key());
-            Optional<String> doubt = new Doubts(run, modules).of(candidate, facts);
-            doubt.ifPresent(why -> doubts.put(candidate.key(), why));
-            if (doubt.isEmpty() && candidate.holding().beginning() == Holding.Beginning.CREATED) {
+            if (verdicts.mayGo(candidate, facts) && candidate.holding().beginning() == Holding.Beginning.CREATED) {
                 going.add(candidate.key());
             }
         }
@@ -144,6 +198,7 @@ public final class Leftovers {
                 .filter(holding -> holding.beginning() == Holding.Beginning.CREATED && declared.contains(holding.key()))
                 .map(Holding::key)
                 .collect(Collectors.toSet());
+        needed.keySet().forEach(thing -> declared.add(thing.startsWith("user ") ? UserRemoval.jobsOf(thing) : thing));
         List<Leftover> listed = new ArrayList<>();
         Facts then = facts;
         for (Unclaimed candidate : candidates) {
@@ -151,7 +206,8 @@ public final class Leftovers {
             boolean created = holding.beginning() == Holding.Beginning.CREATED;
             Past past = new Past(created ? null : holding.found(), holding.left(), going, declared, made);
             Leftover leftover = present.contains(candidate.key())
-                    ? judge(candidate, past, doubts.get(candidate.key()), then).orElse(null)
+                    ? verdicts.of(candidate, past, run.isWhole() && prunes(holding, candidate.revoked()), then)
+                            .orElse(null)
                     : null;
             if (leftover == null) {
                 gone.add(candidate.key());
@@ -160,18 +216,66 @@ public final class Leftovers {
             judged.add(leftover);
             if (leftover.verdict().changes()) {
                 then = then.with(leftover.verdict().plan().predicted());
-                plan(candidate, leftover, past);
+                if (leftover.pruned()) {
+                    removals.put(candidate.key(), new Removing(holding, candidate.thing(), past));
+                }
                 listed.add(leftover);
-            } else if (!candidate.isHidden()
-                    && !(candidate.revoked() && leftover.ends())
-                    && candidate.thing().inside().stream().noneMatch(whole -> present.contains(whole.toString()))) {
+            } else if (leftover.waits()
+                    || !candidate.isHidden()
+                            && !(candidate.revoked() && leftover.ends())
+                            && candidate.thing().inside().stream()
+                                    .noneMatch(whole -> present.contains(whole.toString()))) {
                 listed.add(leftover);
             }
         }
-        keepOrder(facts);
+        order = removals.isEmpty()
+                ? null
+                : new RemovalOrder(
+                        ledger,
+                        removals.values(),
+                        candidates.stream()
+                                .filter(candidate -> candidate.cover() == Claims.Cover.IN_THE_WAY)
+                                .map(Unclaimed::key)
+                                .collect(Collectors.toSet()),
+                        changes.stream().map(PlannedResource::id).collect(Collectors.toSet()),
+                        facts);
         listed.removeIf(this::goesWithPackage);
         listed.sort(Comparator.comparing(leftover -> !leftover.givesAccess()));
         return listed;
+    }
+
+    /** Finds the things that are still declared, under another spelling. They are no leftovers. */
+    private void recognise(Facts facts) {
+        Map<String, Unclaimed> byIdentity = new HashMap<>();
+        for (Unclaimed candidate : candidates) {
+            known(candidate.thing(), thing -> thing.identity(facts).stream())
+                    .forEach(identity -> byIdentity.put(identity, candidate));
+        }
+        if (byIdentity.isEmpty()) {
+            return;
+        }
+        declaredThings()
+                .forEach((key, declared) -> known(declared, thing -> thing.decides(facts).stream())
+                        .flatMap(identity -> Stream.ofNullable(byIdentity.remove(identity)))
+                        .forEach(same -> {
+                            candidates.remove(same);
+                            cleared.add(same.key());
+                            if (declared.getClass() == same.thing().getClass()
+                                    && ledger.holdings().stream()
+                                            .noneMatch(own -> own.key().equals(key)
+                                                    && own.beginning() != Holding.Beginning.FOUND)) {
+                                inherited.put(key, same.holding());
+                            }
+                        }));
+    }
+
+    /** The answer to a question about a thing; none if the facts do not tell. */
+    private static Stream<String> known(Removable thing, Function<Removable, Stream<String>> identities) {
+        try {
+            return identities.apply(thing);
+        } catch (PlanException | FactException e) {
+            return Stream.empty();
+        }
     }
 
     /** A package starts its service, which suil then finds running. To say that the service stays would be wrong. */
@@ -186,102 +290,6 @@ public final class Leftovers {
                                 && other.applied()
                                         .module()
                                         .equals(holding.applied().module()));
-    }
-
-    private void plan(Unclaimed candidate, Leftover leftover, Past past) {
-        if (leftover.pruned()) {
-            removals.put(candidate.key(), new Removing(candidate.holding(), candidate.thing(), past));
-        }
-        if (candidate.thing().goesFirst() || candidate.cover() == Claims.Cover.IN_THE_WAY) {
-            first.add(candidate.key());
-        }
-    }
-
-    /** If a leftover and those that it waits for are in several places of the plan, all go before the first module. */
-    private void keepOrder(Facts facts) {
-        int size;
-        do {
-            size = first.size();
-            for (Removing later : removals.values()) {
-                List<Holding> earlier = removals.values().stream()
-                        .filter(other -> later.thing().goesAfter(other.thing(), facts))
-                        .map(Removing::holding)
-                        .toList();
-                Holding own = later.holding();
-                if (first.contains(own.key()) || earlier.stream().anyMatch(other -> isApart(own, other))) {
-                    first.add(own.key());
-                    earlier.forEach(other -> first.add(other.key()));
-                }
-            }
-        } while (first.size() > size);
-    }
-
-    private boolean isApart(Holding one, Holding other) {
-        return !other.applied().module().equals(one.applied().module()) || claims.declares(other.resource());
-    }
-
-    /** Empty if it is not worth tracking. */
-    private Optional<Leftover> judge(Unclaimed candidate, Past past, @Nullable String doubt, Facts facts) {
-        Holding holding = candidate.holding();
-        Removable thing = candidate.thing();
-        boolean pruned = run.isWhole() && (run.prunes() || candidate.revoked());
-        boolean access = candidate.givesAccess(facts);
-        if (holding.removal().equals(Removal.IMPOSSIBLE)) {
-            String impossible = Messages.text("Removables.impossible");
-            return holding.beginning() == Holding.Beginning.FOUND
-                            || holding.doubt().equals(Holding.UNFINISHED)
-                    ? Optional.empty()
-                    : Optional.of(new Leftover(holding, thing, Verdict.DONE, false, run.isWhole(), impossible));
-        } else if (!candidate.reads().stream().allMatch(facts::has)) {
-            return kept(candidate, access, Messages.text("Leftovers.unreadable"));
-        } else if (!candidate.mayExist(facts)) {
-            String along = Messages.text("Leftovers.along");
-            return Optional.of(new Leftover(holding, thing, Verdict.DONE, access, pruned, along));
-        }
-        String note;
-        try {
-            note = thing.note(facts).orElse("");
-        } catch (PlanException e) {
-            return kept(candidate, access, String.valueOf(e.getMessage()));
-        }
-        if (holding.beginning() == Holding.Beginning.FOUND
-                || holding.beginning() == Holding.Beginning.CHANGED && note.equals(past.found())) {
-            String found = Messages.text("Leftovers.asFound");
-            if (doubt != null || thing.staysListed() || holding.removal().access()) {
-                return kept(candidate, access, doubt != null ? doubt : found);
-            }
-            // A resource claims a file or folder beside its own thing if it would create a missing one.
-            return thing.wholePath().isPresent() && !holding.name().equals(holding.resource())
-                    ? Optional.empty()
-                    : Optional.of(new Leftover(holding, thing, Verdict.DONE, access, pruned, found));
-        } else if (doubt != null) {
-            return kept(candidate, access, doubt);
-        } else if (!candidate.inquiry().deep()) {
-            return Optional.of(new Leftover(
-                    holding,
-                    thing,
-                    thing.obstacle(past, facts).map(Verdict::keep).orElse(Verdict.DONE),
-                    access,
-                    false,
-                    ""));
-        }
-        String nothing = Messages.text("Leftovers.nothing");
-        return new Removing(holding, thing, past)
-                .verdict(facts)
-                .map(verdict -> new Leftover(holding, thing, verdict, access, pruned, nothing));
-    }
-
-    private Optional<Leftover> kept(Unclaimed candidate, boolean access, String why) {
-        Holding holding = candidate.holding();
-        boolean narrowed =
-                holding.doubt().isEmpty() && run.isNarrowed(holding.applied().module());
-        return Optional.of(new Leftover(
-                narrowed ? holding.doubted(Holding.LOOKUP) : holding,
-                candidate.thing(),
-                Verdict.keep(why),
-                access,
-                false,
-                ""));
     }
 
     /** The keys of the things that are gone once {@code resource}, which makes the claims {@code own}, is done. */
@@ -304,11 +312,50 @@ public final class Leftovers {
         return foreign;
     }
 
-    /** Returns the modules with the removals of this run among their resources. */
-    public List<Desired> into(List<Desired> desired) {
-        return removals.isEmpty()
-                ? desired
-                : new RemovalOrder(ledger, judged, first).merged(removals.values(), desired);
+    /**
+     * Returns {@code declared} with the removals of this run among their resources.
+     *
+     * @param done the resources that the apply has changed so far
+     */
+    public List<Desired> into(List<Desired> declared, Set<ResourceId> done) {
+        return order == null ? declared : order.merged(declared, done);
+    }
+
+    /** The names of the removals that neither a revocation nor the run itself asks for. */
+    public List<String> needingConsent() {
+        return candidates.stream()
+                .filter(candidate -> removals.containsKey(candidate.key()) && !candidate.revoked())
+                .map(candidate -> candidate.holding().name())
+                .filter(name -> !run.overrules(name))
+                .toList();
+    }
+
+    /** The names of the waiting removals that would end access which this workspace gave. */
+    public List<String> overdue() {
+        return judged.stream()
+                .filter(leftover -> leftover.waits() && leftover.givesAccess())
+                .map(Leftover::holding)
+                .filter(holding -> holding.applied().workspace().equals(run.workspace()))
+                .map(Holding::name)
+                .toList();
+    }
+
+    /** The names of the declared accounts that pruning has closed, so that an apply would open them again. */
+    public List<String> reopened(Facts facts) {
+        return ledger.holdings().stream()
+                .filter(holding -> claims.tracked().containsKey(holding.key()))
+                .filter(holding -> holding.beginning() == Holding.Beginning.CREATED)
+                .flatMap(holding -> known(
+                        Removables.of(holding.removal(), run.host()),
+                        thing -> thing.givesAccess() && thing.exists(facts) && !thing.givesAccess(facts)
+                                ? Stream.of(holding.name())
+                                : Stream.empty()))
+                .toList();
+    }
+
+    /** @param now the run as it is after the changes so far */
+    public Bookkeeper bookkeeper(Circumstances now) {
+        return new Bookkeeper(ledger, inherited, now);
     }
 
     /**

@@ -21,7 +21,7 @@ import java.util.Set;
 /** The resource that prunes one leftover. Its plan shows no content, because a leftover may hold a secret. */
 public record Removing(Holding holding, Removable thing, Past past) implements BuiltInResource {
 
-    private static final String TYPE = "leftover";
+    public static final String TYPE = "leftover";
 
     public static boolean is(Desired.Item item) {
         return item.applied() instanceof Removing;

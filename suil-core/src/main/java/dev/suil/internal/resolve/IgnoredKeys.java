@@ -210,14 +210,20 @@ final class IgnoredKeys {
         Stream.concat(shared.stream(), data.roles().stream().map(data::roleFile))
                 .flatMap(path -> Stream.ofNullable(files.own(path)))
                 .forEach(file -> layers.add(file.layer()));
-        data.modules().names().stream()
-                .flatMap(module -> Stream.concat(files.moduleData(module).stream(), osData(module)))
-                .flatMap(path -> Stream.ofNullable(files.ofModule(path)))
-                .forEach(layers::add);
+        layers.addAll(ofModules(data));
         return new UsedKeys(data.common(), List.of(), layers);
     }
 
-    private Stream<String> osData(String module) {
+    /** The data files of all modules, for every OS. */
+    static List<Layer> ofModules(WorkspaceData data) {
+        LayerFiles files = data.layers();
+        return data.modules().names().stream()
+                .flatMap(module -> Stream.concat(files.moduleData(module).stream(), osData(data, module)))
+                .flatMap(path -> Stream.ofNullable(files.ofModule(path)))
+                .toList();
+    }
+
+    private static Stream<String> osData(WorkspaceData data, String module) {
         WorkspaceFiles files = data.layers().files();
         String folder = "modules/" + module + "/data/os";
         return files.names(folder).stream()
@@ -226,9 +232,13 @@ final class IgnoredKeys {
                         .map(name -> folder + "/" + family + "/" + name));
     }
 
+    static boolean hasManyOthers(WorkspaceData data, Run run) {
+        return run.kind() == Run.Kind.NODE
+                && data.layers().files().hasMore(data.common().hierarchy().nodesFolder(), MOST_OTHER_NODES);
+    }
+
     private Others readOthers() {
-        boolean complete = run.kind() != Run.Kind.NODE
-                || !data.layers().files().hasMore(data.common().hierarchy().nodesFolder(), MOST_OTHER_NODES);
+        boolean complete = !hasManyOthers(data, run);
         Map<String, LoadedNode> all = new HashMap<>();
         nodes.forEach(node -> all.put(node.name(), node));
         Map<String, Set<String>> modules = new HashMap<>();
@@ -264,17 +274,21 @@ final class IgnoredKeys {
 
     /** Nix gets all of the data, so it may read any key. */
     private boolean goesToNix() {
-        return data.common().exports().values().stream()
-                        .anyMatch(export -> CommonFile.nixFile(export).isPresent())
-                || data.modules().names().stream().anyMatch(module -> hasNix("modules/" + module, 1))
+        return goesToNix(data)
                 || nodes.stream()
                         .flatMap(node -> Stream.ofNullable(node.os()))
                         .anyMatch(os -> os.family().equals("nixos"));
     }
 
-    private boolean hasNix(String folder, int deeper) {
+    static boolean goesToNix(WorkspaceData data) {
+        return data.common().exports().values().stream()
+                        .anyMatch(export -> CommonFile.nixFile(export).isPresent())
+                || data.modules().names().stream().anyMatch(module -> hasNix(data, "modules/" + module, 1));
+    }
+
+    private static boolean hasNix(WorkspaceData data, String folder, int deeper) {
         return data.layers().files().names(folder).stream()
                 .anyMatch(name -> name.endsWith(".nix")
-                        || deeper > 0 && !name.contains(".") && hasNix(folder + "/" + name, deeper - 1));
+                        || deeper > 0 && !name.contains(".") && hasNix(data, folder + "/" + name, deeper - 1));
     }
 }

@@ -19,6 +19,8 @@ import dev.suil.internal.workspace.Layer;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,6 +33,7 @@ public final class UsedKeys {
     private static final String DEPLOYMENT = "deployment";
 
     private final Set<String> names = new TreeSet<>(Set.of(DEPLOYMENT));
+    private final Set<KeyPath> paths = new HashSet<>();
     private final String exports;
 
     /**
@@ -65,6 +68,24 @@ public final class UsedKeys {
         return key.file().startsWith("/");
     }
 
+    /** Whether a lookup or a reference reads {@code path}, a part of it, or a value that contains it. */
+    boolean reads(KeyPath path) {
+        KeyPath keys = withoutPositions(path);
+        return paths.stream()
+                .map(UsedKeys::withoutPositions)
+                .anyMatch(read -> read.isPrefixOf(keys) || keys.isPrefixOf(read));
+    }
+
+    private static KeyPath withoutPositions(KeyPath path) {
+        List<String> keys = path.segments();
+        return new KeyPath(keys.stream().filter(key -> !key.matches("\\d+")).toList());
+    }
+
+    private void add(KeyPath path) {
+        names.add(path.segments().get(0));
+        paths.add(path);
+    }
+
     private void addLookedUp(Entries<? extends Written> entries) {
         for (int i = 0; i < entries.size(); i++) {
             addLookedUp(entries.value(i));
@@ -75,9 +96,9 @@ public final class UsedKeys {
         if (value instanceof Tagged tagged) {
             addLookedUp(tagged.value());
         } else if (value instanceof LookupMarker marker) {
-            names.add(marker.field().segments().get(0));
+            add(marker.field());
         } else if (value instanceof Reference reference) {
-            reference.paths().forEach(path -> names.add(path.segments().get(0)));
+            reference.paths().forEach(this::add);
         } else if (Contents.isListLike(value)) {
             Contents.items(value).forEach(this::addLookedUp);
         } else {

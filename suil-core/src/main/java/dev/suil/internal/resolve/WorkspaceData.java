@@ -47,6 +47,7 @@ public final class WorkspaceData {
     private final NodeLayers nodeLayers;
     private final OsLayers osLayers;
     private final DataOnlyModules dataOnly;
+    private final Lazy<OtherReaders> otherReaders = new Lazy<>(() -> new OtherReaders(this));
     private volatile @Nullable List<String> nodeNames;
 
     /** @throws SuilException if {@code data/common.yaml} is missing or invalid */
@@ -114,6 +115,10 @@ public final class WorkspaceData {
 
     DataOnlyModules dataOnly() {
         return dataOnly;
+    }
+
+    public OtherReaders otherReaders() {
+        return otherReaders.get();
     }
 
     /** The names of all node files, valid or not, sorted. Does not read the files. */

@@ -187,6 +187,7 @@ final class SchemaParts {
                         .filter(DeploymentKey::isLogin)
                         .toList());
             case FAILURE -> oneOf(List.of("restore", "keep"));
+            case PRUNING -> Json.object("anyOf", Json.array(yesOrNo(), oneOf(List.of("reviewed"))));
             case SUDO -> Json.object("anyOf", Json.array(yesOrNo(), oneOf(List.of("auto"))));
         };
     }

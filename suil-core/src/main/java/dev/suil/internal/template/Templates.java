@@ -100,6 +100,11 @@ public final class Templates {
         return found.stream().distinct().toList();
     }
 
+    /** The text of the template file {@code name}; empty if there is none. */
+    String source(String name) {
+        return files.apply(name).orElse("");
+    }
+
     /** Created when it is first needed, because a module with only plain strings does not need it. */
     private synchronized Pebble pebble() {
         if (pebble == null) {

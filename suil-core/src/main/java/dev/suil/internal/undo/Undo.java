@@ -28,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a footprint into the calls of {@code undo.sh} that save it on a host. */
@@ -122,13 +123,27 @@ public final class Undo {
      * @param entries the entries of the journal to restore, each with whether the host keeps its rejected files
      * @param logged the units whose log is wanted
      * @param served the units to stop if they did not run before the apply
+     * @param more calls from {@link #halting} and {@link #returning}
      */
-    public static String goingBack(Map<Integer, Boolean> entries, Set<String> logged, Set<String> served) {
-        List<String> calls = new ArrayList<>();
+    public static String goingBack(
+            Map<Integer, Boolean> entries, Set<String> logged, Set<String> served, List<String> more) {
+        List<String> calls = new ArrayList<>(more);
         logged.forEach(unit -> calls.add(call("logged", unit)));
         served.forEach(unit -> calls.add(call("served", unit)));
         entries.forEach((entry, kept) -> calls.add((kept ? "rejected " : "back ") + entry));
         return String.join("\n", calls) + "\n";
+    }
+
+    /** The call that stops a unit which this apply has started. */
+    public static String halting(String unit, boolean disable) {
+        return disable ? call("halted", unit, "disabled") : call("halted", unit);
+    }
+
+    /** The calls that bring back the services and packages of something that was pruned. */
+    public static Stream<String> returning(Footprint footprint) {
+        return footprint.claims().stream()
+                .filter(claim -> claim.backup() == Backup.Copy.UNIT || claim.backup() == Backup.Copy.PACKAGES)
+                .map(claim -> claim.backup() == Backup.Copy.UNIT ? call("returned", claim.name()) : "reinstalled");
     }
 
     /** Returns the shell calls that back up {@code footprint}. Each call is one line. */

@@ -34,7 +34,7 @@ public enum DeploymentKey {
     CONFIRM(Takes.WAIT),
     ON_FAILURE(Takes.FAILURE),
     WORKSPACE(Takes.TEXT),
-    PRUNE(Takes.BOOLEAN);
+    PRUNE(Takes.PRUNING);
 
     /** The kind of value that a key takes. */
     public enum Takes {
@@ -52,6 +52,7 @@ public enum DeploymentKey {
         /** A mapping with the keys that are {@link DeploymentKey#isLogin part of a login}. */
         LOGIN(Messages.text("DeploymentKey.login")),
         FAILURE(Messages.text("DeploymentKey.onFailure")),
+        PRUNING(Messages.text("DeploymentKey.pruning")),
         SUDO(Messages.text("DeploymentKey.sudo"));
 
         private final String words;

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class DeploymentReader {
 
     private static final KeyPath PATH = KeyPath.of("deployment");
+    private static final String REVIEWED = "reviewed";
     private static final int MOST_SECONDS = 1_000_000;
 
     private final Entries<Value> entries;
@@ -105,6 +106,7 @@ public final class DeploymentReader {
             case CONNECTOR -> List.of("ssh", "openssh", "local", "none").contains(word);
             case LOGIN -> false;
             case FAILURE -> word.equals("restore") || word.equals("keep");
+            case PRUNING -> word.equals(REVIEWED) || Truth.ofWord(text) != null;
             case SUDO -> word.equals("auto") || Truth.ofWord(text) != null;
         };
     }
@@ -137,7 +139,7 @@ public final class DeploymentReader {
             return value;
         }
         return switch (takes) {
-            case BOOLEAN, SUDO -> {
+            case BOOLEAN, PRUNING, SUDO -> {
                 Boolean word = Truth.ofWord(value.text());
                 yield word == null ? value : new Scalar(Scalar.Type.BOOLEAN, word.toString(), value.origin());
             }
@@ -288,7 +290,12 @@ public final class DeploymentReader {
 
     /** Whether the data asks for the node's leftovers to be removed. */
     public static boolean prunes(Node node) {
-        return new DeploymentReader(node.deployment().entries()).flag(DeploymentKey.PRUNE, false);
+        return new DeploymentReader(node.deployment().entries()).flag(DeploymentKey.PRUNE, false) || isReviewed(node);
+    }
+
+    /** Whether an apply needs consent to remove the node's leftovers. */
+    public static boolean isReviewed(Node node) {
+        return REVIEWED.equals(new DeploymentReader(node.deployment().entries()).word(DeploymentKey.PRUNE));
     }
 
     /** Whether a node has a host. Runs skip nodes without one, but lookups and exports see them. */

@@ -6,22 +6,57 @@
 #   back ENTRY       restore it
 #   rejected ENTRY   restore it, and keep its files as they are now
 #   served UNIT      stop the unit if it did not run before, and print "stopped UNIT"
+#   halted UNIT      stop the unit, and disable it too if the word "disabled" follows. Prints "stopped UNIT"
+#   returned UNIT    once the files are back, give the unit its old state
+#   reinstalled      install the packages again that this apply has removed
 #   logged UNIT      print its log as "log LINE"
 # Prints "left PATH: REASON" for each path that it cannot restore, "note TEXT", "kept FOLDER" and "restored ENTRY...".
 go_back() {
-  wanted=' ' rejected=' '
+  wanted=' ' rejected=' ' returned='' packages=''
+  reinstalled() { packages=yes; }
+  returned() { returned="$returned $1"; }
   back() { wanted="$wanted$1 "; }
   rejected() { back "$1"; rejected="$rejected$1 "; }
   eval "$(cat)"
   for at in $(in_order "$rejected"); do (item=$undo/$at; read_path; keep_rejected) 2>/dev/null; done
   restore_paths "$wanted"
+  put_pruned >/dev/null 2>&1
   [ ! -e "$undo/left" ] || sed 's/^/left /' "$undo/left"
   [ ! -e "$undo/notes" ] || sed 's/^/note /' "$undo/notes"
   [ "$rejected" = ' ' ] || [ ! -d "$state/rejected" ] || printf 'kept %s\n' "$state/rejected"
   restore_memory "$wanted"
   rm -f "$undo/left" "$undo/notes" "$undo/keep" "$undo/unrestored"
-  ! has_systemd || systemctl daemon-reload >/dev/null 2>&1
   return 0
+}
+
+# Restores what the selected entries have changed besides paths. Only entries of pruning have such things.
+put_pruned() {
+  if [ -n "$packages" ] && [ -s "$undo/packages" ]; then
+    # shellcheck disable=SC2046 # a list of names
+    set -- $(lost_packages)
+    [ $# = 0 ] || install_again "$@" </dev/null
+    for name in $(lost_packages); do left "package $name, which was removed"; done
+  fi
+  put_scripted early "$wanted"
+  ! has_systemd || systemctl daemon-reload
+  for unit in $returned; do
+    ! has_systemd || unit=$(suil_property Id "$unit")
+    awk -v unit="$unit" '$1 == unit' "$undo/services"
+  done >"$undo/returned"
+  put_services "$undo/returned"
+  put_scripted late "$wanted"
+}
+
+halted() {
+  if has_systemd; then
+    [ "${2:-}" != disabled ] || systemctl disable -- "$1"
+    systemctl -q is-active -- "$1" && running=yes || running=
+    systemctl stop -- "$1"
+  else
+    rc-service -q "$1" status && running=yes || running=
+    rc-service "$1" stop
+  fi </dev/null >/dev/null 2>&1
+  [ -z "$running" ] || printf 'stopped %s\n' "${1%.service}"
 }
 
 keep_rejected() {

@@ -277,9 +277,10 @@ put_files() {
   [ ! -e "$undo/accounts" ] || keep_accounts
 }
 
-# Runs the scripts of resources that restore at the time $1. The last operation comes first.
+# Runs the scripts of resources that restore at the time $1, for the entries $2 or for all. The last operation comes first.
 put_scripted() {
   for at in $(saved "$1" | sort -t . -k 1,1nr -k 2,2n); do
+    is_selected "${2:-all}" "$(cat "$undo/$at.entry")" || continue
     read -r id what <"$undo/$at.$1"
     run_script "$id" restore 1000 || { left "$what"; cat "$undo/$at.entry" >>"$undo/unrestored"; }
   done
@@ -331,9 +332,9 @@ put_units() {
       enabled | disabled) systemctl unmask -- "$unit"; systemctl "${enabled%d}" -- "$unit" ;;
       masked) systemctl mask -- "$unit" ;;
     esac </dev/null || left "service $unit"
-  done <"$undo/services"
+  done <"$list"
   # Sockets come first, because starting one stops its service.
-  { grep '\.socket ' "$undo/services"; grep -v '\.socket ' "$undo/services"; } | while read -r unit active enabled; do
+  { grep '\.socket ' "$list"; grep -v '\.socket ' "$list"; } | while read -r unit active enabled; do
     set -- $(service_state "$unit")
     case $active in
       "$1") ;;
@@ -360,8 +361,10 @@ put_failed_sockets() {
     case $unit:$active in *.socket:active) ! systemctl -q is-failed -- "$unit" || start_unit "$unit" ;; esac </dev/null
   done <"$undo/services"
 }
+# Gives the services in the file $1, or all that were saved, their old state.
 put_services() {
-  [ -e "$undo/services" ] || return 0
+  list=${1:-$undo/services}
+  [ -s "$list" ] || return 0
   ! has_systemd || { put_units; return; }
   while read -r unit active enabled; do
     set -- $(service_state "$unit")
@@ -377,7 +380,7 @@ put_services() {
         *) rc-service "$unit" stop ;;
       esac
     fi </dev/null || left "service $unit"
-  done <"$undo/services"
+  done <"$list"
 }
 
 lost_packages() {

@@ -1,21 +1,35 @@
 description: A PostgreSQL server with its databases and users
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], needs: [version]}
+facts:
+  kept:
+    command: |
+      version={{ version }}
+      {% include "kept-cluster.sh" %}
 vars:
-  cluster: "/etc/postgresql/{{ version }}/main"
-  server: "postgresql@{{ version }}-main"
+  # A cluster of another version would start without the data.
+  major: "{{ facts.kept ? facts.kept : version }}"
+  cluster: "/etc/postgresql/{{ major }}/main"
+  server: "postgresql@{{ major }}-main"
   others: "{{ clients | without(['127.0.0.1', '::1']) }}"
   locales: "{% for database in databases %}{{ database.value.locale }} {% endfor %}"
   client: |
-    cluster={{ version }}/main
+    cluster={{ major }}/main
     {% include "use-cluster.sh" %}
     exec "$@"
   psql: "cd /; runuser -u postgres -- sh -c {{ client | sh }} sh psql -XqAtw"
 resources:
   - risk: the PostgreSQL server has settings of its own
     command: |
-      version={{ version }} client={{ client | sh }} port={{ settings.port | default(5432) | sh }}
+      version={{ major }} client={{ client | sh }} port={{ settings.port | default(5432) | sh }}
       addresses={{ others or settings.listen_addresses ? "other" : "localhost" }}
       {% include "moving-in.sh" %}
+  - when: facts.kept
+    assert: "the data is in PostgreSQL {{ version }}"
+    optional: yes
+    that: not facts.kept
+    message: >-
+      suil keeps using the cluster {{ major }}/main. To stay with it, set postgresql.version to {{ major }}. To move the data,
+      install postgresql-{{ version }}, drop its empty cluster with pg_dropcluster, and run pg_upgradecluster {{ major }} main
   # The owner may be a role that is already on the server, or one that another module adds.
   - each: databases
     when: item.owner and not item.absent and item.owner != "postgres" and item.owner not in users
@@ -37,7 +51,7 @@ resources:
   - file: /etc/postgresql-common/createcluster.d/checksums.conf
     content: |
       initdb_options = '--data-checksums'
-  - package: "{{ ['postgresql-' ~ version] | merge(packages) }}"
+  - package: "{{ ['postgresql-' ~ major] | merge(packages) }}"
   - file: /usr/local/bin/with-postgresql
     content: "#!/bin/sh\n{{ client }}"
     mode: "0755"
@@ -54,7 +68,7 @@ resources:
       - file: "{{ cluster }}/conf.d/settings.conf"
         template: settings.conf
         mode: "0644"
-        validate: /usr/lib/postgresql/{{ version }}/bin/postgres -C port -D {{ cluster }} --config-file=%s
+        validate: /usr/lib/postgresql/{{ major }}/bin/postgres -C port -D {{ cluster }} --config-file=%s
       - file: "{{ cluster }}/pg_hba.conf"
         template: pg_hba.conf
         mode: "0640"
@@ -73,7 +87,7 @@ resources:
       wrong=$({{ psql }} -v ON_ERROR_STOP=1 -v settings={{ cluster }}/conf.d/settings.conf -v hba={{ cluster }}/pg_hba.conf 2>/dev/null <<'END'
       {% include "in-force.sql" %}
       END
-      ) || wrong='the cluster {{ version }}/main does not answer'
+      ) || wrong='the cluster {{ major }}/main does not answer'
       [ -z "$wrong" ] || { printf '%s\n' "$wrong"; exit 1; }
 
   # The owner of a database must exist before it, and a user with privileges in it after it.
@@ -81,7 +95,7 @@ resources:
     each: users
     when: not item.privileges and not item.absent
     postgresql_user: "{{ key }}"
-    cluster: "{{ version }}/main"
+    cluster: "{{ major }}/main"
     password: "{{ item.password }}"
     attributes: "{{ item.attributes }}"
     member_of: "{{ item.member_of }}"
@@ -92,7 +106,7 @@ resources:
     each: databases
     when: not users[item.owner].privileges
     postgresql_database: "{{ key }}"
-    cluster: "{{ version }}/main"
+    cluster: "{{ major }}/main"
     owner: "{{ item.owner }}"
     locale: "{{ item.locale }}"
     extensions: "{{ item.extensions }}"
@@ -124,5 +138,5 @@ resources:
 handlers:
   reload or restart postgresql:
     command: |
-      version={{ version }} client={{ client | sh }}
+      version={{ major }} client={{ client | sh }}
       {% include "reload.sh" %}

@@ -65,7 +65,8 @@ properties:
     $ref: "#/$defs/strings"
   version:
     description: >-
-      The major version. Default: that of the release. After an upgrade of the release, keep the old one until you have moved
+      The major version. Default: that of the release. If the module has already set up a cluster of another
+      version, as before an upgrade of the release, it keeps using that one, and warns until you have moved
       the data with `pg_upgradecluster`.
     type: integer
 $defs:

@@ -13,6 +13,7 @@ import dev.suil.resource.Removal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What a plan says of a service when its module leaves the node. */
@@ -39,13 +40,13 @@ final class LeftoversTest {
                 .readsToPrune()
                 .forEach(fact -> facts.put(fact, new PackageNeeds.Others(List.of(), List.of(), List.of())));
         return new Leftovers(new Ledger(List.of(installed, unit), Map.of()), List.of(), new Pruning())
-                .judge(Facts.of(facts)).stream()
+                .judge(Facts.of(facts), List.of()).stream()
                         .map(leftover -> leftover.holding().key())
                         .toList();
     }
 
     private static Holding holding(String key, Removal removal, Holding.Beginning beginning) {
-        Applied applied = new Applied("web", "ours", ReferenceTest.DEBIAN.name(), "", List.of(), List.of());
+        Applied applied = new Applied("web", "ours", ReferenceTest.DEBIAN.name(), List.of(), List.of(), List.of());
         return new Holding(key, key, key, removal, List.of(), applied, beginning, "", "", List.of(), "", false);
     }
 
@@ -92,13 +93,18 @@ final class LeftoversTest {
         }
 
         @Override
-        public String commit() {
-            return "";
+        public boolean overrules(String name) {
+            return false;
         }
 
         @Override
-        public boolean contains(String commit) {
-            return true;
+        public Optional<String> mistake(String module) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Revisions checkout() {
+            return Revisions.UNKNOWN;
         }
     }
 }

@@ -7,7 +7,9 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.data.Truth;
+import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.config.ConfigSchema;
 import dev.suil.internal.problem.Suggest;
@@ -40,6 +42,7 @@ final class KeyCheck {
     private final ModuleScope scope;
     private @Nullable List<PathUse> uses;
     private @Nullable List<Problem> misspelt;
+    private @Nullable ReadKeys reads;
 
     KeyCheck(Templates templates, ModuleYaml yaml, ModuleScope scope) {
         this.templates = templates;
@@ -59,6 +62,14 @@ final class KeyCheck {
                             .toList();
         }
         return misspelt;
+    }
+
+    /** What the module can read of its configuration. */
+    synchronized ReadKeys reads(ModuleFolder folder) {
+        if (reads == null) {
+            reads = ModuleReads.of(folder, templates, yaml);
+        }
+        return reads;
     }
 
     /** The conditions that are true in Jinja although their value is a word such as {@code no}. */

@@ -3,7 +3,9 @@ package dev.suil.internal.module.yaml;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
+import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.data.Kinds;
@@ -24,6 +26,7 @@ import dev.suil.internal.yaml.YamlReader;
 import dev.suil.module.Supports;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -32,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,6 +125,36 @@ record ModuleYaml(
                 items.read(mapping.entries().get(ModuleKeys.ITEMS)),
                 handlers,
                 new SupportsReader(problems).read(mapping.entries().get("supports")));
+    }
+
+    /** Describes the file if it is empty, or else its first {@code resources:} without a value. */
+    static Optional<String> emptyPart(ModuleFolder folder) {
+        try {
+            Origin place = folder.place(FILE);
+            Written root = YamlReader.readPlain(folder.read(".", FILE).orElse(new byte[0]), place.file())
+                    .root();
+            return root instanceof Mapping mapping && mapping.entries().size() > 0
+                    ? emptyPart(mapping)
+                    : Optional.of(Messages.text("NodeMistakes.empty", place));
+        } catch (IOException e) {
+            return Optional.empty(); // loading the module reports it
+        }
+    }
+
+    private static Optional<String> emptyPart(Mapping group) {
+        Entries<Value> entries = group.entries();
+        Value items = entries.get(ModuleKeys.ITEMS);
+        if (items instanceof Sequence list) {
+            return list.items().stream()
+                    .flatMap(item -> item instanceof Mapping inner ? emptyPart(inner).stream() : Stream.<String>empty())
+                    .findFirst();
+        }
+        return items == null
+                ? Optional.empty()
+                : Optional.of(Messages.text(
+                        "NodeMistakes.noValue",
+                        entries.keyOrigin(entries.indexOf(ModuleKeys.ITEMS)),
+                        ModuleKeys.ITEMS));
     }
 
     private static void unknownKeys(Entries<Value> entries, Problems problems) {

@@ -10,10 +10,12 @@ import dev.suil.internal.module.LoadedModule.Rendering;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.Notifications;
+import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.UserData;
 import dev.suil.internal.module.config.Binder;
 import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.prepared.PreparedType;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Variables;
@@ -112,6 +114,31 @@ record YamlModule(
             }
         }
         return warnings;
+    }
+
+    @Override
+    public ReadKeys reads() {
+        return folder.ready()
+                        || definitions.scope().schema() != null
+                        || yaml.items().isEmpty()
+                        || usedTypes().stream().anyMatch(PreparedType.class::isAssignableFrom)
+                ? ReadKeys.ALL
+                : keys.reads(folder);
+    }
+
+    @Override
+    public boolean knows(String key) {
+        return definitions.scope().keys().contains(key) || reads().names().contains(key);
+    }
+
+    @Override
+    public Optional<String> likelyMistake() {
+        return folder.ready()
+                ? Optional.empty()
+                : ModuleYaml.emptyPart(folder)
+                        .or(() -> keys.misspelt().stream()
+                                .map(problem -> problem.place() + ": " + problem.message())
+                                .findFirst());
     }
 
     @Override

@@ -55,6 +55,11 @@ public record UserRemoval(String name) implements Removable {
         return Claim.thing("login of", name, Removal.NONE);
     }
 
+    /** Among the declared things, this key says that something runs in the name of {@code user NAME}. */
+    public static String jobsOf(String user) {
+        return "jobs of " + user;
+    }
+
     /** Whether the account is closed in this run, if the run prunes. */
     static boolean isGoing(String name, Past past) {
         return past.going().contains(Claim.user(name).toString());
@@ -119,7 +124,10 @@ public record UserRemoval(String name) implements Removable {
                 parts.add("", summarised(file.plan(UserRemoval::disabled, facts, false)));
             }
         }
-        return new Verdict(parts.add("", closing(is, facts)).plan(), Messages.text("UserRemoval.stays"));
+        boolean needed = past.declared().contains(jobsOf(Claim.user(name).toString()));
+        return new Verdict(
+                parts.add("", closing(is, needed, facts)).plan(),
+                needed ? Messages.text("UserRemoval.needed") : Messages.text("UserRemoval.stays"));
     }
 
     /** Keys that others added become comments. They would work again if the account is opened. */
@@ -136,13 +144,15 @@ public record UserRemoval(String name) implements Removable {
         return new Plan(changes, plan.operations(), plan.predicted());
     }
 
-    private Plan closing(UserAccount is, Facts facts) {
+    /** @param needed whether it keeps its jobs. It then does not expire, because cron would refuse them */
+    private Plan closing(UserAccount is, boolean needed, Facts facts) {
+        List<String> jobs = needed ? List.of() : jobs();
         ShadowSource.Entry shadow = facts.get(ShadowSource.of(name));
         if (isClosed(is)
                 && NO_PASSWORD.equals(is.passwordDigest())
                 && is.groups().isEmpty()
-                && shadow.days().getOrDefault(Days.EXPIRES, -1L) == 1
-                && jobs().stream().noneMatch(path -> facts.get(CommandChecks.exists(path)))) {
+                && (needed || shadow.days().getOrDefault(Days.EXPIRES, -1L) == 1)
+                && jobs.stream().noneMatch(path -> facts.get(CommandChecks.exists(path)))) {
             return Plan.nothing();
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(UsersSource.known(
@@ -151,15 +161,17 @@ public record UserRemoval(String name) implements Removable {
                 user -> new UserAccount(
                         true, user.uid(), user.group(), Set.of(), MARK, user.home(), null, NO_PASSWORD)));
         Map<Days, Long> days = new HashMap<>(shadow.days());
-        days.put(Days.EXPIRES, 1L);
+        if (!needed) {
+            days.put(Days.EXPIRES, 1L);
+        }
         predicted.put(ShadowSource.of(name), new ShadowSource.Entry(ShadowSource.Password.NONE, days));
-        jobs().forEach(path -> predicted.put(CommandChecks.exists(path), false));
+        jobs.forEach(path -> predicted.put(CommandChecks.exists(path), false));
         List<Change> changes = new ArrayList<>(List.of(new Change.Attribute("account", "open", CLOSED)));
-        if (crontabs().stream().anyMatch(path -> facts.get(CommandChecks.exists(path)))) {
+        if (!needed && crontabs().stream().anyMatch(path -> facts.get(CommandChecks.exists(path)))) {
             changes.add(new Change.Attribute("crontab", Check.presence(true), Messages.text("UserRemoval.crontab")));
         }
-        String script = "name=" + Sh.quote(name) + " mark=" + Sh.quote(MARK) + "\n" + OtherUsers.ENTER
-                + UserActivity.FUNCTIONS + Bundled.script(UserRemoval.class, "user-lock.sh");
+        String script = "name=" + Sh.quote(name) + " mark=" + Sh.quote(MARK) + (needed ? " needed=yes\n" : "\n")
+                + OtherUsers.ENTER + UserActivity.FUNCTIONS + Bundled.script(UserRemoval.class, "user-lock.sh");
         return new Plan(changes, List.of(Operation.of(Messages.text("UserRemoval.close", name), script)), predicted);
     }
 

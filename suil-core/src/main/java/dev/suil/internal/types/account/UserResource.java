@@ -256,7 +256,15 @@ public record UserResource(
         }
         Map<Fact<?, ?>, Object> predicted = predict(is, facts);
         predicted.putAll(expires.predicted());
-        return new Plan(changes, is.exists() ? operations : List.of(joined(operations)), predicted);
+        boolean moves = is.exists() && home != null && !home.equals(is.home());
+        if (moves) {
+            // The keys stay in the old home. The apply reads the new one before it adds them.
+            facts.all().stream()
+                    .filter(fact -> fact.source() instanceof SshFiles
+                            && fact.key().toString().startsWith("~" + name + "/"))
+                    .forEach(fact -> predicted.put(fact, SshFiles.Content.NONE));
+        }
+        return new Plan(changes, is.exists() ? operations : List.of(joined(operations)), predicted, moves);
     }
 
     /**

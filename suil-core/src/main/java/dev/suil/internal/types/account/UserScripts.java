@@ -53,6 +53,7 @@ final class UserScripts {
         return "name=" + Sh.quote(user.name()) + " home=" + Sh.quote(home) + " make_home="
                 + (user.create().home() ? "yes" : "") + "\n" + FolderScripts.STAGE
                 + Bundled.script(UserScripts.class, "user-add.sh")
+                + Bundled.script(UserScripts.class, "user-home.sh")
                 + "if suil_has /etc/passwd; then\n  set -- " + Sh.words(change)
                 + "\n  [ $# -eq 0 ] || usermod \"$@\" -- \"$name\"\nelse\n  set -- " + Sh.words(add) + "\n"
                 + (user.group() == null ? "  if suil_has /etc/group; then set -- -g \"$name\" \"$@\"; fi\n" : "")

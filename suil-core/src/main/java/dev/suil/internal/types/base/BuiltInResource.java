@@ -31,6 +31,18 @@ public interface BuiltInResource extends Resource {
         return resource instanceof BuiltInResource own ? own.conditions() : Map.of();
     }
 
+    /**
+     * What it needs in order to go on working, so that pruning keeps it: {@code unit NAME}, {@code program NAME}, or
+     * {@code user NAME} for the account in whose name it runs.
+     */
+    default Set<String> uses() {
+        return Set.of();
+    }
+
+    static Set<String> usesOf(Resource resource) {
+        return resource instanceof BuiltInResource own ? own.uses() : Set.of();
+    }
+
     /** The resource whose work it does, if it only adapts another one; otherwise itself. */
     default Resource adapted() {
         return this;

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,19 +167,19 @@ public final class Needs {
      * shell command can run anything.
      */
     public static List<Need> programOf(@Nullable Command command) {
-        if (command == null) {
-            return List.of();
-        }
+        return Stream.ofNullable(command)
+                .flatMap(Needs::programName)
+                .map(name -> name.startsWith("/") ? exists(name) : program(name))
+                .toList();
+    }
+
+    /** The name or absolute path of the program that {@code command} runs, if that is certain. */
+    public static Stream<String> programName(Command command) {
         String first = command.words().get(0);
         if (command.shell()) {
             first = first.matches("[A-Za-z0-9_./%:,@+= -]+") ? first.strip().split(" ")[0] : "";
         }
-        if (!first.matches("/?[A-Za-z0-9_.+-]+(/[A-Za-z0-9_.+-]+)*")) {
-            return List.of();
-        }
-        return first.startsWith("/")
-                ? List.of(exists(first))
-                : first.indexOf('/') < 0 ? List.of(program(first)) : List.of();
+        return Stream.of(first).filter(name -> name.matches("[A-Za-z0-9_.+-]+|(/[A-Za-z0-9_.+-]+)+"));
     }
 
     /** The file or the program that a node needs to download {@code url}. */

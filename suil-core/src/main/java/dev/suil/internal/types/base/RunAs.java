@@ -10,6 +10,7 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +42,13 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
         List<Need> needs = new ArrayList<>(resource.needs());
         needs.add(Needs.user(user));
         return needs;
+    }
+
+    @Override
+    public Set<String> uses() {
+        Set<String> uses = new HashSet<>(BuiltInResource.usesOf(resource));
+        uses.add("user " + user);
+        return uses;
     }
 
     @Override

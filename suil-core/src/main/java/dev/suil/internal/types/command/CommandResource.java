@@ -28,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -163,6 +164,11 @@ public record CommandResource(
     public Footprint footprint() {
         Footprint command = Footprint.of(Claim.of(id()));
         return when.creates() == null ? command : command.and(Claim.uses(when.creates()));
+    }
+
+    @Override
+    public Set<String> uses() {
+        return Needs.programName(run.command()).map(name -> "program " + name).collect(Collectors.toSet());
     }
 
     @Override

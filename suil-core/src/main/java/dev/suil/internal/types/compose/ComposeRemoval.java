@@ -8,6 +8,7 @@ import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
+import dev.suil.resource.Plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,8 +54,11 @@ public final class ComposeRemoval implements Removable {
             return Verdict.keep(Messages.text("ComposeRemoval.found"));
         }
         List<String> data = facts.get(project.state()).data();
+        Plan plan = new ComposeAbsent(project).withoutContainers(facts, false);
         return new Verdict(
-                new ComposeAbsent(project).withoutContainers(facts, false),
+                facts.get(project.state()).present().isEmpty()
+                        ? plan
+                        : plan.withRisk(Messages.text("UnitRemoval.risk", project.unit())),
                 data.isEmpty() ? null : Messages.text("ComposeRemoval.data", String.join(", ", data)));
     }
 
@@ -69,7 +73,7 @@ public final class ComposeRemoval implements Removable {
     }
 
     @Override
-    public boolean goesFirst() {
+    public boolean serves() {
         return true;
     }
 }

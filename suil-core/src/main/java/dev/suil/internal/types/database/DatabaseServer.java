@@ -9,6 +9,7 @@ import dev.suil.resource.Sh;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A database server on the node. suil reaches it over its local socket, as the superuser. All SQL goes through standard
@@ -109,6 +110,18 @@ public record DatabaseServer(String product, String instance) {
             return "";
         }
         return " " + (instance.contains("/") ? instance : Messages.text("DatabaseServer.onPort", instance));
+    }
+
+    /** The units and programs of the server, as in {@link dev.suil.internal.types.base.BuiltInResource#uses}. */
+    public Set<String> parts() {
+        if (isMariadb()) {
+            return Set.of("unit mariadb.service");
+        } else if (!instance.contains("/")) {
+            return Set.of("unit postgresql.service");
+        }
+        return Set.of(
+                "unit postgresql@" + instance.replace('/', '-') + ".service",
+                "program /usr/lib/postgresql/" + instance.replaceFirst("/.*", "") + "/bin/postgres");
     }
 
     /** The name used in messages, such as {@code PostgreSQL on port 5433}. */

@@ -38,6 +38,11 @@ record BlockRemoval(String path, BlockEdit absent) implements EditRemoval {
     }
 
     @Override
+    public Set<String> decides(Facts facts) {
+        return lines(facts).stream().map(AccessFiles::mark).map(this::line).collect(Collectors.toSet());
+    }
+
+    @Override
     public String left(String earlier, Facts facts) {
         return note(facts).orElse(earlier);
     }

@@ -70,6 +70,11 @@ public interface EditRemoval extends Removable {
         return is.bytes().orElse(Bytes.of(""));
     }
 
+    /** The identity of the line with this mark. */
+    default String line(String mark) {
+        return "line " + mark + " " + path();
+    }
+
     default EditedFile file() {
         return new EditedFile(path(), false, null, false);
     }

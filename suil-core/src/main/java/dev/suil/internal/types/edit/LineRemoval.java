@@ -50,6 +50,11 @@ record LineRemoval(String path, String written, String how, String match, boolea
         return matching(content).or(() -> marked(content, written)).map(AccessFiles::mark);
     }
 
+    @Override
+    public Optional<String> identity(Facts facts) {
+        return note(facts).map(this::line);
+    }
+
     /** A line with a secret differs from the declared one. */
     @Override
     public String left(String earlier, Facts facts) {

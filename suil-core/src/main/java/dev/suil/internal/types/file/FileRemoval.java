@@ -186,7 +186,12 @@ public record FileRemoval(String path, Part part, String written, List<String> m
                 List.of(new Change.Attribute("type", FileState.Type.FILE.toString(), FileState.Type.ABSENT.toString())),
                 List.of(Operation.of(Messages.text("Operation.remove", path), FileScripts.remove(path))),
                 FilesSource.predict(path, FileState.ABSENT));
-        return Verdict.remove(reloading(plan, before));
+        Plan whole = reloading(plan, before);
+        // A unit that was declared too has its own removal, which names this risk.
+        return Verdict.remove(
+                unit().filter(unit -> !before.isEmpty() && !past.going().contains("unit " + unit))
+                        .map(unit -> whole.withRisk(Messages.text("UnitRemoval.risk", unit)))
+                        .orElse(whole));
     }
 
     /** Makes systemd forget a file that it has read. */
@@ -283,7 +288,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     }
 
     @Override
-    public boolean goesFirst() {
+    public boolean serves() {
         return unit().isPresent();
     }
 

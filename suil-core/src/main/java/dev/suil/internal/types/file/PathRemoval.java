@@ -70,8 +70,8 @@ public record PathRemoval(String path) implements Removable {
     }
 
     @Override
-    public boolean goesFirst() {
-        return file().goesFirst();
+    public boolean serves() {
+        return file().serves();
     }
 
     @Override

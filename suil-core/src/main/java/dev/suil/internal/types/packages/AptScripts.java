@@ -51,7 +51,7 @@ public final class AptScripts {
                 """.formatted(names));
     }
 
-    private static String aptOptions(PackageOptions options) {
+    static String aptOptions(PackageOptions options) {
         List<String> words = new ArrayList<>();
         options.defaultRelease().ifPresent(release -> words.add("-t " + release));
         options.installRecommends().ifPresent(on -> words.add(on ? "--install-recommends" : "--no-install-recommends"));

@@ -30,8 +30,13 @@ public final class PackageNeeds implements FactSource<String, PackageNeeds.Other
      * @param needing the packages that depend on it
      * @param brought the packages that were installed automatically, and that only it needs; only apt reports them
      * @param files the files with data that would go too
+     * @param lost the packages that would go and that no repository has; only apt reports them
      */
-    public record Others(List<String> needing, List<String> brought, List<String> files) {}
+    public record Others(List<String> needing, List<String> brought, List<String> files, List<String> lost) {
+        public Others(List<String> needing, List<String> brought, List<String> files) {
+            this(needing, brought, files, List.of());
+        }
+    }
 
     /** Empty if suil cannot tell with this manager. */
     static Optional<Fact<String, Others>> of(PackageManager manager, String name) {
@@ -61,17 +66,17 @@ public final class PackageNeeds implements FactSource<String, PackageNeeds.Other
         for (String key : keys) {
             answer.next("of " + key);
             List<String> lines = new ArrayList<>();
-            while (String.valueOf(answer.peek()).matches("(needs|with|holds) .+")) {
+            while (String.valueOf(answer.peek()).matches("(needs|with|holds|lost) .+")) {
                 lines.add(answer.next());
             }
-            all.put(key, new Others(marked("needs ", lines), marked("with ", lines), marked("holds ", lines)));
+            all.put(key, new Others(marked("needs ", lines), marked("with ", lines), marked("holds ", lines), marked("lost ", lines)));
         }
         answer.next("end");
         answer.end();
         return all;
     }
 
-    private static List<String> marked(String mark, List<String> lines) {
+    static List<String> marked(String mark, List<String> lines) {
         return lines.stream()
                 .filter(line -> line.startsWith(mark))
                 .map(line -> line.substring(mark.length()))

@@ -25,6 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Removes a package that suil installed and that nothing needs, with the dependencies that only it needs. */
 public record PackageRemoval(PackageManager manager, String name) implements Removable {
@@ -54,6 +56,13 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
             return Optional.empty();
         }
         return Optional.of(is.held() ? "held" : is.automatic() ? "automatic" : "installed");
+    }
+
+    /** The packages that its installation removed, with spaces between them. */
+    @Override
+    public String left(String earlier, Facts facts) {
+        List<String> displaced = AptTrials.displacedBy(name, facts);
+        return displaced.isEmpty() ? earlier : String.join(" ", displaced);
     }
 
     @Override
@@ -95,7 +104,18 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         Set<String> removed = new LinkedHashSet<>(List.of(name));
         removed.addAll(others.needing());
         removed.addAll(unwanted(others.brought(), past));
-        return Verdict.remove(removal(List.copyOf(removed), is, facts));
+        Plan plan = removal(List.copyOf(removed), is, facts);
+        List<String> lost = others.lost().stream().filter(removed::contains).toList();
+        if (!lost.isEmpty()) {
+            plan = plan.withRisk(Messages.text("PackageRemoval.lost", String.join(", ", lost)));
+        }
+        List<String> displaced = Stream.of(past.left().split(" ", -1))
+                .filter(other -> !other.isEmpty() && !past.declared().contains("package " + other))
+                .toList();
+        if (!displaced.isEmpty()) {
+            plan = plan.withRisk(Messages.text("PackageRemoval.displaced", String.join(", ", displaced)));
+        }
+        return Verdict.remove(plan);
     }
 
     /** Those of {@code packages} that this run prunes, and the dependencies that go with them. */
@@ -146,7 +166,8 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
                 changes,
                 List.of(Operation.of(Messages.text("Operation.remove", name), script)),
                 PackageManager.known(then, facts),
-                true);
+                true,
+                List.of(Messages.text("PackageRemoval.risk", String.join(", ", removed))));
     }
 
     private String script(List<String> removed) {
@@ -164,7 +185,15 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
     }
 
     @Override
-    public boolean goesFirst() {
+    public Set<String> takesAlong(Facts facts) {
+        return needs().filter(facts::has).map(facts::get).stream()
+                .flatMap(others -> Stream.concat(others.needing().stream(), others.brought().stream()))
+                .map(other -> "package " + other)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean serves() {
         return true;
     }
 }

@@ -142,9 +142,10 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
 
     @Override
     public List<Need> needs() {
-        return names.stream()
-                .flatMap(name -> manager.needs(name, wanted, options).stream())
-                .toList();
+        List<Need> needs = new ArrayList<>();
+        names.forEach(name -> needs.addAll(manager.needs(name, wanted, options)));
+        AptTrials.of(this).map(AptTrials::need).ifPresent(needs::add);
+        return needs;
     }
 
     @Override
@@ -233,13 +234,18 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         Set<String> others = new TreeSet<>(changed);
         names.forEach(others::remove);
         Set<String> purged = new TreeSet<>(others);
+        Set<String> displaced = new TreeSet<>(AptTrials.removed(this, facts));
         for (String name : names) {
             PackageStatus is = facts.get(fact(name));
             if (!isAbsent() && !is.replaces().isEmpty()) {
+                List.of(is.replaces().split(", ", -1)).forEach(displaced::remove);
                 risks.add(Messages.text("PackageResource.replaces", name, is.replaces()));
             } else if (!isAsWanted(is)) {
                 purged.add(name);
             }
+        }
+        if (!displaced.isEmpty()) {
+            risks.add(Messages.text("PackageResource.displaces", String.join(", ", displaced)));
         }
         if (!others.isEmpty()) {
             risks.add(Messages.text("PackageResource.removedToo", String.join(", ", others)));

@@ -88,9 +88,33 @@ public interface Removable {
         return givesAccess();
     }
 
-    /** Whether it must go before any module is applied, because it can hold a port or a name. */
-    default boolean goesFirst() {
+    /** Whether it is a service or brings one, and so can hold a port or a name. */
+    default boolean serves() {
         return false;
+    }
+
+    /** The keys of the other things that go with it. The facts include {@link #readsToPrune}. */
+    default Set<String> takesAlong(Facts facts) {
+        return Set.of();
+    }
+
+    /**
+     * What it is on the host, whatever the declaration calls it; empty if only its key says that.
+     *
+     * @param facts those of {@link #reads}, and of {@link #readsToIdentify} if they were read
+     */
+    default Optional<String> identity(Facts facts) {
+        return Optional.empty();
+    }
+
+    /** The {@link #identity identities} that a declaration of it decides: its own, and those of its parts. */
+    default Set<String> decides(Facts facts) {
+        return identity(facts).map(Set::of).orElse(Set.of());
+    }
+
+    /** More facts that {@link #identity} needs. They are read only if something would be removed. */
+    default Set<Fact<?, ?>> readsToIdentify() {
+        return Set.of();
     }
 
     /** Whether it can only go after {@code other} has gone. The facts include {@link #readsToPrune}. */

@@ -11,13 +11,19 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A cron job, in its own file under {@code /etc/cron.d}. */
 public record CronResource(FileResource file) implements BuiltInResource {
 
     private static final String FOLDER = "/etc/cron.d/";
+
+    /** The user and the program in the line of a job. */
+    private static final Pattern JOB = Pattern.compile("(?m)^(?:@\\w+|[\\d*]\\S*(?: +\\S+){4}) +(\\S+) +([\\w./+-]*)");
 
     /** A job to remove. */
     static CronResource absent(String name) {
@@ -50,6 +56,13 @@ public record CronResource(FileResource file) implements BuiltInResource {
                 ? this
                 : new CronResource(new FileResource(
                         file.path(), file.content(), new Attributes("root", "root", "0600"), false, null, true));
+    }
+
+    @Override
+    public Set<String> uses() {
+        Bytes content = file.content();
+        Matcher job = JOB.matcher(content == null ? "" : new String(content.toArray(), StandardCharsets.UTF_8));
+        return job.find() ? Set.of("user " + job.group(1), "program " + job.group(2), "program cron") : Set.of();
     }
 
     @Override

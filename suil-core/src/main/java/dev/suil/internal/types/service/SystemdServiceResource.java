@@ -92,6 +92,11 @@ public record SystemdServiceResource(
     }
 
     @Override
+    public Set<String> uses() {
+        return needs().isEmpty() ? Set.of() : Set.of("unit " + unit);
+    }
+
+    @Override
     public List<String> warnings(Facts facts) {
         boolean unwanted = facts.has(SystemdUnits.of(unit))
                 && facts.get(SystemdUnits.of(unit)).file().equals("generated-unwanted");

@@ -11,6 +11,7 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.NodeContext;
+import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import java.util.List;
@@ -81,7 +82,9 @@ public record UnitRemoval(String unit, String declared, boolean openRc) implemen
         Resource service = openRc
                 ? new OpenRcServiceResource(unit, running, enabled)
                 : new SystemdServiceResource(unit, running, enabled, restored(found, 2));
-        return Verdict.remove(service.plan(facts, false));
+        Plan plan = service.plan(facts, false);
+        boolean stops = Boolean.FALSE.equals(running) && note(facts).orElse("").startsWith("y");
+        return Verdict.remove(stops ? plan.withRisk(Messages.text("UnitRemoval.risk", unit)) : plan);
     }
 
     private @Nullable Boolean restored(String found, int property) {
@@ -95,7 +98,21 @@ public record UnitRemoval(String unit, String declared, boolean openRc) implemen
     }
 
     @Override
-    public boolean goesFirst() {
+    public Set<Fact<?, ?>> readsToIdentify() {
+        return openRc ? Set.of() : Set.of(Dependencies.of("unit " + unit));
+    }
+
+    @Override
+    public Optional<String> identity(Facts facts) {
+        return Optional.of(Dependencies.of("unit " + unit))
+                .filter(facts::has)
+                .map(fact -> facts.get(fact).name())
+                .filter(name -> !name.isEmpty())
+                .map(name -> "unit " + name);
+    }
+
+    @Override
+    public boolean serves() {
         return true;
     }
 }

@@ -1,5 +1,6 @@
 # `suil_needs NAME` prints what else the removal of a package takes away, by apt's simulation. `needs` marks a package that
-# depends on it, and `with` one that was installed automatically and is then no longer needed.
+# depends on it, and `with` one that was installed automatically and is then no longer needed. `lost` marks those of
+# them, and NAME, that no repository in the index has.
 # shellcheck shell=sh
 LC_ALL=C; export LC_ALL
 suil_simulated() {
@@ -24,7 +25,15 @@ suil_needs() {
   for other in $others; do
     printf '%s\n' "$own" | grep -qxF -e "$other" && echo "with $other" || echo "needs $other"
   done
-  for other in $(suil_simulated remove --auto-remove -- "$1"); do
+  all=$(suil_simulated remove --auto-remove -- "$1")
+  for other in $all; do
     printf '%s\n' "$1" "$others" "$unneeded" | grep -qxF -e "$other" || echo "with $other"
+  done
+  for index in /var/lib/apt/lists/*_Packages*; do break; done
+  [ -e "$index" ] && [ -n "$all" ] || return 0
+  # shellcheck disable=SC2086 # a list of names
+  offered=$(apt-cache madison -- $all 2>/dev/null | awk '$NF == "Packages" { print $1 }')
+  for other in $all; do
+    printf '%s\n' "$offered" | grep -qxF -e "$other" || echo "lost $other"
   done
 }

@@ -2,9 +2,9 @@ package dev.suil.ssh.internal.git;
 
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,7 +55,12 @@ record GitProgram(Map<String, String> environment) {
      * URLs.
      */
     String run(Path folder, String... arguments) throws GitException {
-        return runOver(PROTOCOLS + ":file", folder, arguments);
+        return ask(folder, "", arguments);
+    }
+
+    /** Like {@link #run}, with {@code input} on standard input. */
+    String ask(Path folder, String input, String... arguments) throws GitException {
+        return runOver(PROTOCOLS + ":file", folder, input, arguments);
     }
 
     /**
@@ -63,23 +68,27 @@ record GitProgram(Map<String, String> environment) {
      * point to a private repository.
      */
     void fetchSubmodules(Path folder) throws GitException {
-        runOver(PROTOCOLS, folder, "submodule", "--quiet", "update", "--init", "--recursive");
+        runOver(PROTOCOLS, folder, "", "submodule", "--quiet", "update", "--init", "--recursive");
     }
 
-    private String runOver(String protocols, Path folder, String... arguments) throws GitException {
+    private String runOver(String protocols, Path folder, String input, String... arguments) throws GitException {
         ProcessBuilder builder = new ProcessBuilder(words(arguments)).directory(folder.toFile());
         builder.environment().clear();
         builder.environment().putAll(quiet());
         builder.environment().put("GIT_ALLOW_PROTOCOL", protocols);
-        builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
         Process process;
         try {
             process = builder.start();
         } catch (IOException e) {
             throw new GitException(Messages.text("GitProgram.cannotStart", e.getMessage()));
         }
-        CompletableFuture<String> errors = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));
-        CompletableFuture<String> output = CompletableFuture.supplyAsync(() -> text(process.getInputStream()));
+        CompletableFuture<String> errors = reading(process.getErrorStream());
+        CompletableFuture<String> output = reading(process.getInputStream());
+        try (OutputStream in = process.getOutputStream()) {
+            in.write(input.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            // git has ended early, and its status says why
+        }
         try {
             if (!process.waitFor(MINUTES, TimeUnit.MINUTES)) {
                 throw new GitException(Messages.text("GitProgram.timedOut", MINUTES));
@@ -97,6 +106,15 @@ record GitProgram(Map<String, String> environment) {
             }
             process.destroy();
         }
+    }
+
+    /** Each stream has its own thread, so that git never waits for a full pipe. */
+    private static CompletableFuture<String> reading(InputStream stream) {
+        return CompletableFuture.supplyAsync(() -> text(stream), task -> {
+            Thread thread = new Thread(task, "suil-git");
+            thread.setDaemon(true);
+            thread.start();
+        });
     }
 
     private static List<String> words(String... arguments) {

@@ -3,9 +3,7 @@ package dev.suil.ssh.internal.git;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,29 +19,15 @@ public record WorkspaceCommit(String id, boolean dirty) {
 
     /** Runs {@code git} to find the commit; empty if git is not installed or the workspace has no commit. */
     public static Optional<WorkspaceCommit> of(Path workspace) {
-        Map<String, String> environment = new HashMap<>(System.getenv());
-        // No connection is made, so skip the git call that looks up the ssh command.
-        environment.put("GIT_SSH_COMMAND", "false");
         try {
-            return parse(new GitProgram(environment)
-                    .run(
-                            workspace,
-                            "--no-optional-locks",
-                            "status",
-                            "--porcelain=v2",
-                            "--branch",
-                            "--no-ahead-behind",
-                            "--",
-                            "data",
-                            "modules",
-                            "modules.yaml",
-                            "modules.yml"));
+            return new CheckoutHistory(workspace).head();
         } catch (GitException e) {
             return Optional.empty();
         }
     }
 
-    private static Optional<WorkspaceCommit> parse(String status) {
+    /** Reads the output of {@code git status}. */
+    static Optional<WorkspaceCommit> parse(String status) {
         List<String> lines = status.lines().toList();
         return lines.stream()
                 .filter(line -> line.startsWith(HEAD))

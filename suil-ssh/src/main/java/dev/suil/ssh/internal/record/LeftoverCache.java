@@ -6,15 +6,21 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.prune.Inquiry;
 import dev.suil.internal.prune.LedgerJson;
+import dev.suil.internal.prune.Removables;
+import dev.suil.internal.types.service.Dependencies;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.internal.yaml.YamlWriter;
+import dev.suil.resource.Fact;
+import dev.suil.resource.NodeContext;
 import dev.suil.resource.Removal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The leftovers that the last run saw on a node, so that the next one reads them in its first exec. */
@@ -26,15 +32,28 @@ public final class LeftoverCache {
         this.file = workspace.resolve("facts").resolve(node).resolve("leftovers.yaml");
     }
 
+    /** @param dependencies the keys of the {@link Dependencies} that decide whether the leftovers can go */
+    public record Expected(List<Inquiry> leftovers, List<String> dependencies) {
+
+        public Set<Fact<?, ?>> reads(NodeContext host) {
+            Set<Fact<?, ?>> reads = new LinkedHashSet<>();
+            leftovers.forEach(inquiry -> reads.addAll(inquiry.reads(Removables.of(inquiry.removal(), host))));
+            dependencies.forEach(key -> reads.add(Dependencies.of(key)));
+            return reads;
+        }
+    }
+
     /** An unreadable cache counts as empty. */
-    public List<Inquiry> read() {
+    public Expected read() {
         List<Inquiry> leftovers = new ArrayList<>();
+        List<String> dependencies = List.of();
         try {
             if (Files.exists(file)
                     && YamlReader.readPlain(Files.readAllBytes(file), file.toString())
                                     .root()
                             instanceof Mapping root
                     && root.entries().get("leftovers") instanceof Sequence items) {
+                dependencies = texts(root, "dependencies");
                 for (Value item : items.items()) {
                     List<String> words = texts(item, "removal");
                     if (!words.isEmpty()) {
@@ -50,7 +69,7 @@ public final class LeftoverCache {
         } catch (IOException e) {
             leftovers.clear();
         }
-        return leftovers;
+        return new Expected(leftovers, dependencies);
     }
 
     private static List<String> texts(Value item, String key) {
@@ -62,20 +81,24 @@ public final class LeftoverCache {
     }
 
     /** Errors are ignored: without the cache, a run only takes one more exec. */
-    public void write(List<Inquiry> leftovers) {
+    public void write(Expected expected) {
         List<Object> items = new ArrayList<>();
-        leftovers.forEach(inquiry -> items.add(new TreeMap<>(Map.of(
-                "removal",
-                LedgerJson.words(inquiry.removal()),
-                "deep",
-                inquiry.deep(),
-                "folders",
-                inquiry.folders()))));
+        expected.leftovers()
+                .forEach(inquiry -> items.add(new TreeMap<>(Map.of(
+                        "removal",
+                        LedgerJson.words(inquiry.removal()),
+                        "deep",
+                        inquiry.deep(),
+                        "folders",
+                        inquiry.folders()))));
         try {
             if (items.isEmpty()) {
                 Files.deleteIfExists(file);
             } else {
-                PrivateFiles.write(file, YamlWriter.write(Map.of("leftovers", items)));
+                PrivateFiles.write(
+                        file,
+                        YamlWriter.write(
+                                new TreeMap<>(Map.of("leftovers", items, "dependencies", expected.dependencies()))));
             }
         } catch (IOException e) {
             // A dry run also works in a read-only workspace.

@@ -49,6 +49,7 @@ final class NodeRun {
     private final NodeSession session;
     private final Journal journal = new Journal();
     private final NodeRecorder record;
+    private boolean complete;
 
     NodeRun(RunContext run, NodeStart prepared, CommandHosts commandHosts, NodeSteps steps, Node node) {
         this.node = node;
@@ -128,6 +129,8 @@ final class NodeRun {
         try (link) {
             result = context.applies() ? lockedInWorkspace() : stages();
             prepared.build().notice(result, session.reader().known()).ifPresent(session::notice);
+            complete = result != NodeResult.INTERRUPTED;
+            result = complete ? record.withWaitingRemovals(result) : result;
         } catch (NodeFailure | TransportException | ApplyRefusedException | IOException | RuntimeException | Error e) {
             // Even an Error fails only this host, for example if its responses exhaust the heap.
             failure = NodeFailure.of(e);
@@ -136,6 +139,7 @@ final class NodeRun {
         Optional<NodeFailure> unrecorded =
                 context.settings().dryRun() ? Optional.empty() : write(folder, result, failure);
         if (failure == null && unrecorded.isPresent()) {
+            complete = false;
             failure = unrecorded.get();
             result = NodeResult.FAILED;
         }
@@ -150,6 +154,11 @@ final class NodeRun {
                 failure == null ? null : failure.hint(),
                 session.timeline().took()));
         return result;
+    }
+
+    /** Whether all stages have succeeded. The node can still have failed for a removal that waits, which stops no other. */
+    boolean isComplete() {
+        return complete;
     }
 
     private NodeResult lockedInWorkspace() throws NodeFailure, TransportException, ApplyRefusedException, IOException {

@@ -15,7 +15,7 @@ import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
-import dev.suil.ssh.internal.git.WorkspaceCommit;
+import dev.suil.ssh.internal.git.GitCheckout;
 import dev.suil.ssh.internal.node.HostLock;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.node.NodeLinks;
@@ -51,8 +51,7 @@ public final class RunEngine {
     private final Operator operator = Operator.current(started);
     private final long start = System.nanoTime();
 
-    /** Null until a host is written to, so that a run without changes does not wait for git. */
-    private volatile @Nullable Optional<WorkspaceCommit> commit;
+    private final GitCheckout checkout;
 
     public RunEngine(
             Path workspace,
@@ -63,6 +62,7 @@ public final class RunEngine {
             Interruption interruption,
             boolean factsOnly) {
         this.workspace = workspace;
+        this.checkout = new GitCheckout(workspace, operator.machine());
         this.inputs = inputs;
         this.run = run;
         this.settings = settings;
@@ -104,7 +104,7 @@ public final class RunEngine {
         listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
         try (transport) {
             RunContext context = new RunContext(
-                    new RunSource(workspace, data.touching(directory), operator, this::commit),
+                    new RunSource(workspace, data.touching(directory), operator, checkout),
                     settings,
                     factsOnly,
                     directory,
@@ -204,20 +204,23 @@ public final class RunEngine {
         AtomicInteger failures = new AtomicInteger();
         Fleet.each(phase.nodes(), phase.parallel(), Integer.MAX_VALUE, name -> {
             NodeResult result;
+            Optional<NodeRun> started;
             try {
                 if (context.isStopped()) {
                     return false;
                 }
-                result = context.directory()
+                started = context.directory()
                         .node(name)
-                        .map(node -> new NodeRun(context, prepared.take(name), commandHosts, once.of(name), node)
-                                .run(log.folder()))
-                        .orElse(NodeResult.FAILED);
+                        .map(node -> new NodeRun(context, prepared.take(name), commandHosts, once.of(name), node));
+                result = started.map(node -> node.run(log.folder())).orElse(NodeResult.FAILED);
             } finally {
                 once.ended(name);
             }
             log.ended(name, result);
-            if (result == NodeResult.FAILED && failures.incrementAndGet() > phase.maxFailures() && limited) {
+            if (result == NodeResult.FAILED
+                    && started.filter(NodeRun::isComplete).isEmpty()
+                    && failures.incrementAndGet() > phase.maxFailures()
+                    && limited) {
                 context.stop();
             }
             return true;
@@ -227,7 +230,7 @@ public final class RunEngine {
 
     private void end(RunLog log) {
         try {
-            log.end(interruption.asked(), commit);
+            log.end(interruption.asked(), checkout.commit().orElse(null));
         } catch (IOException e) {
             listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.cannotRecordEnd", e.getMessage())));
         }
@@ -262,15 +265,5 @@ public final class RunEngine {
                         Origin.file(".runs"),
                         Messages.text("RunEngine.cannotRecord", cause.getMessage()))
                 .withHint(Messages.text("RunEngine.cannotRecordHint"))));
-    }
-
-    /** Returns the workspace's commit. Only the first call runs git. */
-    private synchronized Optional<WorkspaceCommit> commit() {
-        Optional<WorkspaceCommit> known = commit;
-        if (known == null) {
-            known = WorkspaceCommit.of(workspace);
-            commit = known;
-        }
-        return known;
     }
 }

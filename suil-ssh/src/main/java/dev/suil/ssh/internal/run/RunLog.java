@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Collects node results during a run and writes {@code run.json}. Thread-safe. */
@@ -61,10 +60,10 @@ final class RunLog {
     /**
      * Records the end of the run.
      *
-     * @param commit the workspace's commit; null if no host was written to
+     * @param commit the workspace's commit; null if it has none
      */
-    synchronized void end(boolean interrupted, @Nullable Optional<WorkspaceCommit> commit) throws IOException {
-        write(Instant.now(), interrupted, commit == null ? null : commit.orElse(null));
+    synchronized void end(boolean interrupted, @Nullable WorkspaceCommit commit) throws IOException {
+        write(Instant.now(), interrupted, commit);
     }
 
     /** Where the nodes are recorded; null if they are not. */

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a failed apply takes back, repeats and says. */
@@ -67,11 +66,21 @@ final class RecoveryTest {
         assertThat(host.root.resolve("conf")).hasContent("by hand");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"FAIL", "KILL"})
-    void whatAFailedApplyHasPrunedIsNoLongerSuils(Break how) throws IOException {
+    @Test
+    void whatAFailedApplyHasPrunedReturnsAndIsStillSuils() throws IOException {
         host.apply(host.module("", "file: ROOT/old, content: a"));
-        host.apply(host.module("", "directory: ROOT/next"), how, 1, ":");
+        host.apply(host.module("", "directory: ROOT/next"), Break.FAIL, 1, ":");
+        assertThat(host.root.resolve("old")).hasContent("a");
+
+        host.apply(host.module(""));
+
+        assertThat(host.root.resolve("old")).doesNotExist();
+    }
+
+    @Test
+    void whatAKilledApplyHasPrunedIsNoLongerSuils() throws IOException {
+        host.apply(host.module("", "file: ROOT/old, content: a"));
+        host.apply(host.module("", "directory: ROOT/next"), Break.KILL, 1, ":");
         Files.writeString(host.root.resolve("old"), "a", StandardOpenOption.CREATE_NEW);
 
         host.apply(host.module(""));

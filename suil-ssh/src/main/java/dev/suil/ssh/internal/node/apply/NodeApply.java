@@ -10,7 +10,10 @@ import dev.suil.internal.plan.Remarks.Verdict;
 import dev.suil.internal.planning.DeclaredNode;
 import dev.suil.internal.prune.ChangeStatus;
 import dev.suil.internal.prune.LedgerChanges;
+import dev.suil.internal.prune.RemovalOrder;
 import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Retries;
 import dev.suil.ssh.NodeRecord;
@@ -31,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +58,10 @@ public final class NodeApply {
     private DeclaredNode declared;
 
     private List<Desired> desired;
+    private int rounds;
+
+    /** Whether the last removals have their turn. */
+    private boolean cleaningUp;
 
     public NodeApply(NodeSession session, CheckedPlan plan, NodeSteps steps, OperationRunner runner) {
         this.session = session;
@@ -68,7 +76,7 @@ public final class NodeApply {
     /** Applies until the node matches its data, something fails, or the run is interrupted. It takes nothing back. */
     public ApplyResult apply() {
         try {
-            return rounds();
+            return inOrder();
         } catch (NodeFailure | TransportException | SuilException e) {
             return failed(ApplyFailure.of(e), List.of());
         } finally {
@@ -76,10 +84,45 @@ public final class NodeApply {
         }
     }
 
-    private ApplyResult rounds() throws NodeFailure, TransportException {
-        NodePlan due = plan.work();
-        List<Desired> wanted = desired;
-        for (int round = 0; !due.isEmpty(); round++) {
+    /** The last removals wait until everything that is declared has passed its checks. */
+    private ApplyResult inOrder() throws NodeFailure, TransportException {
+        NodePlan work = plan.work();
+        Set<ResourceId> last = work.modules().stream()
+                .filter(module -> module.module().equals(RemovalOrder.LAST))
+                .flatMap(module -> module.resources().stream().map(PlannedResource::id))
+                .collect(Collectors.toSet());
+        ApplyResult result = rounds(work.without(last), desired);
+        if (isSuccess(result) && desired.stream().anyMatch(NodeApply::isLast)) {
+            cleaningUp = true;
+            List<Desired> removals = desired.stream()
+                    .map(module -> module.with(isLast(module), false))
+                    .toList();
+            Facts facts = session.reader().again(Desired.reads(removals), runner.channel());
+            result = rounds(sendable(Planner.afterApply(removals, facts)), removals);
+        }
+        if (isSuccess(result)) {
+            steps.finished(journal.with(ChangeStatus.FAILED), runner.channel());
+        }
+        return result;
+    }
+
+    private static boolean isSuccess(ApplyResult result) {
+        return result.result() == NodeResult.CHANGED || result.result() == NodeResult.UNCHANGED;
+    }
+
+    private static boolean isLast(Desired module) {
+        return module.module().equals(RemovalOrder.LAST);
+    }
+
+    private NodePlan sendable(NodePlan due) {
+        return session.context().settings().handlersLater() ? due.withoutHandlers() : due;
+    }
+
+    private ApplyResult rounds(NodePlan first, List<Desired> modules) throws NodeFailure, TransportException {
+        NodePlan due = first;
+        List<Desired> wanted = modules;
+        while (!due.isEmpty()) {
+            int round = rounds++;
             int before = journal.operations().size();
             Optional<ApplyFailure> failure = send(due, wanted);
             if (failure.isPresent()) {
@@ -99,7 +142,7 @@ public final class NodeApply {
                 return failed(check.failure(), check.remaining());
             }
             check.notices().forEach(session::notice);
-            due = session.context().settings().handlersLater() ? check.next().withoutHandlers() : check.next();
+            due = sendable(check.next());
             wanted = checked;
         }
         return judged();
@@ -120,9 +163,7 @@ public final class NodeApply {
     private List<Desired> readAgain(NodePlan applied, int round) throws NodeFailure, TransportException {
         Set<String> changed = AffectedModules.of(declared.node(), applied);
         changed.addAll(plan.found().changedCode());
-        journal.entries()
-                .filter(entry -> entry.isDone() && entry.round() == round)
-                .forEach(entry -> changed.add(entry.module()));
+        changed.addAll(changedModules(journal.entries().filter(entry -> entry.round() == round)));
         session.timeline()
                 .step(
                         Step.FACTS_AGAIN,
@@ -138,11 +179,21 @@ public final class NodeApply {
         return toCheck(changed);
     }
 
+    /** Anything may have needed a thing that was removed, so a removal concerns every module. */
+    private Set<String> changedModules(Stream<JournalEntry> entries) {
+        return entries.filter(JournalEntry::isDone)
+                .flatMap(entry ->
+                        entry.removal().isPresent() ? desired.stream().map(Desired::module) : Stream.of(entry.module()))
+                .collect(Collectors.toSet());
+    }
+
     /** The modules that are not affected are marked as not touched. */
     private List<Desired> toCheck(Set<String> changed) {
         Set<String> affected = AffectedModules.of(declared.node(), changed);
         return desired.stream()
-                .map(module -> module.with(module.touched() && affected.contains(module.module()), false))
+                .map(module -> module.with(
+                        module.touched() && affected.contains(module.module()) && (cleaningUp || !isLast(module)),
+                        false))
                 .toList();
     }
 
@@ -153,7 +204,7 @@ public final class NodeApply {
         declared = plan.found().modules().declareAgain(declared);
         Set<ResourceId> elsewhere =
                 steps.settle(session.context(), declared.node(), declared.desired(), session.reader());
-        desired = plan.planned().leftovers().into(RunElsewhere.in(declared.desired(), elsewhere));
+        desired = plan.planned().leftovers().into(RunElsewhere.in(declared.desired(), elsewhere), journal.done());
         return desired.stream()
                 .filter(module -> !before.contains(module.resources()))
                 .map(Desired::module)
@@ -165,10 +216,8 @@ public final class NodeApply {
         Assertions assertions = plan.assertions();
         Set<String> affected = AffectedModules.of(
                 declared.node(),
-                journal.entries()
-                        .filter(entry -> entry.isDone() && entry.round() == 0)
-                        .map(JournalEntry::module)
-                        .toList());
+                changedModules(journal.entries()
+                        .filter(entry -> entry.round() == 0 || entry.removal().isPresent())));
         List<Verdict> failing = assertions.failing(verdicts(), affected);
         for (int tries = 1; !failing.isEmpty() && awaitTry(tries); tries++) {
             Set<String> modules = modules(failing);
@@ -194,7 +243,6 @@ public final class NodeApply {
                     List.of(),
                     new ApplyFailure(cause, List.of(), null, modules(failing), before, null));
         }
-        steps.finished(journal.with(ChangeStatus.FAILED), runner.channel());
         boolean changed = !journal.done().isEmpty() || !journal.handlers().isEmpty();
         return new ApplyResult(
                 changed ? NodeResult.CHANGED : NodeResult.UNCHANGED,

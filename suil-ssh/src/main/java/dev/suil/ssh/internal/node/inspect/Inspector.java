@@ -12,7 +12,6 @@ import dev.suil.internal.planning.DeclaredNode;
 import dev.suil.internal.planning.Narrowed;
 import dev.suil.internal.planning.NodePlanner;
 import dev.suil.internal.planning.PlanScope;
-import dev.suil.internal.prune.Removables;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.text.Messages;
@@ -20,16 +19,14 @@ import dev.suil.internal.types.base.HostFacts;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
+import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.internal.git.CommitHistory;
-import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.NodeStart;
 import dev.suil.ssh.internal.node.RunContext;
-import dev.suil.ssh.internal.node.RunSource;
 import dev.suil.ssh.internal.node.Timeline;
 import dev.suil.ssh.internal.record.LeftoverCache;
 import dev.suil.ssh.internal.record.RecordedMemory;
@@ -111,9 +108,8 @@ public final class Inspector {
         Set<Fact<?, ?>> expected = asked(declarer.assuming(context.facts().named(name))
                 .declare(node, host, null, context.settings().force()));
         expected.addAll(declarer.probes(node, host));
-        new LeftoverCache(context.source().workspace(), name)
-                .read()
-                .forEach(inquiry -> expected.addAll(inquiry.reads(Removables.of(inquiry.removal(), host))));
+        expected.addAll(
+                new LeftoverCache(context.source().workspace(), name).read().reads(host));
         return expected;
     }
 
@@ -174,14 +170,14 @@ public final class Inspector {
     }
 
     private PlanScope scope() {
-        RunSource source = context.source();
         return new PlanScope(
                 context.directory(),
                 declarer,
                 context.settings().prune(),
                 prepared.anyFailed(),
-                () -> source.commit().get().map(WorkspaceCommit::id).orElse(""),
-                commit -> CommitHistory.contains(source.workspace(), commit));
+                name -> context.settings().pruneAnyway().stream()
+                        .anyMatch(new PlannedLeftover("", name, false, PlannedLeftover.KEPT, null)::matches),
+                context.source().checkout());
     }
 
     private static Set<String> changedCode(List<LoadedModule> modules, Probe probe) {

@@ -2,9 +2,11 @@ package dev.suil.ssh.internal.node.journal;
 
 import dev.suil.internal.prune.ChangeStatus;
 import dev.suil.internal.prune.LedgerChange;
+import dev.suil.internal.prune.Removing;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.ResourceId;
+import java.util.Optional;
 
 /**
  * One change of an apply.
@@ -25,6 +27,11 @@ public record JournalEntry(
 
     public Footprint footprint() {
         return resource.declared().resource().footprint();
+    }
+
+    /** Empty unless it prunes a leftover. */
+    public Optional<Removing> removal() {
+        return resource.declared().resource() instanceof Removing removal ? Optional.of(removal) : Optional.empty();
     }
 
     JournalEntry with(ChangeStatus now, LedgerChange meaning) {

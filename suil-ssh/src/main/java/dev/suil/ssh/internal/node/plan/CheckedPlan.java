@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node.plan;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.planning.DeclaredNode;
 import dev.suil.internal.planning.NodePlanner;
+import dev.suil.internal.prune.Bookkeeper;
 import dev.suil.internal.prune.LedgerChanges;
 import dev.suil.plan.NodePlan;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -43,8 +44,12 @@ public record CheckedPlan(
         return this;
     }
 
+    public Bookkeeper bookkeeper(DeclaredNode declared) {
+        return planner.bookkeeper(planned, declared);
+    }
+
     /** @param desired the latest declarations of {@code declared}, with the removals among them */
     public LedgerChanges ledgerChanges(DeclaredNode declared, List<Desired> desired) {
-        return new LedgerChanges(planner.bookkeeper(declared), planned.leftovers(), desired);
+        return new LedgerChanges(bookkeeper(declared), planned.leftovers(), desired);
     }
 }

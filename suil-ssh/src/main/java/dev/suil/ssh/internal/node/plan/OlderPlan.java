@@ -1,13 +1,18 @@
 package dev.suil.ssh.internal.node.plan;
 
+import dev.suil.internal.prune.RemovalOrder;
+import dev.suil.internal.prune.Removing;
+import dev.suil.internal.text.Messages;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Translates a plan of suil 0.2.0, whose digests cover scripts, into today's terms. */
@@ -48,15 +53,61 @@ public final class OlderPlan {
                 now.result(),
                 now.message(),
                 now.commands(),
-                now.resources().stream()
-                        .flatMap(resource -> asSaved(resource, reviewed).stream())
-                        .toList(),
-                now.handlers().stream()
-                        .flatMap(handler -> asSaved(handler, reviewed).stream())
-                        .toList(),
+                removalsAsSaved(
+                        now.resources().stream()
+                                .flatMap(resource -> asSaved(resource, reviewed).stream())
+                                .toList(),
+                        reviewed),
+                handlersAsSaved(
+                        now.handlers().stream()
+                                .flatMap(handler -> asSaved(handler, reviewed).stream())
+                                .toList(),
+                        reviewed),
                 firstFormat
                         ? List.of()
                         : now.risks().stream().filter(newRisks.negate()).toList());
+    }
+
+    /** That version removed first, and stopped the services of a package as a part of its removal. */
+    private static List<PlannedNode.Resource> removalsAsSaved(List<PlannedNode.Resource> now, PlannedNode reviewed) {
+        String services = Removing.TYPE + " " + Messages.text("PackageServices.going", "");
+        List<String> removals =
+                removals(reviewed).map(PlannedNode.Resource::resource).toList();
+        List<PlannedNode.Resource> steps = new ArrayList<>(now);
+        steps.removeIf(step -> step.resource().startsWith(services) || removals.contains(step.resource()));
+        removals(reviewed)
+                .forEach(old -> now.stream()
+                        .filter(step -> step.resource().equals(old.resource()))
+                        .forEach(step -> steps.add(
+                                Math.min(reviewed.resources().indexOf(old), steps.size()),
+                                new PlannedNode.Resource(
+                                        old.module(),
+                                        step.resource(),
+                                        step.place(),
+                                        step.changes(),
+                                        step.operations(),
+                                        old.undecided(),
+                                        step.digest()))));
+        return steps;
+    }
+
+    /** A handler that only removals notify has moved with them, or runs once where it ran twice. */
+    private static List<PlannedNode.Handler> handlersAsSaved(List<PlannedNode.Handler> now, PlannedNode reviewed) {
+        boolean moved = removals(reviewed).findAny().isPresent()
+                && now.stream()
+                        .allMatch(handler -> reviewed.handlers().stream()
+                                .anyMatch(old -> old.equals(handler)
+                                        || old.handler().equals(handler.handler())
+                                                && (RemovalOrder.isOwn(old.module())
+                                                        || RemovalOrder.isOwn(handler.module()))))
+                && reviewed.handlers().stream()
+                        .allMatch(old -> now.stream()
+                                .anyMatch(handler -> handler.handler().equals(old.handler())));
+        return moved ? reviewed.handlers() : now;
+    }
+
+    private static Stream<PlannedNode.Resource> removals(PlannedNode plan) {
+        return plan.resources().stream().filter(step -> step.resource().startsWith(Removing.TYPE + " "));
     }
 
     private Optional<PlannedNode.Resource> asSaved(PlannedNode.Resource now, PlannedNode reviewed) {

@@ -30,12 +30,16 @@ import dev.suil.ssh.internal.node.inspect.Inspection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reports a node's plan. */
 public final class PlanReporter {
+
+    /** Stands for the module in a risk that has none. */
+    private static final String CHECKOUT = "(checkout)";
 
     private final RunContext context;
     private final SafeText safe;
@@ -52,8 +56,16 @@ public final class PlanReporter {
         public static final Reported NOTHING = new Reported(List.of(), List.of(), List.of());
     }
 
-    /** @param changes whether the run has anything to send, so that the commands of the phase run */
-    Reported report(Inspection found, NodePlanner.Result result, boolean changes, boolean afterPending) {
+    /**
+     * @param behind what the checkout lacks of the host's last apply
+     * @param changes whether the run has anything to send, so that the commands of the phase run
+     */
+    Reported report(
+            Inspection found,
+            NodePlanner.Result result,
+            Optional<String> behind,
+            boolean changes,
+            boolean afterPending) {
         Node node = found.node();
         NodePlan plan = result.plan();
         ResolvedRun run = ResolvedRun.of(context.directory());
@@ -61,6 +73,10 @@ public final class PlanReporter {
         Map<String, List<ModulePlan>> plans =
                 plan.modules().stream().collect(Collectors.groupingBy(ModulePlan::module));
         List<String> risks = new ArrayList<>();
+        behind.ifPresent(risk -> {
+            risks.add(CHECKOUT + ": " + risk);
+            context.listener().on(new RunEvent.RiskPlanned(node.name(), CHECKOUT, risk));
+        });
         plan.modules()
                 .forEach(module -> module.resources().stream()
                         .flatMap(resource -> resource.risks().stream())
@@ -69,9 +85,8 @@ public final class PlanReporter {
                             risks.add(module.module() + ": " + risk);
                             context.listener().on(new RunEvent.RiskPlanned(node.name(), module.module(), risk));
                         }));
-        List<PlannedLeftover> leftovers = plan.leftovers().stream()
-                .map(one -> new PlannedLeftover(one.module(), one.name(), one.access(), one.fate(), one.reason()))
-                .toList();
+        List<PlannedLeftover> leftovers =
+                plan.leftovers().stream().map(PlanReporter::shown).toList();
         leftovers.forEach(leftover -> context.listener().on(new RunEvent.LeftoverFound(node.name(), leftover)));
         result.leftovers()
                 .foreign()
@@ -82,7 +97,7 @@ public final class PlanReporter {
                 .forEach(module -> notice(node, Messages.text("PlanReporter.codeChanged", module)));
         plan.warnings().forEach(warning -> notice(node, Messages.text("Applier.optionalFailed", warning)));
         List<NodeRecord.Planned> planned = new ArrayList<>();
-        plans.getOrDefault(RemovalOrder.MODULE, List.of())
+        plans.getOrDefault(RemovalOrder.FIRST, List.of())
                 .forEach(part -> report(node.name(), part, plan.certain(), planned));
         for (Node.NodeModule module : node.modules()) {
             if (context.declarer().isTouched(module.name())) {
@@ -94,12 +109,18 @@ public final class PlanReporter {
                         planned);
             }
         }
+        plans.getOrDefault(RemovalOrder.LAST, List.of())
+                .forEach(part -> report(node.name(), part, plan.certain(), planned));
         for (HandlerRef handler : plan.forgotten()) {
             notice(node, Messages.text("PlanReporter.undeclaredHandler", handler, handler.module()));
         }
         notChecked(node, result.desired(), result.due());
         run.after(node).filter(command -> changes || afterPending).ifPresent(command -> report(node, "after", command));
         return new Reported(List.copyOf(planned), List.copyOf(risks), leftovers);
+    }
+
+    static PlannedLeftover shown(NodePlan.Leftover one) {
+        return new PlannedLeftover(one.module(), one.name(), one.access(), one.fate(), one.reason(), one.waits());
     }
 
     private void report(Node node, String when, NodeCommand command) {

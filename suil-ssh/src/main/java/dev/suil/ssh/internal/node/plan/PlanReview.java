@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares a node's planned changes with the reviewed plan. */
@@ -94,9 +95,11 @@ final class PlanReview {
                 shownInFull(planned.plan(), planned.desired()));
     }
 
-    /** 0.2.0 did not show the risks of large folders, of commands that are not due yet, and of items with {@code as}. */
+    /** 0.2.0 did not show the risks of removals, of conflicting packages, of large folders, of commands that are not due yet, and of items with {@code as}. */
     private static boolean isNew(String risk, NodePlan due) {
         return Foresight.isAboutSize(risk)
+                || Stream.of(Messages.text("UnitRemoval.risk", ""), Messages.text("PackageRemoval.risk", ""), Messages.text("PackageRemoval.displaced", ""), Messages.text("PackageRemoval.lost", ""), Messages.text("PackageResource.displaces", ""))
+                        .anyMatch(risk::contains)
                 || due.resources().stream()
                         .filter(resource -> !(resource.declared().resource() instanceof RunAs))
                         .flatMap(resource -> resource.risks().stream())

@@ -39,17 +39,18 @@ public final class Planning {
         NodePlanner planner = new NodePlanner(found.scope(), found.declared());
         NodePlanner.Result planned = session.timeline().step(Step.QUEUE, () -> ask(planner, found));
         new LeftoverCache(context.source().workspace(), session.name())
-                .write(planned.leftovers().expected());
+                .write(new LeftoverCache.Expected(planned.leftovers().expected(), planned.dependencies()));
         NodePlan work = !context.settings().handlersLater()
                 ? planned.plan()
                 : (planned.due().resources().isEmpty() ? planned.due() : planned.plan()).withoutHandlers();
         boolean afterPending = found.probe().memory().after()
                 && ResolvedRun.of(context.directory()).after(found.node()).isPresent();
         warn(found, planned, work);
+        Consent consent = new Consent(session, found, planned);
         PlanReview review = new PlanReview(context, found.node(), session.safe());
         PlanReporter.Reported reported = new PlanReporter(
                         review.context(), session.safe(), found.probe().memory())
-                .report(found, planned, !work.isEmpty(), afterPending);
+                .report(found, planned, consent.behind(), !work.isEmpty(), afterPending);
         Assertions assertions = new Assertions(session, found, planned);
         Assertions.Judgement judged;
         try {
@@ -57,6 +58,9 @@ public final class Planning {
                 review.check(planned, found.probe().pending());
             }
             refuse(found, planned, work);
+            if (!work.isEmpty()) {
+                consent.check();
+            }
             judged = work.isEmpty() || !context.applies() ? assertions.withoutApply() : assertions.beforeApply();
         } catch (NodeFailure | SuilException e) {
             judged = new Assertions.Judgement(found.probe().memory().asserts(), NodeFailure.of(e));
@@ -92,6 +96,10 @@ public final class Planning {
         }
         HostObstacles.warnings(planned.desired(), planned.facts()).forEach(session::notice);
         work.notes().forEach(session::notice);
+        context.settings().pruneAnyway().stream()
+                .filter(pattern -> work.leftovers().stream()
+                        .noneMatch(leftover -> PlanReporter.shown(leftover).matches(pattern)))
+                .forEach(pattern -> session.notice(Messages.text("Planning.overrulesNothing", pattern)));
     }
 
     private void refuse(Inspection found, NodePlanner.Result planned, NodePlan work) throws NodeFailure {

@@ -44,11 +44,7 @@ final class Forgetting {
         if (!named.isEmpty() && !session.context().settings().dryRun()) {
             HostMemory memory = found.probe().memory().withLedger(found.probe().ledger());
             try (ApplyChannel channel = session.lock()) {
-                HostRecorder.store(
-                        memory,
-                        memory.withLedger(planner.bookkeeper(found.declared()).without(named.keySet())),
-                        found,
-                        channel);
+                HostRecorder.store(memory, memory.withLedger(planner.without(named.keySet())), found, channel);
             } catch (ApplyRefusedException e) {
                 throw NodeFailure.of(e);
             }

@@ -20,6 +20,7 @@ import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.source.FolderContents;
+import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.LogEntry;
@@ -93,20 +94,25 @@ public final class HostRecorder {
                 plan.asserts(),
                 List.of(),
                 null);
+        if (!context.applies()) {
+            return NodeResult.UNCHANGED;
+        }
+        Ledger now = succeeded(result, new Journal());
         // This login also proves that the last apply did not lock suil out.
-        if (context.applies()
-                && (isOutdated(result)
-                        || !plan.work().forgotten().isEmpty()
-                        || probe.unconfirmed()
-                        || !probe.journal().isEmpty()
-                        || steps.isUnfinished())) {
+        boolean worthLogging = isOutdated(result, now)
+                || !plan.work().forgotten().isEmpty()
+                || probe.unconfirmed()
+                || !probe.journal().isEmpty()
+                || steps.isUnfinished();
+        // Only a workspace with a name can prune, and so needs its revisions.
+        if (worthLogging || !DeploymentReader.workspace(node).isEmpty() && !now.hasRevisionsOf(ledger)) {
             try (ApplyChannel channel = session.lock()) {
                 channel.forget(plan.work().forgotten());
                 steps.finished(Set.of(), channel);
-                write(
-                        declared(result).withAfter(false).withLedger(succeeded(result, new Journal(), commit())),
-                        channel);
-                log(result, new Journal(), channel);
+                write(declared(result).withAfter(false).withLedger(now), channel);
+                if (worthLogging) {
+                    log(result, new Journal(), channel);
+                }
             } catch (ApplyRefusedException e) {
                 throw NodeFailure.of(e);
             }
@@ -155,11 +161,13 @@ public final class HostRecorder {
         try {
             if (failure == null && applied.result() != NodeResult.INTERRUPTED) {
                 readWhatIsLeft(applied, journal, channel);
-                write(declared(applied).withLedger(succeeded(applied, journal, commit())), channel);
+                write(declared(applied).withLedger(succeeded(applied, journal)), channel);
             } else if (journal.isComplete() && !channel.isUnconfirmed()) {
                 // Otherwise the host knows more than suil, and the next run reads the journal there.
                 write(
-                        memory.withAsserts(applied.asserts()).withLedger(ledger.after(journal.effects(), List.of())),
+                        memory.withAsserts(applied.asserts())
+                                .withLedger(plan.bookkeeper(applied.declared())
+                                        .applied(ledger.after(journal.effects(), List.of()))),
                         channel);
             }
             log(applied, journal, channel);
@@ -187,18 +195,13 @@ public final class HostRecorder {
         session.reader().tryAgain(more, channel);
     }
 
-    private Ledger succeeded(ApplyResult applied, Journal journal, String commit) {
+    private Ledger succeeded(ApplyResult applied, Journal journal) {
         Facts facts = session.reader().known();
         Leftovers leftovers = plan.planned().leftovers();
         Map<Holding, String> skipped = leftovers.skipped(journal.done(), facts);
         skipped.forEach((holding, why) -> session.notice(Messages.text("HostRecorder.skipped", holding.name(), why)));
-        return plan.planner()
-                .bookkeeper(applied.declared())
-                .succeeded(applied.desired(), facts, leftovers, journal.effects(), skipped.keySet(), commit);
-    }
-
-    private String commit() {
-        return plan.found().scope().commit().get();
+        return plan.bookkeeper(applied.declared())
+                .succeeded(applied.desired(), facts, leftovers, journal.effects(), skipped.keySet());
     }
 
     private void log(ApplyResult applied, Journal journal, ApplyChannel channel)
@@ -217,13 +220,13 @@ public final class HostRecorder {
         channel.log(entry.json(), entry.journal());
     }
 
-    /** A difference in lookups or in the commit alone is ignored, because it caused no change. */
-    private boolean isOutdated(ApplyResult result) {
+    /** A difference in lookups alone is ignored, because it caused no change. */
+    private boolean isOutdated(ApplyResult result, Ledger things) {
         HostMemory now = declared(result);
         return !new HostMemory(now.digests(), now.resources(), now.secrets(), memory.lookups(), false)
                         .withAsserts(now.asserts())
                         .equals(memory.withoutLedger())
-                || !succeeded(result, new Journal(), "").isSame(ledger);
+                || !things.isSame(ledger);
     }
 
     private void write(HostMemory fresh, ApplyChannel channel) throws TransportException, ApplyRefusedException {
@@ -271,7 +274,7 @@ public final class HostRecorder {
 
     private static List<Desired> touched(List<Desired> desired) {
         return desired.stream()
-                .filter(module -> module.touched() && !module.module().equals(RemovalOrder.MODULE))
+                .filter(module -> module.touched() && !RemovalOrder.isOwn(module.module()))
                 .toList();
     }
 
@@ -313,7 +316,7 @@ public final class HostRecorder {
     }
 
     private LogEntry entry(String result, List<String> changed, List<String> handlers) {
-        Optional<WorkspaceCommit> commit = context.source().commit().get();
+        Optional<WorkspaceCommit> commit = context.source().checkout().commit();
         @Nullable String id = commit.map(WorkspaceCommit::id).orElse(null);
         return new LogEntry(
                 session.timeline().started().truncatedTo(ChronoUnit.MILLIS).toString(),

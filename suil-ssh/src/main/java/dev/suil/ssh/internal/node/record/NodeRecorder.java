@@ -27,6 +27,7 @@ import dev.suil.ssh.internal.node.inspect.Inspection;
 import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
 import dev.suil.ssh.internal.node.plan.CheckedPlan;
+import dev.suil.ssh.internal.node.plan.Consent;
 import dev.suil.ssh.internal.node.plan.PlanReporter;
 import dev.suil.ssh.internal.record.RunFolder;
 import java.io.IOException;
@@ -96,6 +97,11 @@ public final class NodeRecorder {
                 : context.settings().dryRun() ? NodeResult.WOULD_CHANGE : NodeResult.CHANGED;
     }
 
+    /** @see Consent#withWaitingRemovals */
+    public NodeResult withWaitingRemovals(NodeResult result) throws NodeFailure {
+        return plan == null ? result : new Consent(session, plan.found(), plan.planned()).withWaitingRemovals(result);
+    }
+
     /** How many resources were changed, or would be. */
     public int changes() {
         return plan == null
@@ -116,7 +122,7 @@ public final class NodeRecorder {
     public void write(@Nullable RunFolder folder, NodeResult result, @Nullable NodeFailure failure) throws IOException {
         Facts facts = session.reader().known();
         for (Desired module : desired()) {
-            if (module.touched() && !module.module().equals(RemovalOrder.MODULE)) {
+            if (module.touched() && !RemovalOrder.isOwn(module.module())) {
                 context.facts().writeModule(session.name(), module.module(), shown(module, facts));
             }
         }
@@ -190,7 +196,7 @@ public final class NodeRecorder {
         PlanReporter.Reported reported = plan == null ? PlanReporter.Reported.NOTHING : plan.reported();
         Map<String, List<String>> resources = new LinkedHashMap<>();
         for (Desired module : desired()) {
-            if (module.module().equals(RemovalOrder.MODULE)) {
+            if (RemovalOrder.isOwn(module.module())) {
                 continue;
             }
             resources.put(

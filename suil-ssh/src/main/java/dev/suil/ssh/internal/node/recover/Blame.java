@@ -4,13 +4,18 @@ import dev.suil.Node;
 import dev.suil.internal.memory.StepItem;
 import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.prune.ChangeStatus;
+import dev.suil.internal.prune.Holding;
 import dev.suil.internal.prune.Removing;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.service.SystemdUnit;
+import dev.suil.internal.types.service.SystemdUnits;
 import dev.suil.internal.undo.Undo;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.internal.node.apply.ApplyFailure;
 import dev.suil.ssh.internal.node.apply.HandlerUnits;
@@ -18,12 +23,12 @@ import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -69,29 +74,88 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
     /** The changes of files that notified these handlers. */
     List<JournalEntry> rejected(List<HandlerRef> rejecting) {
         return changed()
-                .filter(entry -> !paths(entry).isEmpty() && notifiesAny(entry, rejecting))
+                .filter(entry -> !paths(entry).isEmpty() && !endsAccess(entry) && notifiesAny(entry, rejecting))
+                .toList();
+    }
+
+    /** What pruning has stopped or taken away, and the host can bring back. Ended access stays ended. */
+    List<JournalEntry> pruned() {
+        return journal.restorable().stream()
+                .filter(entry -> entry.removal()
+                        .filter(removal -> !removal.endsAccess())
+                        .filter(removal -> forbidding(
+                                        removal.holding().applied().module(),
+                                        HandlerUnits.units(entry.footprint()).toList())
+                                .isEmpty())
+                        .isPresent())
+                .filter(entry -> entry.isDone()
+                        || HandlerUnits.units(entry.footprint()).findAny().isPresent())
+                .filter(entry -> entry.footprint().claims().stream()
+                        .anyMatch(claim -> !(claim.backup() instanceof Backup.Impossible)))
                 .toList();
     }
 
     /**
-     * The old files may need what pruning took from their modules, such as the last release; ended access stays ended. A
-     * file or a filled folder is restored whole, so suil's other changes to it go too.
+     * Adds what cannot stay if {@code entries} go back. A file or a filled folder is restored whole, with suil's other
+     * changes to it, and a pruned file needs its place.
      */
-    List<JournalEntry> restoredWith(List<JournalEntry> rejected) {
-        Set<String> modules = rejected.stream().map(JournalEntry::module).collect(Collectors.toSet());
-        Stream<JournalEntry> pruned = changed()
-                .filter(entry -> entry.resource().declared().resource() instanceof Removing removal
-                        && !removal.endsAccess()
-                        && modules.contains(removal.holding().applied().module()));
-        List<Claim> claims = Stream.concat(rejected.stream(), pruned)
-                .flatMap(entry -> Undo.files(entry.footprint()).stream())
+    List<JournalEntry> restoredWith(List<JournalEntry> entries) {
+        Set<String> paths = new HashSet<>();
+        Set<String> folders = new HashSet<>();
+        for (JournalEntry entry : entries) {
+            for (Claim claim : Undo.files(entry.footprint())) {
+                paths.add(claim.name());
+                if (claim.backup() == Backup.Copy.TREE || entry.removal().isPresent()) {
+                    folders.add(claim.name() + "/");
+                }
+            }
+        }
+        return journal.restorable().stream()
+                .filter(entry -> entries.contains(entry)
+                        || entry.isDone()
+                                && !endsAccess(entry)
+                                && paths(entry).stream()
+                                        .anyMatch(path -> paths.contains(path)
+                                                || folders.stream().anyMatch(path::startsWith)))
                 .toList();
-        return changed()
-                .filter(entry -> paths(entry).stream()
-                        .anyMatch(path -> claims.stream()
-                                .anyMatch(claim -> path.equals(claim.name())
-                                        || claim.backup() == Backup.Copy.TREE && path.startsWith(claim.name() + "/"))))
+    }
+
+    private static boolean endsAccess(JournalEntry entry) {
+        return entry.removal().filter(Removing::endsAccess).isPresent();
+    }
+
+    /**
+     * The declared units that may have taken the port or the name of a pruned service, each with whether it was disabled
+     * before the apply.
+     *
+     * @param before the facts of the plan
+     */
+    Map<String, Boolean> successors(List<JournalEntry> pruned, Facts before) {
+        int stopped = pruned.stream()
+                .filter(entry -> HandlerUnits.units(entry.footprint()).findAny().isPresent())
+                .mapToInt(JournalEntry::number)
+                .min()
+                .orElse(Integer.MAX_VALUE);
+        List<JournalEntry> later = journal.entries()
+                .filter(entry -> entry.number() > stopped && entry.removal().isEmpty())
                 .toList();
+        Map<String, Boolean> successors = new LinkedHashMap<>();
+        for (JournalEntry entry : later) {
+            // A package or a handler can start a service before its own turn.
+            boolean reached = later.stream()
+                    .anyMatch(other -> other.module().equals(entry.module()) && other.status() != ChangeStatus.PLANNED);
+            boolean isNew =
+                    entry.ledger().before().values().stream().anyMatch(was -> was.how() == Holding.Beginning.CREATED);
+            for (Claim claim : reached ? entry.footprint().claims() : List.<Claim>of()) {
+                Fact<String, SystemdUnit> unit = SystemdUnits.of(claim.name());
+                if (claim.backup() == Backup.Copy.UNIT
+                        && (before.has(unit) ? !before.get(unit).running() : isNew)) {
+                    successors.put(
+                            claim.name(), !before.has(unit) || !before.get(unit).mayBeEnabled());
+                }
+            }
+        }
+        return successors;
     }
 
     /** The command after which the old version of one of these changes may not work. */

@@ -4,6 +4,7 @@ import dev.suil.internal.memory.StepItem;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.prune.ChangeStatus;
 import dev.suil.internal.prune.LedgerChanges;
+import dev.suil.internal.prune.RemovalOrder;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.GoesBack;
 import dev.suil.internal.undo.Undo;
@@ -17,9 +18,9 @@ import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.apply.ApplyFailure;
 import dev.suil.ssh.internal.node.apply.HandlerUnits;
 import dev.suil.ssh.internal.node.apply.OperationRunner;
-import dev.suil.ssh.internal.node.inspect.Inspection;
 import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
+import dev.suil.ssh.internal.node.plan.CheckedPlan;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import java.util.ArrayList;
@@ -36,17 +37,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes back a change that a service rejects: restores the files that notified the service in this apply, and reloads
- * or restarts it again.
+ * or restarts it again. After any failure, what the apply has pruned returns.
  */
-record GoingBack(NodeSession session, Inspection found, OperationRunner runner, Blame blame, LedgerChanges ledger) {
+record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, Blame blame, LedgerChanges ledger) {
 
     /** Returns what was done about the failure, as parts of its message. */
     List<NodeFailure> after(ApplyFailure failure) {
-        if (!found.deployment().goesBack()) {
+        if (!plan.found().deployment().goesBack()) {
             return List.of();
         }
         List<NodeFailure> done = new ArrayList<>();
-        files(failure).ifPresent(done::add);
         Map<Operation, List<JournalEntry>> applications = new LinkedHashMap<>();
         for (JournalEntry entry : runner.journal().restorable()) {
             if (entry.resource().declared().resource() instanceof GoesBack own) {
@@ -56,33 +56,51 @@ record GoingBack(NodeSession session, Inspection found, OperationRunner runner, 
             }
         }
         applications.forEach((back, parts) -> application(back, parts, failure).ifPresent(done::add));
+        // An application has freed its ports by now, so that a pruned service can have them again.
+        done.addAll(0, files(failure));
         return List.copyOf(done);
     }
 
-    private Optional<NodeFailure> files(ApplyFailure failure) {
+    private List<NodeFailure> files(ApplyFailure failure) {
         List<HandlerRef> rejecting = blame.rejecting(failure);
         List<JournalEntry> rejected = blame.rejected(rejecting);
         Optional<StepItem> forbidding = blame.forbidding(rejected);
-        if (rejected.isEmpty() && !Collections.disjoint(rejecting, found.probe().pending())) {
-            return Optional.of(new NodeFailure(
+        List<NodeFailure> done = new ArrayList<>();
+        if (rejected.isEmpty()
+                && !Collections.disjoint(rejecting, plan.found().probe().pending())) {
+            done.add(new NodeFailure(
                     Messages.text("GoingBack.earlierApply"), failure.cause().hint()));
-        } else if (rejected.isEmpty() || forbidding.isPresent()) {
-            return forbidding.map(GoingBack::irreversible);
+        }
+        forbidding.map(GoingBack::irreversible).ifPresent(done::add);
+        List<JournalEntry> pruned = forbidding.isPresent() || runner.channel().isLost() ? List.of() : blame.pruned();
+        if (forbidding.isPresent() || rejected.isEmpty() && pruned.isEmpty()) {
+            return done;
         }
         // suil's own handlers print the log when they fail.
         @Nullable PlannedHandler handler = failure.handler();
         WentBack report = new WentBack(
                 handler == null
                         || blame.units().service(handler.handler()).findAny().isEmpty(),
-                !failure.failedBefore());
+                !failure.failedBefore() && !rejected.isEmpty());
+        // A pruned file only fits the files that its service had with it.
+        List<JournalEntry> fitting = blame.rejected(pruned.stream()
+                .flatMap(entry -> entry.resource().notifies().stream())
+                .toList());
         try {
-            List<JournalEntry> selected = blame.restoredWith(rejected);
+            List<JournalEntry> selected = blame.restoredWith(
+                    Stream.of(rejected, pruned, fitting).flatMap(List::stream).toList());
             restore(rejecting, selected, report);
             serveAgain(selected, report);
         } catch (NodeFailure | TransportException | ApplyRefusedException e) {
             report.failed(e);
         }
-        return Optional.of(report.failure(blame.staying(), failure.cause().hint()));
+        done.add(report.failure(blame.staying(), failure.cause().hint()));
+        return done;
+    }
+
+    /** The services that must make room if what was pruned returns. */
+    Map<String, Boolean> successors() {
+        return blame.successors(blame.pruned(), plan.planned().facts());
     }
 
     private void restore(List<HandlerRef> rejecting, List<JournalEntry> selected, WentBack report)
@@ -90,7 +108,14 @@ record GoingBack(NodeSession session, Inspection found, OperationRunner runner, 
         Journal journal = runner.journal();
         Set<String> secret = secretPaths();
         Map<Integer, Boolean> entries = new LinkedHashMap<>();
-        selected.forEach(entry -> entries.put(entry.number(), Collections.disjoint(Blame.paths(entry), secret)));
+        selected.forEach(entry -> entries.put(
+                entry.number(),
+                !rejecting.isEmpty() && entry.removal().isEmpty() && Collections.disjoint(Blame.paths(entry), secret)));
+        List<JournalEntry> pruned =
+                selected.stream().filter(entry -> entry.removal().isPresent()).toList();
+        List<String> more = new ArrayList<>();
+        successors().forEach((unit, disable) -> more.add(Undo.halting(unit, disable)));
+        pruned.forEach(entry -> Undo.returning(entry.footprint()).forEach(more::add));
         // Other services may have been started for these files, such as a new worker.
         Stream<HandlerRef> started =
                 Stream.concat(rejecting.stream(), notified(selected).map(PlannedHandler::handler));
@@ -98,9 +123,13 @@ record GoingBack(NodeSession session, Inspection found, OperationRunner runner, 
                 entries,
                 new LinkedHashSet<>(
                         rejecting.stream().flatMap(blame.units()::units).toList()),
-                new LinkedHashSet<>(started.flatMap(blame.units()::service).toList()));
+                new LinkedHashSet<>(started.flatMap(blame.units()::service).toList()),
+                more);
+        String summary = Messages.text("GoingBack.restore");
         String output = runner.recover(
-                rejecting.get(0), ApplyChannel.goingBack(Messages.text("GoingBack.restore"), calls), List.of());
+                rejecting.isEmpty() ? new HandlerRef(RemovalOrder.FIRST, summary) : rejecting.get(0),
+                ApplyChannel.goingBack(summary, calls),
+                List.of());
         report.restored(session.safe().ofOutput(journal.restored(output)));
         Map<String, Boolean> paths = new LinkedHashMap<>();
         selected.stream()
@@ -108,6 +137,10 @@ record GoingBack(NodeSession session, Inspection found, OperationRunner runner, 
                 .forEach(entry -> Blame.paths(entry)
                         .forEach(path -> paths.putIfAbsent(path, entry.ledger().creates(path))));
         report.files(paths, secret);
+        report.returned(pruned.stream()
+                .filter(entry -> journal.entry(entry.id()).status() == ChangeStatus.RESTORED)
+                .map(entry -> entry.id().name())
+                .toList());
         markRestored(journal.restorable().stream()
                 .filter(entry -> HandlerUnits.units(entry.footprint()).anyMatch(report::isStopped))
                 .toList());
@@ -137,7 +170,7 @@ record GoingBack(NodeSession session, Inspection found, OperationRunner runner, 
                         .filter(handler -> blame.changed()
                                         .noneMatch(entry ->
                                                 entry.resource().notifies().contains(handler))
-                                && !found.probe().pending().contains(handler))
+                                && !plan.found().probe().pending().contains(handler))
                         .toList());
     }
 

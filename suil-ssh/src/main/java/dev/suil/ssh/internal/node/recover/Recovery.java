@@ -15,6 +15,7 @@ import dev.suil.ssh.internal.node.once.NodeSteps;
 import dev.suil.ssh.internal.node.plan.CheckedPlan;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -57,12 +58,14 @@ public final class Recovery {
         HandlerUnits units = new HandlerUnits(applied.desired());
         Journal journal = runner.journal();
         Blame blame = new Blame(journal, units, plan.found().node(), steps.open());
-        GoingBack goingBack = new GoingBack(
-                session, plan.found(), runner, blame, plan.ledgerChanges(applied.declared(), applied.desired()));
+        GoingBack goingBack =
+                new GoingBack(session, plan, runner, blame, plan.ledgerChanges(applied.declared(), applied.desired()));
         NodeFailure failure = stopped.cause();
         if (stopped.failedBefore() && !journal.done().isEmpty()) {
             failure = failure.and(new NodeFailure(Messages.text("Recovery.failedBefore"), failure.hint()));
         }
+        Set<String> halted =
+                plan.found().deployment().goesBack() ? goingBack.successors().keySet() : Set.of();
         failure = goingBack.after(stopped).stream().reduce(failure, NodeFailure::and);
         @Nullable ModulePlan module = stopped.unfinished();
         if (module == null) {
@@ -72,8 +75,10 @@ public final class Recovery {
         // Each handler waits for the one before, because going back can make it unnecessary.
         for (PlannedHandler handler : module.due(journal.done())) {
             try {
-                Optional<NodeFailure> next =
-                        blame.isStillDue(handler) ? runner.run(module, handler, units) : Optional.empty();
+                Optional<NodeFailure> next = blame.isStillDue(handler)
+                                && units.units(handler.handler()).noneMatch(unit -> halted.contains(unit + ".service"))
+                        ? runner.run(module, handler, units)
+                        : Optional.empty();
                 if (next.isPresent()) {
                     List<NodeFailure> done = goingBack.after(ApplyFailure.ofHandler(next.get(), handler, module));
                     failure =

@@ -6,6 +6,7 @@ import dev.suil.resource.ResourceId;
 import dev.suil.ssh.internal.node.NodeFailure;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +28,7 @@ final class WentBack {
     private final List<String> notes = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
-    private final List<String> stopped = new ArrayList<>();
+    private final Set<String> stopped = new LinkedHashSet<>();
     private final List<String> left = new ArrayList<>();
     private String kept = "";
     private boolean failed;
@@ -108,6 +109,12 @@ final class WentBack {
         lines.addAll(notes);
         left.forEach(this::failed);
         stopped.forEach(service -> lines.add(Messages.text("WentBack.stopped", service)));
+    }
+
+    void returned(List<String> pruned) {
+        if (!pruned.isEmpty()) {
+            lines.add(Messages.text("WentBack.returned", names(pruned)));
+        }
     }
 
     void ran(HandlerRef handler) {

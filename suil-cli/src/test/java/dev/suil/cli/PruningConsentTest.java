@@ -1,0 +1,137 @@
+package dev.suil.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What a removal asks of the user: consent, or an answer to a doubt. */
+@Tag("slow")
+final class PruningConsentTest extends PruningHost {
+
+    private static final String DRIFT = "apply --all --dry-run --detailed-exit-code";
+
+    private void prune(String mode) throws IOException {
+        write("data/roles/web.yaml", "modules: [m]\ndeployment: {prune: " + mode + "}");
+    }
+
+    /** Applies a file, and then hides it behind a fact that has lost its value. */
+    private void doubted(String name, String content) throws IOException {
+        Files.writeString(host.resolve("wanted"), "yes");
+        module("m", """
+                facts: {wanted: {command: cat HOST/wanted}}
+                resources:
+                  - {file: HOST/%s, content: '%s', when: facts.wanted}
+                  - {file: 'HOST/{{ node.name }}.done', content: a, when: not facts.wanted}
+                """.formatted(name, content));
+        apply();
+        Files.delete(host.resolve("wanted"));
+    }
+
+    @Test
+    void reviewedRemovalIsDriftAndFailsTheNodeUnchanged() throws IOException {
+        prune("reviewed");
+        resources("{file: HOST/old, content: a}");
+        apply();
+        resources("{file: HOST/new, content: a}");
+
+        assertThat(suil(4, DRIFT)).contains("file HOST/old (to be pruned)", "--prune");
+        assertThat(suil(1, "apply --all --confirm")).contains("suil apply --node a --confirm --prune");
+        assertThat(host.resolve("old")).exists();
+        assertThat(host.resolve("new")).doesNotExist();
+
+        prune();
+        assertThat(host.resolve("old")).doesNotExist();
+    }
+
+    @Test
+    void savedPlanIsConsentAndAbsentNeedsNone() throws IOException {
+        prune("reviewed");
+        resources("{file: [HOST/a, HOST/b], content: a}");
+        apply();
+        resources("{file: HOST/a, content: a}", "{file: HOST/b, absent: yes}");
+        apply();
+        resources();
+
+        suil(0, "apply --all --dry-run --out " + folder.resolve("plan.json"));
+        suil(0, "apply --confirm --plan " + folder.resolve("plan.json"));
+
+        assertThat(host.resolve("a")).doesNotExist();
+        assertThat(host.resolve("b")).doesNotExist();
+    }
+
+    @Test
+    void waitingRemovalIsDriftOnlyIfReviewed() throws IOException {
+        prune("yes");
+        doubted("a", "a");
+        apply();
+        assertThat(suil(0, DRIFT)).doesNotContain("nothing to do");
+
+        prune("reviewed");
+        suil(4, DRIFT);
+        assertThat(suil(0, "apply --all --confirm --prune-anyway other")).contains("no leftover matches 'other'");
+        assertThat(host.resolve("a")).exists();
+
+        suil(0, "apply --all --confirm --prune-anyway 'file *'");
+        assertThat(host.resolve("a")).doesNotExist();
+    }
+
+    @Test
+    void waitingAccessFailsAfterTheRestAndStopsNoOtherNode() throws IOException {
+        prune("yes");
+        doubted("authorized_keys", "key");
+        write("data/nodes/b.yaml", "role: web");
+
+        assertThat(suil(1, "apply --all --confirm"))
+                .contains("suil apply --node a --confirm --prune-anyway 'file HOST/authorized_keys'");
+        assertThat(host.resolve("a.done")).exists();
+        assertThat(host.resolve("b.done")).exists();
+
+        suil(4, "apply --node a --dry-run --detailed-exit-code");
+        suil(0, "apply --node a --confirm --prune-anyway 'file HOST/authorized_keys'");
+        assertThat(host.resolve("authorized_keys")).doesNotExist();
+    }
+
+    @Test
+    void savedPlanKeepsItsWarningsAndTheDoubtsThatItOverrules() throws IOException {
+        prune("reviewed");
+        doubted("a", "a");
+        apply();
+        write("data/nodes/a.yaml", "role: web\ndeploymnet: {}");
+        String plan = folder.resolve("plan.json").toString();
+
+        assertThat(suil(0, "apply --all --dry-run --format markdown"))
+                .contains("1 removal waits", "**Warning:**", "deploymnet")
+                .doesNotContainIgnoringCase("nothing to change");
+        assertThat(suil(0, "apply --all --dry-run --json")).contains("\"waits\":true", "deploymnet");
+        suil(0, "apply --all --dry-run --prune-anyway 'file HOST/a' --out " + plan);
+        assertThat(suil(0, "apply --plan " + plan)).contains("**Warning:**", "deploymnet");
+        suil(0, "apply --confirm --plan " + plan);
+
+        assertThat(host.resolve("a")).doesNotExist();
+    }
+
+    @Test
+    void whatStaysOnPurposeTakesOneLineAndIsNoDrift() throws IOException {
+        prune("reviewed");
+        resources("{file: [HOST/a, HOST/b], content: '-----BEGIN PRIVATE KEY-----'}");
+        apply();
+        resources();
+        apply();
+
+        assertThat(suil(0, DRIFT))
+                .containsOnlyOnce("leftover")
+                .contains("HOST/a", "HOST/b", "private key", "nothing to do");
+    }
+
+    @Test
+    void noPatternOverrulesTheRulesOnData() throws IOException {
+        prune("yes");
+        doubted("key", "-----BEGIN PRIVATE KEY-----");
+
+        assertThat(suil(0, "apply --all --confirm --prune-anyway '*'")).contains("private key");
+        assertThat(host.resolve("key")).exists();
+    }
+}

@@ -1,0 +1,265 @@
+package dev.suil.cli.laws;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.suil.cli.SuilCommand;
+import dev.suil.cli.laws.InitWorkspace.Pruning;
+import dev.suil.cli.laws.Team.Checkout;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * However a team uses Git, the apply ends the access of a deleted person, or fails with a command that ends it. A checkout
+ * that never had a person does not remove that person.
+ */
+@Tag("slow")
+final class GitHabitsTest {
+
+    @TempDir
+    Path scratch;
+
+    private Team team;
+    private Pruning pruning;
+
+    @BeforeAll
+    static void needsGit(@TempDir Path folder) throws IOException {
+        assumeTrue(SuilCommand.in(folder, folder).shell("git --version").exit() == 0, "git is not installed");
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        team.close();
+    }
+
+    @Test
+    void amendedMessage() throws IOException {
+        Checkout mine = start(Pruning.AS_INIT_WROTE).add("bob").commit("Add").apply();
+        mine.git("commit -q --amend -m Bob");
+
+        goesAtOnce("bob", mine.delete("bob").commit("Delete"));
+    }
+
+    @Test
+    void amendThatTakesThePersonOut() throws IOException {
+        Checkout mine = start(Pruning.AS_INIT_WROTE)
+                .add("bob")
+                .editGreeting()
+                .commit("Add")
+                .apply();
+
+        mine.delete("bob").git("commit -q -a --amend -m Greet");
+
+        goesAfterTheAdvice("bob", mine);
+    }
+
+    @Test
+    void rebase() throws IOException {
+        Checkout mine = rebasedBranchWithBob();
+
+        goesAfterTheAdvice("bob", mine.delete("bob").commit("Delete"));
+    }
+
+    @Test
+    void rebaseThatWasApplied() throws IOException {
+        Checkout mine = rebasedBranchWithBob().apply();
+
+        goesAtOnce("bob", mine.delete("bob").commit("Delete"));
+    }
+
+    private Checkout rebasedBranchWithBob() throws IOException {
+        Checkout mine = start(Pruning.AS_INIT_WROTE).add("bob").commit("Add").apply();
+        team.checkout().editGreeting().commit("Greet").git("push -q");
+        mine.git("pull -q --rebase");
+        return mine;
+    }
+
+    @Test
+    void squashMergeAndRevert() throws IOException {
+        Checkout mine = start(Pruning.YES);
+        mine.add("bob").commit("Add").editGreeting().commit("Greet").apply();
+        squash(mine, team.checkout());
+
+        Checkout later = team.checkout();
+        later.git("revert --no-edit HEAD");
+
+        goesAtOnce("bob", later);
+    }
+
+    @Test
+    void squashMergeIntoAMainThatHasMoved() throws IOException {
+        Checkout mine = start(Pruning.YES).add("bob").commit("Add").apply();
+        squash(mine, team.checkout().editGreeting().commit("Greet"));
+
+        goesAfterTheAdvice("bob", team.checkout().delete("bob").commit("Delete"));
+    }
+
+    /** The apply from {@code main} changes nothing that the branch has applied. */
+    @Test
+    void squashMergeThatWasApplied() throws IOException {
+        Checkout mine = start(Pruning.AS_INIT_WROTE).add("bob").commit("Add").apply();
+        Checkout main = team.checkout();
+        main.repository().file("data/roles/unused.yaml", "modules: []\n").commit();
+        squash(mine, main);
+        assertThat(main.run("suil apply --all --confirm").all("resource_planned"))
+                .isEmpty();
+
+        goesAtOnce("bob", team.checkout().delete("bob").commit("Delete"));
+    }
+
+    /** Afterwards, the shared repository has the changes of the branch, and none of its commits. */
+    private static void squash(Checkout branch, Checkout main) {
+        main.git("fetch -q " + branch.repository().url() + " HEAD");
+        main.git("merge -q --squash FETCH_HEAD");
+        main.commit("Squashed").git("push -q");
+    }
+
+    @Test
+    void shallowCloneOfTheNextCommit() throws IOException {
+        Checkout mine = start(Pruning.YES).add("bob").commit("Add").apply();
+        mine.delete("bob").commit("Delete").git("push -q");
+
+        goesAtOnce("bob", team.checkout("--depth=1"));
+    }
+
+    @Test
+    void shallowCloneOfALaterCommit() throws IOException {
+        Checkout mine = start(Pruning.AS_INIT_WROTE).add("bob").commit("Add").apply();
+        mine.editGreeting().commit("Greet").delete("bob").commit("Delete").git("push -q");
+        Checkout deepened = team.checkout("--depth=1");
+        deepened.git("fetch -q --unshallow");
+        assertThat(deepened.plan().waits()).as("with the whole history").isFalse();
+
+        goesAfterTheAdvice("bob", team.checkout("--depth=1"));
+    }
+
+    @Test
+    void applyWithoutEverCommitting() throws IOException {
+        Checkout mine = start(Pruning.AS_INIT_WROTE).add("bob").apply();
+        staysAndIsARisk("bob", team.checkout());
+
+        goesAtOnce("bob", mine.delete("bob"));
+    }
+
+    @Test
+    void applyBeforeCommitAndAnotherPersonDeletes() throws IOException {
+        start(Pruning.YES).add("bob").apply().commit("Add").git("push -q");
+
+        goesAfterTheAdvice("bob", team.checkout().delete("bob").commit("Delete"));
+    }
+
+    @Test
+    void applyBeforeAndAfterCommit() throws IOException {
+        Checkout mine = start(Pruning.YES).add("bob").apply().commit("Add").apply();
+        mine.git("push -q");
+        mine.git("switch -q -c older HEAD~");
+        staysAndIsARisk("bob", mine);
+
+        goesAtOnce("bob", team.checkout().delete("bob").commit("Delete"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void outdatedClone(Pruning setting) throws IOException {
+        Checkout outdated = start(setting).apply();
+        team.checkout().add("bob").commit("Add").apply().git("push -q");
+
+        staysAndIsARisk("bob", outdated);
+        outdated.git("fetch -q");
+        staysAndIsARisk("bob", outdated.editGreeting());
+
+        outdated.commit("Greet").git("pull -q --rebase");
+        assertThat(outdated.plan().all("risk_planned")).isEmpty();
+        goesAtOnce("bob", outdated.delete("bob"));
+    }
+
+    @Test
+    void twoPeopleOnTwoBranches() throws IOException {
+        Checkout mine = start(Pruning.YES).apply();
+        Checkout theirs = team.checkout().add("eve").commit("Eve");
+        mine.add("bob").commit("Bob").apply();
+
+        staysAndIsARisk("bob", theirs);
+        staysAndIsARisk("eve", mine);
+        assertThat(team.admitted()).containsExactly("ann", "bob", "eve");
+
+        theirs.git("push -q");
+        mine.git("pull -q --no-rebase --no-edit");
+        goesAtOnce("eve", mine.delete("eve").commit("Delete"));
+        goesAtOnce("bob", mine.delete("bob").commit("Delete"));
+    }
+
+    @Test
+    void deletionOnOneBranchWhileTheOtherHasAppliedMuch() throws IOException {
+        Checkout mine = start(Pruning.YES).apply();
+        Checkout theirs = team.checkout().add("eve").commit("Eve").apply();
+        for (int again = 0; again < 4; again++) {
+            theirs.editGreeting().commit("Greet").apply();
+        }
+
+        JsonRun apply = mine.delete("ann").commit("Delete").run("suil apply --all --confirm");
+
+        assertThat(team.admitted()).as("%s", apply).containsExactly("eve");
+    }
+
+    private Checkout start(Pruning setting) throws IOException {
+        pruning = setting;
+        team = new Team(scratch, setting);
+        return team.checkout();
+    }
+
+    /** Nothing waits: the apply needs at most the consent that the setting asks for. */
+    private void goesAtOnce(String account, Checkout checkout) throws IOException {
+        List<String> others = others(account);
+
+        JsonRun apply = checkout.run("suil apply --all --confirm");
+
+        assertThat(apply.waits()).as("%s", apply).isFalse();
+        if (pruning == Pruning.AS_INIT_WROTE) {
+            apply.exits(1);
+            assertThat(team.admitted()).contains(account);
+            apply = checkout.run(apply.advice("--prune"));
+        }
+        apply.exits(0);
+        assertThat(team.admitted()).as("%s", apply).isEqualTo(others);
+    }
+
+    /** The drift check and the apply fail. The command that the apply names works at the first try. */
+    private void goesAfterTheAdvice(String account, Checkout checkout) throws IOException {
+        List<String> others = others(account);
+        JsonRun refused = checkout.run("suil apply --all --confirm");
+        refused.exits(1);
+        checkout.plan().exits(4);
+
+        JsonRun advised = checkout.run(refused.advice("--prune-anyway"));
+
+        advised.exits(0);
+        assertThat(team.admitted()).as("%s", advised).isEqualTo(others);
+    }
+
+    private void staysAndIsARisk(String account, Checkout checkout) throws IOException {
+        JsonRun plan = checkout.plan();
+        assertThat(plan.all("risk_planned"))
+                .as("%s", plan)
+                .anyMatch(risk -> risk.toString().contains("checkout"));
+
+        JsonRun apply = checkout.run("suil apply --all --confirm --prune");
+
+        assertThat(apply.removals()).as("%s", apply).isEmpty();
+        assertThat(apply.waits()).as("%s", apply).isTrue();
+        assertThat(team.admitted()).as("%s", apply).contains(account);
+    }
+
+    private List<String> others(String account) {
+        assertThat(team.admitted()).contains(account);
+        return team.admitted().stream().filter(name -> !name.equals(account)).toList();
+    }
+}

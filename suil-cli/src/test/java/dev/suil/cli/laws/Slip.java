@@ -1,0 +1,36 @@
+package dev.suil.cli.laws;
+
+/**
+ * One mistake in a workspace that worked.
+ *
+ * @param place the file or folder in which it was made
+ * @param what what was done there
+ * @param result the workspace with the mistake
+ */
+public record Slip(Kind kind, String place, String what, WorkspaceText result) {
+
+    /** The ways to make a mistake. */
+    public enum Kind {
+        MISSPELT_KEY,
+        MISSPELT_FILE_NAME,
+        /** The name of a thing on the host, such as a package, a unit or a user. */
+        MISSPELT_NAME,
+        EMPTY_FILE,
+        DROPPED_LINE,
+        INDENTED_LINE
+    }
+
+    /** Whether the input itself shows that this is a mistake. A dropped line or another name can be intended. */
+    public boolean isEvident() {
+        return switch (kind) {
+            case MISSPELT_KEY, MISSPELT_FILE_NAME -> true;
+            case EMPTY_FILE -> place.matches("data/(roles|modules)/.*|modules/.*/module\\.yaml");
+            case MISSPELT_NAME, DROPPED_LINE, INDENTED_LINE -> false;
+        };
+    }
+
+    @Override
+    public String toString() {
+        return place + ": " + what;
+    }
+}

@@ -1,0 +1,160 @@
+package dev.suil.cli.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.cli.SuilCommand;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Pruning beside services that must go on working. A client asks them after each apply. */
+final class RealNodesRemovalTest {
+
+    private static final String HOST = "web-01.example.com";
+    private static final String FAILS = "{command: 'false', creates: /never}";
+
+    private final RealNodes nodes = RealNodes.orSkip(HOST);
+
+    @TempDir
+    private Path scratch;
+
+    @SuppressWarnings("NullAway.Init") // set before each test
+    private ExampleSite site;
+
+    @BeforeEach
+    void site() {
+        nodes.reset(HOST);
+        site = ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, nodes.host(HOST))
+                .file("modules.yaml", "modules: {m: {}}")
+                .file("data/common.yaml", "deployment: {workspace: ours, prune: yes}")
+                .file("data/roles/server.yaml", "modules: [m]")
+                .node(nodes.host(HOST), "server", "deploy");
+        nodes.shell(HOST, """
+                cat >/usr/local/bin/serve <<'END'
+                #!/usr/bin/perl
+                use IO::Socket::INET;
+                my $server = IO::Socket::INET->new(LocalPort => $ARGV[0], Listen => 5, ReuseAddr => 1) or die;
+                system("systemd-notify --ready");
+                while (my $client = $server->accept) { while (<$client> =~ /\\S/) {} print $client "HTTP/1.0 200 OK\\r\\n\\r\\n$ARGV[1]" }
+                END
+                chmod +x /usr/local/bin/serve""");
+    }
+
+    /** A service that answers with its name. */
+    private static String service(String name, int port, String unit) {
+        return """
+                {file: /etc/systemd/system/%1$s.service, notify: restart %1$s, content: "[Unit]\\n%3$s\\n[Service]\\n\
+                Type=notify\\nNotifyAccess=all\\nExecStart=/usr/local/bin/serve %2$d %1$s\\n\
+                [Install]\\nWantedBy=multi-user.target\\nAlias=%1$s-alias.service\\n"},
+                 {service: %1$s, running: yes, enabled: yes}""".formatted(name, port, unit);
+    }
+
+    private String apply(int exit, String... items) {
+        site.file("modules/m/module.yaml", "resources: [" + String.join(",\n ", items) + "]\n");
+        SuilCommand.Result result = site.suil().run(ExampleSite.applyArguments("--all"));
+        assertThat(result.exit()).as(result.all()).isEqualTo(exit);
+        return result.all().replaceAll("\\s+", " ");
+    }
+
+    private String get(int port) {
+        return nodes.outside(HOST, "curl -fs -m 10 --noproxy '*' http://$ADDRESS:" + port + "/ || echo closed");
+    }
+
+    private String process(String unit) {
+        return nodes.shell(HOST, "systemctl show -p MainPID " + unit);
+    }
+
+    @Test
+    void replacedServiceStopsLateAndReturnsAfterAFailure() {
+        apply(0, service("shop", 8080, ""));
+        String before = process("shop");
+
+        apply(1, FAILS, service("store", 8080, ""));
+        assertThat(process("shop")).isEqualTo(before);
+
+        String failed = apply(1, service("store", 8080, ""), FAILS);
+        assertThat(get(8080)).as(failed).isEqualTo("shop");
+        nodes.reboot(HOST);
+        assertThat(get(8080)).isEqualTo("shop");
+
+        assertThat(apply(0, service("store", 8080, ""))).contains("a service stops: shop.service");
+        assertThat(get(8080)).isEqualTo("store");
+        assertThat(apply(0, service("store", 8080, "")))
+                .contains("nothing to do")
+                .doesNotContain("leftover");
+    }
+
+    @Test
+    void whatIsDeclaredKeepsItsUnitsAndItsUser() {
+        String web = service("site", 8080, "Requires=cache.service");
+        String job = "{cron: report, user: ann, schedule: '@daily', command: /bin/true}";
+        apply(0, service("cache", 8081, ""), web, "{user: ann, shell: /bin/sh, groups: [sudo]}", job);
+        String before = process("site");
+
+        assertThat(apply(0, web, job)).contains("still needs it: service site.service", "keeps its ID and its jobs");
+        assertThat(process("site")).isEqualTo(before);
+        assertThat(get(8081)).isEqualTo("cache");
+        assertThat(nodes.shell(HOST, "su -s /bin/sh -c 'id -Gn' ann; getent passwd ann"))
+                .startsWith("ann\n")
+                .endsWith("nologin");
+
+        RealNodes.Traffic traffic = nodes.traffic(HOST);
+        assertThat(apply(0, web, job)).contains("nothing to do");
+        assertThat(nodes.traffic(HOST).since(traffic).logins()).isOne();
+
+        apply(0, service("site", 8080, ""));
+        assertThat(get(8080)).isEqualTo("site");
+        assertThat(get(8081)).isEqualTo("closed");
+        assertThat(nodes.shell(HOST, "su -s /bin/sh -c id ann 2>&1 || :")).contains("expired");
+    }
+
+    @Test
+    void aliasIsTheSameService() {
+        apply(0, service("shop", 8080, ""));
+        String before = process("shop");
+
+        String renamed = service("shop", 8080, "").replace("{service: shop", "{service: shop-alias");
+        assertThat(apply(0, renamed)).contains("nothing to do").doesNotContain("leftover");
+        assertThat(process("shop")).isEqualTo(before);
+
+        apply(0);
+        assertThat(get(8080)).isEqualTo("closed");
+    }
+
+    @Test
+    void packageStaysForItsServiceAndFreesItsPortForASuccessor() {
+        String nginx = "{service: nginx, running: yes}";
+        apply(0, "{package: nginx-light}", nginx);
+        String before = process("nginx");
+
+        assertThat(apply(0, nginx)).contains("still needs it: service nginx.service");
+        assertThat(process("nginx")).isEqualTo(before);
+
+        String failed = apply(1, service("shop", 80, ""), FAILS);
+        assertThat(get(80)).as(failed).contains("nginx");
+
+        assertThat(apply(0, service("shop", 80, "")))
+                .contains("a service stops: nginx.service", "are removed: nginx-light");
+        assertThat(get(80)).isEqualTo("shop");
+        assertThat(nodes.shell(HOST, "command -v nginx || :")).isEmpty();
+    }
+
+    @Test
+    void serviceRunsAgainIfAnotherPackageKeepsIt() {
+        apply(0, "{package: nginx}");
+
+        String swapped = apply(0, "{package: nginx-light}");
+
+        assertThat(get(80)).as(swapped).contains("nginx");
+    }
+
+    @Test
+    void prunedPackageReturnsIfACheckThenFails() {
+        apply(0, "{package: nginx-light}");
+
+        String failed = apply(1, "{wait_for: 80, timeout: 2}");
+
+        assertThat(get(80)).as(failed).contains("nginx");
+    }
+}

@@ -1,0 +1,76 @@
+package dev.suil.internal.module;
+
+import dev.suil.internal.template.DataReads;
+import dev.suil.internal.template.PathUse;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The parts of a value that a module can read. Thread-safe. */
+public final class ReadKeys {
+
+    /** For a module whose reads are unknown, or whose schema says which keys it has. */
+    public static final ReadKeys ALL = new ReadKeys(Set.of(List.of()));
+
+    private final Set<List<String>> paths;
+    private final Map<String, ReadKeys> below = new ConcurrentHashMap<>();
+
+    /** @param paths as {@link DataReads} finds them */
+    public ReadKeys(Set<List<String>> paths) {
+        this.paths = paths;
+    }
+
+    public boolean isAll() {
+        return paths.contains(List.<String>of());
+    }
+
+    public boolean isNothing() {
+        return paths.isEmpty();
+    }
+
+    /** The keys that are read by name, sorted. */
+    public Set<String> names() {
+        Set<String> names = new TreeSet<>();
+        paths.stream().filter(path -> !path.isEmpty()).forEach(path -> names.add(path.get(0)));
+        names.removeAll(Set.of(PathUse.ANY, PathUse.LOOPED, DataReads.ITSELF));
+        return names;
+    }
+
+    /** What is read of the value of {@code key}, if this value is a mapping. */
+    public ReadKeys at(String key) {
+        return below.computeIfAbsent(key, unknown -> step(key, false));
+    }
+
+    /** What is read of any item, if this value is a list. */
+    public ReadKeys items() {
+        return below.computeIfAbsent(PathUse.ANY, unknown -> step(PathUse.ANY, true));
+    }
+
+    private ReadKeys step(String key, boolean list) {
+        Set<List<String>> rests = new HashSet<>();
+        for (List<String> path : paths) {
+            if (path.isEmpty()) {
+                return ALL;
+            }
+            String first = path.get(0);
+            List<String> rest = path.subList(1, path.size());
+            if (first.equals(PathUse.LOOPED) && !list) {
+                rests.add(ofEntry(rest));
+            } else if (list ? !first.equals(DataReads.ITSELF) : first.equals(key) || first.equals(PathUse.ANY)) {
+                rests.add(rest);
+            }
+        }
+        return new ReadKeys(rests);
+    }
+
+    /** A loop over a mapping gives entries, which have a {@code key} and a {@code value}. */
+    private static List<String> ofEntry(List<String> path) {
+        if (path.isEmpty() || path.get(0).equals(PathUse.ANY)) {
+            return List.of();
+        }
+        return path.get(0).equals("value") ? path.subList(1, path.size()) : List.of(DataReads.ITSELF);
+    }
+}

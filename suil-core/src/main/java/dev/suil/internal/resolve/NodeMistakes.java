@@ -1,0 +1,265 @@
+package dev.suil.internal.resolve;
+
+import dev.suil.Node;
+import dev.suil.OsFacts;
+import dev.suil.Run;
+import dev.suil.data.Entries;
+import dev.suil.data.KeyPath;
+import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
+import dev.suil.data.Written;
+import dev.suil.internal.data.Contents;
+import dev.suil.internal.explain.Explainer.ExplainedLayer;
+import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.YamlFiles;
+import dev.suil.internal.workspace.CommonFile;
+import dev.suil.internal.workspace.Layer;
+import dev.suil.internal.workspace.LayerPattern;
+import dev.suil.internal.workspace.NearNames;
+import dev.suil.internal.workspace.WorkspaceFiles;
+import dev.suil.internal.yaml.ReadFile;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which modules of a node are affected by the warnings about its files, and by its empty files and lists. */
+public final class NodeMistakes {
+
+    private static final String MODULES = "modules";
+
+    private final WorkspaceData data;
+    private final WorkspaceFiles files;
+    private final Node node;
+    private final List<String> modules;
+    private final BiPredicate<String, String> hasKey;
+    private final List<Layer> layers = new ArrayList<>();
+    private final List<Mistake> found = new ArrayList<>();
+
+    /** @param hides tests the name of a module */
+    private record Mistake(String reason, Predicate<String> hides) {}
+
+    /**
+     * @param ofRun the warnings of the run, which may have seen more nodes
+     * @param hasKey whether a module knows a key
+     */
+    public NodeMistakes(WorkspaceData data, Node node, List<Problem> ofRun, BiPredicate<String, String> hasKey) {
+        this.data = data;
+        this.files = data.layers().files();
+        this.node = node;
+        this.modules = node.moduleNames();
+        this.hasKey = hasKey;
+        OsFacts os = node.os();
+        try (Cancellation cancellation = new Cancellation()) {
+            LoadedNode loaded = new NodeLoader(
+                            data, os == null ? Map.of() : Map.of(node.name(), os), List.of(), cancellation)
+                    .load(node.name());
+            List<ExplainedLayer> explained = data.nodeLayers().explain(loaded.files(), List.of());
+            explained.forEach(one -> Stream.ofNullable(one.layer()).forEach(layers::add));
+            new RunWarnings(data)
+                    .of(Run.node(node.name()), List.of(loaded), List.of())
+                    .forEach(this::warning);
+            ofRun.stream()
+                    .filter(one -> one.code() == ProblemCode.WORKSPACE_UNUSED_KEY)
+                    .forEach(this::warning);
+            new UnreadFiles(data).of(explained).forEach(this::unread);
+        }
+        emptyParts();
+        labels();
+    }
+
+    /** The first mistake that can hide something of {@code module}. */
+    public Optional<String> hiding(String module) {
+        return found.stream()
+                .filter(mistake -> mistake.hides().test(module))
+                .map(Mistake::reason)
+                .findFirst();
+    }
+
+    private void warning(Problem warning) {
+        Origin place = warning.place();
+        KeyPath path = warning.path();
+        if (place != null && warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE) {
+            unread(place.file());
+        } else if (place != null
+                && warning.code() == ProblemCode.WORKSPACE_UNUSED_KEY
+                && path != null
+                && path.segments().size() == 1) {
+            unused(path.segments().get(0), place);
+        }
+    }
+
+    private void unread(String path) {
+        List<String> names = List.of(path.split("/", -1));
+        if (path.startsWith("/") || path.startsWith("facts/") || isOfOthers(names)) {
+            return;
+        }
+        String reason = Messages.text("NodeMistakes.unread", path);
+        Entries<? extends Written> entries = entries(files.file(path));
+        if (names.size() == 3 && names.get(0).equals(MODULES)) {
+            boolean requires =
+                    Suggest.nearest(stem(names.get(2)), List.of("requires")).isPresent();
+            add(reason, requires ? unlisted(root(files.file(path))) : names.get(1)::equals);
+            return;
+        } else if (entries.has(MODULES)) {
+            add(reason, unlisted(entries.get(MODULES)));
+        }
+        add(reason, module -> entries.has("labels") || modules.contains(module) && entries.has(module));
+    }
+
+    /** A file in a misspelt folder gets a warning if any name in its path is one of the node's. */
+    private boolean isOfOthers(List<String> path) {
+        List<String> names = path.stream().map(NodeMistakes::stem).toList();
+        return path.get(0).equals("data")
+                && !names.contains(node.name())
+                && !names.contains(node.role())
+                && names.stream()
+                        .filter(name -> !modules.contains(name))
+                        .anyMatch(name ->
+                                data.roles().contains(name) || data.nodeNames().contains(name));
+    }
+
+    private static String stem(String name) {
+        return UnreadFiles.stem(NearNames.meant(name).orElse(name));
+    }
+
+    private void unused(String key, Origin place) {
+        String file = YamlFiles.asYaml(place.file());
+        if (node.modules().stream().anyMatch(one -> file.equals("modules/" + one.code() + "/requires.yaml"))) {
+            add(
+                    Messages.text("NodeMistakes.unused", place, key),
+                    unlisted(entries(files.file(file)).get(key)));
+        }
+        for (Layer layer : layers) {
+            int index = layer.data().has(key) ? layer.data().indexOf(key) : -1;
+            if (index >= 0 && layer.data().keyOrigin(index).equals(place)) {
+                misspelt(key, place, layer);
+                add(Messages.text("NodeMistakes.unused", place, key), module -> isSettingOf(module, layer, index));
+            }
+        }
+    }
+
+    private void misspelt(String key, Origin place, Layer layer) {
+        boolean common = YamlFiles.asYaml(layer.file()).equals(CommonFile.FILE);
+        Optional<String> meant =
+                UsedKeys.meant(key, modules).or(() -> Suggest.nearest(key, common ? List.of("hierarchy") : List.of()));
+        if (meant.isEmpty() || data.modules().has(key)) {
+            return;
+        }
+        String near = meant.get();
+        add(
+                Messages.text("NodeMistakes.misspelt", place, key, near),
+                switch (near) {
+                    case MODULES -> unlisted(layer.data().get(key));
+                    case "labels", "hierarchy" -> module -> true;
+                    default -> near::equals;
+                });
+    }
+
+    /** Whether the top-level key at {@code index} looks like a setting of {@code module} without its indentation. */
+    private boolean isSettingOf(String module, Layer layer, int index) {
+        Entries<Written> entries = layer.data();
+        if (!modules.contains(module)) {
+            return false;
+        }
+        boolean follows = index > 0 && entries.key(index - 1).equals(module);
+        if (follows && isNull(entries.value(index - 1))) {
+            return true;
+        }
+        // The settings of a module that was taken out of the list are a mapping, and have the name of a module.
+        return !data.modules().has(entries.key(index))
+                && (hasKey.test(module, entries.key(index))
+                        || follows && Contents.entries(entries.value(index)) == null);
+    }
+
+    private void emptyParts() {
+        String role = data.roleFile(node.role());
+        if (entries(files.layer(role)).size() == 0) {
+            add(Messages.text("NodeMistakes.empty", files.stored(role)), module -> true);
+        }
+        for (Layer layer : layers) {
+            Entries<? extends Written> entries =
+                    entries(layer.file().startsWith("data/") ? files.layer(layer.file()) : null);
+            if (isNull(entries.get(MODULES))) {
+                add(
+                        Messages.text("NodeMistakes.noValue", entries.keyOrigin(entries.indexOf(MODULES)), MODULES),
+                        unlisted(null));
+            }
+        }
+    }
+
+    /** Finds a label that has almost the name of one that selects layers. */
+    private void labels() {
+        List<String> known = data.common().hierarchy().patterns().stream()
+                .flatMap(pattern -> pattern.placeholders().stream())
+                .flatMap(placeholder -> Stream.ofNullable(LayerPattern.label(placeholder)))
+                .toList();
+        List<String> missing =
+                known.stream().filter(name -> !node.labels().containsKey(name)).toList();
+        for (String file : List.of(data.roleFile(node.role()), data.nodeFile(node.name()))) {
+            Entries<? extends Written> labels =
+                    Contents.entries(entries(files.layer(file)).get("labels"));
+            for (int i = 0; labels != null && i < labels.size(); i++) {
+                String name = labels.key(i);
+                Origin place = labels.keyOrigin(i);
+                Suggest.nearest(name, known.contains(name) ? List.of() : missing)
+                        .ifPresent(
+                                near -> add(Messages.text("NodeMistakes.misspelt", place, name, near), module -> true));
+            }
+        }
+    }
+
+    /**
+     * The modules that the node lacks because {@code list} was not read, and those that would get data from them.
+     *
+     * @param list null if it is not known which modules it had
+     */
+    private Predicate<String> unlisted(@Nullable Written list) {
+        List<String> ahead = new ArrayList<>(
+                list == null || isNull(list)
+                        ? data.modules().names()
+                        : Contents.leaves(list)
+                                .map(leaf -> leaf instanceof Scalar name ? name.text() : "")
+                                .filter(data.modules()::has)
+                                .toList());
+        boolean any = list == null || ahead.isEmpty();
+        Set<String> lacking = new HashSet<>();
+        Set<String> withData = new HashSet<>();
+        while (!ahead.isEmpty()) {
+            String module = ahead.remove(0);
+            if (!modules.contains(module) && lacking.add(module)) {
+                ahead.addAll(data.layers().requires(module).value().anywhere().keySet());
+                data.layers().moduleData(module).stream()
+                        .flatMap(path -> Stream.ofNullable(data.layers().ofModule(path)))
+                        .forEach(layer -> withData.addAll(layer.data().keys()));
+            }
+        }
+        return module -> modules.contains(module) ? withData.contains(module) : any || lacking.contains(module);
+    }
+
+    private void add(String reason, Predicate<String> hides) {
+        found.add(new Mistake(reason, hides));
+    }
+
+    private static boolean isNull(@Nullable Written value) {
+        return value instanceof Scalar scalar && scalar.isNull();
+    }
+
+    private static @Nullable Written root(@Nullable ReadFile file) {
+        return file == null ? null : file.root();
+    }
+
+    private static Entries<? extends Written> entries(@Nullable ReadFile file) {
+        Entries<? extends Written> entries = Contents.entries(root(file));
+        return entries == null ? Entries.<Written>empty() : entries;
+    }
+}

@@ -1,0 +1,185 @@
+package dev.suil.internal.types.packages;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.base.Needs;
+import dev.suil.resource.Claim;
+import dev.suil.resource.Fact;
+import dev.suil.resource.FactSource;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Need;
+import dev.suil.resource.Plan;
+import dev.suil.resource.Resource;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import dev.suil.plan.NodePlan;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * What apt would do to install new packages, by its simulation. If that fails with the host's index, a new index is
+ * fetched only for this answer. If none can be fetched, no package counts as missing.
+ *
+ * <p>A simulation takes half a second, so it is asked for only after a first plan has shown what is to be installed.
+ */
+public final class AptTrials implements FactSource<AptTrials.Key, AptTrials.Outcome> {
+
+    public static final AptTrials INSTANCE = new AptTrials();
+
+    private static final Pattern SOURCE_FILE =
+            Pattern.compile("/etc/apt(/.*)?|/var/lib/(apt|dpkg)/.*|.*/(Packages[.a-z0-9]*|(In)?Release)|.*[.]deb");
+    private static final Pattern SOURCE_PACKAGE = Pattern.compile("keyring|release|repo|source|\\bapt\\b|debian");
+
+    private AptTrials() {}
+
+    /**
+     * @param words the names, with their versions if they have any
+     * @param latest whether installed packages are upgraded
+     * @param options the options for apt, as one shell word; may be empty
+     */
+    public record Key(List<String> words, boolean latest, String options) {
+        @Override
+        public String toString() {
+            return String.join(" ", words);
+        }
+    }
+
+    /**
+     * @param missing the names that no repository has
+     * @param removed the installed packages that apt would remove
+     * @param causes pairs of a new package and one that it removes, with a space between them
+     */
+    public record Outcome(List<String> missing, List<String> removed, List<String> causes) {}
+
+    /** Empty unless apt installs the packages from a repository. */
+    static Optional<Fact<Key, Outcome>> of(PackageResource packages) {
+        PackageState wanted = packages.wanted();
+        if (packages.manager() != Apt.INSTANCE
+                || wanted instanceof PackageState.Absent
+                || packages.options().url().isPresent()) {
+            return Optional.empty();
+        }
+        List<String> words = packages.names().stream()
+                .map(name ->
+                        wanted instanceof PackageState.Version exact ? Apt.INSTANCE.word(name, exact.version()) : name)
+                .toList();
+        return Optional.of(new Fact<>(
+                INSTANCE,
+                new Key(words, wanted instanceof PackageState.Latest, AptScripts.aptOptions(packages.options()))));
+    }
+
+    /** The repositories must have the packages. */
+    static Need need(Fact<Key, Outcome> trial) {
+        return new Need(
+                Set.of(trial),
+                facts -> facts.get(trial).missing().isEmpty(),
+                "",
+                changed -> false,
+                facts -> Messages.text(
+                        "AptTrials.missing", String.join(", ", facts.get(trial).missing())));
+    }
+
+    /** The packages that the installation removes, as far as that is known, unless an earlier change has removed them. */
+    static List<String> removed(PackageResource packages, Facts facts) {
+        return of(packages).filter(facts::has).stream()
+                .flatMap(trial -> facts.get(trial).removed().stream())
+                .filter(other -> {
+                    Fact<?, PackageStatus> status = Apt.INSTANCE.fact(other, null);
+                    return !facts.has(status) || facts.get(status).installed();
+                })
+                .toList();
+    }
+
+    /** The packages that had to go for {@code name}, by the simulations of this run. */
+    static List<String> displacedBy(String name, Facts facts) {
+        return facts.all().stream()
+                .filter(AptTrials::isTrial)
+                .flatMap(trial -> PackageNeeds.marked(name + " ", ((Outcome) facts.get(trial)).causes()).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The simulations for the installations in {@code plan}. */
+    public static Set<Fact<?, ?>> reads(NodePlan plan) {
+        return plan.resources().stream()
+                .flatMap(planned -> planned.declared().resource().needs().stream())
+                .flatMap(need -> need.reads().stream())
+                .filter(AptTrials::isTrial)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    public static boolean isTrial(Fact<?, ?> fact) {
+        return fact.source() instanceof AptTrials;
+    }
+
+    /** Whether the simulation has found a missing package or a removal. */
+    public static boolean changesPlan(Fact<?, ?> trial, Facts facts) {
+        return facts.get(trial) instanceof Outcome outcome
+                && !(outcome.missing().isEmpty() && outcome.removed().isEmpty());
+    }
+
+    /** Whether only a change of the repositories can meet {@code need}. */
+    public static boolean decides(Need need) {
+        return need.reads().stream().anyMatch(AptTrials::isTrial);
+    }
+
+    /** Whether the repositories may offer other packages after {@code plan}. Services and most packages add none. */
+    public static boolean mayChangeRepositories(Resource resource, Plan plan) {
+        if (resource instanceof PackageResource packages) {
+            return packages.options().url().isPresent()
+                    || packages.names().stream().anyMatch(SOURCE_PACKAGE.asPredicate());
+        }
+        List<Claim> claims = resource.footprint().claims();
+        boolean known = !claims.isEmpty()
+                && claims.stream().allMatch(claim -> Set.of("package", "unit").contains(claim.kind()));
+        return (plan.unforeseen() && !known)
+                || plan.predicted().keySet().stream().anyMatch(Needs::bringsFiles)
+                || claims.stream().map(Claim::name).anyMatch(SOURCE_FILE.asMatchPredicate());
+    }
+
+    @Override
+    public String name() {
+        return "package.apt-trial";
+    }
+
+    @Override
+    public String script(List<Key> keys) {
+        StringBuilder script = new StringBuilder(AptIndex.read() + Bundled.script(AptTrials.class, "apt-trials.sh"));
+        for (Key key : keys) {
+            script.append("suil_trial " + key.latest() + " ''" + key.options() + " " + Sh.words(key.words()) + "\n");
+        }
+        return script.toString();
+    }
+
+    @Override
+    public Map<Key, Outcome> parse(byte[] output, List<Key> keys) {
+        AnswerReader answer = new AnswerReader(name(), output);
+        Map<Key, Outcome> outcomes = new LinkedHashMap<>();
+        for (Key key : keys) {
+            List<String> lines = new ArrayList<>();
+            for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
+                if (!line.matches("(missing|removes|cause) .+")) {
+                    throw answer.wrong();
+                }
+                lines.add(line);
+            }
+            outcomes.put(
+                    key, new Outcome(PackageNeeds.marked("missing ", lines), PackageNeeds.marked("removes ", lines), PackageNeeds.marked("cause ", lines)));
+        }
+        answer.end();
+        return outcomes;
+    }
+
+    @Override
+    public Object shown(Outcome value) {
+        return Map.of("missing", value.missing(), "removed", value.removed());
+    }
+}

@@ -1,0 +1,191 @@
+package dev.suil.ssh.internal.git;
+
+import dev.suil.internal.prune.Revisions;
+import dev.suil.internal.text.Messages;
+import dev.suil.ssh.internal.git.GitProgram.GitException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The checkout from which a run starts. All nodes of the run share it, so Git is asked each question once. A revision is
+ * {@code COMMIT:CONTENT}, or {@code COMMIT::CHECKOUT} if there were uncommitted changes. Release 0.2.0 stored a commit alone.
+ */
+public final class GitCheckout implements Revisions {
+
+    /** A host keeps this many revisions of a thing: the first, and the latest ones. */
+    private static final int KEPT = 4;
+
+    private final Path workspace;
+    private final CheckoutHistory history;
+
+    /** Tells this checkout from all others. */
+    private final String place;
+
+    private final Map<String, Boolean> older = new HashMap<>();
+    private @Nullable Head head;
+    private @Nullable Set<String> ancestors;
+    private @Nullable Set<String> contents;
+
+    /**
+     * @param commit null if the workspace has none, or Git has failed
+     * @param error Git's message; null if it has not failed
+     */
+    private record Head(
+            @Nullable WorkspaceCommit commit,
+            String revision,
+            @Nullable String error) {}
+
+    /** @param machine the name of this machine */
+    public GitCheckout(Path workspace, String machine) {
+        this.workspace = workspace.toAbsolutePath().normalize();
+        this.history = new CheckoutHistory(workspace);
+        this.place = CheckoutHistory.digest(machine + " " + this.workspace);
+    }
+
+    /** Empty if the workspace has no commit, or Git fails. */
+    public synchronized Optional<WorkspaceCommit> commit() {
+        return Optional.ofNullable(head().commit());
+    }
+
+    private Head head() {
+        if (head == null) {
+            head = read();
+        }
+        return head;
+    }
+
+    private Head read() {
+        try {
+            WorkspaceCommit commit = isInRepository() ? history.head().orElse(null) : null;
+            return commit == null
+                    ? new Head(null, "", null)
+                    : new Head(
+                            commit,
+                            commit.id() + ":" + (commit.dirty() ? ":" + place : history.content(commit.id())),
+                            null);
+        } catch (GitException e) {
+            return new Head(null, "", e.getMessage());
+        }
+    }
+
+    /** Saves starting Git. */
+    private boolean isInRepository() {
+        try {
+            return Stream.iterate(workspace.toRealPath(), Objects::nonNull, Path::getParent)
+                    .anyMatch(folder -> Files.exists(folder.resolve(".git")));
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    @Override
+    public synchronized Optional<String> doubt(List<String> revisions) {
+        if (revisions.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            for (String revision : revisions) {
+                if (has(revision)) {
+                    return Optional.empty();
+                }
+            }
+        } catch (GitException e) {
+            return Optional.of(Messages.text("GitCheckout.failed", e.getMessage()));
+        }
+        String last = revisions.get(revisions.size() - 1);
+        return Optional.of(
+                isUncommitted(last)
+                        ? Messages.text("GitCheckout.uncommitted")
+                        : Messages.text("GitCheckout.lacks", shown(last)));
+    }
+
+    @Override
+    public synchronized List<String> declaring(List<String> revisions) {
+        String own = head().revision();
+        if (own.isEmpty()) {
+            return head().error() == null ? List.of() : revisions;
+        }
+        List<String> committed =
+                revisions.stream().filter(one -> !isUncommitted(one)).toList();
+        // A commit says more than uncommitted changes do, which any branch of their checkout can claim.
+        if (revisions.contains(own) || isUncommitted(own) && !committed.isEmpty()) {
+            return revisions;
+        }
+        List<String> all = new ArrayList<>(isUncommitted(own) ? revisions : committed);
+        all.add(own);
+        all.subList(1, Math.max(1, all.size() - KEPT + 1)).clear();
+        return List.copyOf(all);
+    }
+
+    @Override
+    public synchronized Optional<String> behind(String latest) {
+        String commit = Revisions.commit(latest);
+        try {
+            if (latest.isEmpty() || has(latest)) {
+                return Optional.empty();
+            } else if (!isUncommitted(latest) || !has(commit)) {
+                return Optional.of(Messages.text("GitCheckout.behind", shown(latest)));
+            }
+            // A later commit probably has those changes.
+            return commit().filter(own -> own.id().equals(commit))
+                    .map(own -> Messages.text("GitCheckout.behindUncommitted", shown(latest)));
+        } catch (GitException e) {
+            return Optional.of(Messages.text("GitCheckout.failed", e.getMessage()));
+        }
+    }
+
+    @Override
+    public synchronized String applied(String latest) {
+        return head().error() != null || isOlderThan(latest) ? latest : head().revision();
+    }
+
+    private boolean has(String revision) throws GitException {
+        WorkspaceCommit own = head().commit();
+        String error = head().error();
+        if (error != null) {
+            throw new GitException(error);
+        } else if (own == null) {
+            return false;
+        } else if (isUncommitted(revision)) {
+            return revision.endsWith("::" + place) && !isOlderThan(revision);
+        } else if (Revisions.commit(revision).equals(own.id())) {
+            return true;
+        }
+        if (ancestors == null) {
+            ancestors = history.ancestors(own.id());
+        }
+        if (ancestors.contains(Revisions.commit(revision))) {
+            return true;
+        }
+        if (contents == null) {
+            contents = history.earlierContents(own.id());
+        }
+        return contents.contains(revision.substring(revision.indexOf(':') + 1));
+    }
+
+    /** Whether Git knows that the revision is newer. */
+    private boolean isOlderThan(String revision) {
+        String other = Revisions.commit(revision);
+        return commit().filter(own -> other.matches("[0-9a-f]{40,64}") && !other.equals(own.id()))
+                .map(own -> older.computeIfAbsent(other, newer -> history.isOlder(own.id(), newer)))
+                .orElse(false);
+    }
+
+    private static boolean isUncommitted(String revision) {
+        return revision.contains("::");
+    }
+
+    private static String shown(String revision) {
+        return new WorkspaceCommit(Revisions.commit(revision), false).toString();
+    }
+}

@@ -1,0 +1,81 @@
+package dev.suil.ssh.internal.node.plan;
+
+import dev.suil.internal.planning.NodePlanner;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.plan.NodePlan;
+import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.node.inspect.Inspection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides what the removals of a plan ask of the user: consent, a reviewed plan, or an answer to a doubt. */
+public record Consent(NodeSession session, Inspection found, NodePlanner.Result planned) {
+
+    /** What the checkout lacks of the host's last apply; empty if it lacks nothing. */
+    Optional<String> behind() {
+        String latest = found.probe().ledger().latest().get(DeploymentReader.workspace(found.node()));
+        return latest == null ? Optional.empty() : found.scope().checkout().behind(latest);
+    }
+
+    /** @throws NodeFailure if an apply lacks what its plan asks for. A dry run only says what that is */
+    void check() throws NodeFailure {
+        RunSettings settings = session.context().settings();
+        if (settings.plan() != null) {
+            return;
+        }
+        List<String> reopened = behind().isPresent() ? planned.leftovers().reopened(planned.facts()) : List.of();
+        if (!reopened.isEmpty()) {
+            refuse(
+                    Messages.text("Consent.reopens", String.join(", ", reopened)),
+                    Messages.text("Consent.reopensHint", session.name()));
+        }
+        List<String> removals = planned.leftovers().needingConsent();
+        if (!removals.isEmpty() && !settings.prune() && DeploymentReader.isReviewed(found.node())) {
+            refuse(
+                    Messages.text("Consent.needed", String.join("\n  ", removals)),
+                    Messages.text("Consent.neededHint", command("--prune", settings.pruneAnyway())));
+        }
+    }
+
+    private void refuse(String message, String hint) throws NodeFailure {
+        if (session.context().applies()) {
+            throw new NodeFailure(message, Messages.text("Consent.unchanged", hint));
+        }
+        session.notice(Messages.text("Consent.dryRun", hint));
+    }
+
+    /**
+     * Returns the result of a node whose stages have succeeded. A removal that waits is drift if removals are reviewed, or
+     * if it would end access.
+     *
+     * @throws NodeFailure if an apply has left such access open
+     */
+    public NodeResult withWaitingRemovals(NodeResult result) throws NodeFailure {
+        List<String> overdue = planned.leftovers().overdue();
+        if (!session.context().applies()) {
+            boolean waits = planned.plan().leftovers().stream().anyMatch(NodePlan.Leftover::waits);
+            return !overdue.isEmpty() || waits && DeploymentReader.isReviewed(found.node())
+                    ? NodeResult.WOULD_CHANGE
+                    : result;
+        } else if (overdue.isEmpty()) {
+            return result;
+        }
+        throw new NodeFailure(
+                Messages.text("Consent.accessStays", String.join(", ", overdue)),
+                Messages.text("Consent.accessStaysHint", command("", overdue)));
+    }
+
+    private String command(String option, List<String> anyway) {
+        return Stream.concat(
+                        Stream.of("suil apply --node", session.name(), "--confirm", option),
+                        anyway.stream().map(name -> "--prune-anyway '" + name.replace("'", "'\\''") + "'"))
+                .filter(word -> !word.isEmpty())
+                .collect(Collectors.joining(" "));
+    }
+}
