@@ -17,7 +17,9 @@ final class RealNodesOsUpgradeTest {
     void databaseAndSiteKeepWorking(@TempDir Path scratch) {
         nodes.reset(HOST);
         ExampleSite site = ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, nodes.host(HOST))
-                .file("modules.yaml", "modules: {base: {builtin: true}, nginx: {builtin: true}, postgresql: {builtin: true}}\n")
+                .file(
+                        "modules.yaml",
+                        "modules: {base: {builtin: true}, nginx: {builtin: true}, postgresql: {builtin: true}}\n")
                 .file("data/roles/server.yaml", """
                         modules: [base, nginx, postgresql]
                         nginx: {sites: {www.example.com: {root: /srv/www}}}
@@ -65,6 +67,7 @@ final class RealNodesOsUpgradeTest {
     /** Logs in over TCP with the password, as an application does. */
     private String query(String sql) {
         return nodes.shell(
-                HOST, "PGPASSWORD='only for this test' psql -XAt -h 127.0.0.1 -U shop shop -c '" + sql + "' 2>/dev/null");
+                HOST,
+                "PGPASSWORD='only for this test' psql -XAt -h 127.0.0.1 -U shop shop -c '" + sql + "' 2>/dev/null");
     }
 }

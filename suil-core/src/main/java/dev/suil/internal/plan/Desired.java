@@ -1,10 +1,10 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.prepared.PreparedResource;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.plan.HandlerRef;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;

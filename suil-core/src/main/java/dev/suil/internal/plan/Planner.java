@@ -1,9 +1,9 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.SuilException;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
@@ -170,7 +170,8 @@ public final class Planner {
             unforeseen |=
                     run.stream().anyMatch(handler -> handler.pending() || !notDue.containsAll(handler.notifiedBy()));
             otherPackages |= run.stream()
-                    .anyMatch(handler -> Desired.handler(desired, handler.handler()).isPresent());
+                    .anyMatch(handler ->
+                            Desired.handler(desired, handler.handler()).isPresent());
             plans.add(new ModulePlan(parts.get(i).module().module(), resources, run));
         }
         return new NodePlan(plans, forgotten, problems, warnings);

@@ -1,6 +1,5 @@
 package dev.suil.internal.planning;
 
-import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.internal.memory.HostSteps;
 import dev.suil.internal.memory.RunElsewhere;
 import dev.suil.internal.plan.Desired;
@@ -11,6 +10,7 @@ import dev.suil.internal.prune.Bookkeeper;
 import dev.suil.internal.prune.Ledger;
 import dev.suil.internal.prune.Leftover;
 import dev.suil.internal.prune.Leftovers;
+import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
@@ -107,8 +107,9 @@ public final class NodePlanner {
         Facts facts = questions.isEmpty() ? first : host.facts(questions);
         if (trials.stream().anyMatch(trial -> AptTrials.changesPlan(trial, facts))
                 || !questions.isEmpty()
-                && desired.stream()
-                        .anyMatch(module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
+                        && desired.stream()
+                                .anyMatch(
+                                        module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
             plan = Planner.plan(wanted, facts, declared.probe().pending(), new OpenConditions());
         }
         NodePlan whole =

@@ -4,6 +4,7 @@ import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.plan.NodePlan;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
@@ -14,14 +15,13 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import dev.suil.plan.NodePlan;
 import java.util.LinkedHashSet;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * What apt would do to install new packages, by its simulation. If that fails with the host's index, a new index is
@@ -172,7 +172,11 @@ public final class AptTrials implements FactSource<AptTrials.Key, AptTrials.Outc
                 lines.add(line);
             }
             outcomes.put(
-                    key, new Outcome(PackageNeeds.marked("missing ", lines), PackageNeeds.marked("removes ", lines), PackageNeeds.marked("cause ", lines)));
+                    key,
+                    new Outcome(
+                            PackageNeeds.marked("missing ", lines),
+                            PackageNeeds.marked("removes ", lines),
+                            PackageNeeds.marked("cause ", lines)));
         }
         answer.end();
         return outcomes;

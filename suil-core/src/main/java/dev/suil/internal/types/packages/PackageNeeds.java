@@ -69,7 +69,13 @@ public final class PackageNeeds implements FactSource<String, PackageNeeds.Other
             while (String.valueOf(answer.peek()).matches("(needs|with|holds|lost) .+")) {
                 lines.add(answer.next());
             }
-            all.put(key, new Others(marked("needs ", lines), marked("with ", lines), marked("holds ", lines), marked("lost ", lines)));
+            all.put(
+                    key,
+                    new Others(
+                            marked("needs ", lines),
+                            marked("with ", lines),
+                            marked("holds ", lines),
+                            marked("lost ", lines)));
         }
         answer.next("end");
         answer.end();

@@ -98,7 +98,12 @@ final class PlanReview {
     /** 0.2.0 did not show the risks of removals, of conflicting packages, of large folders, of commands that are not due yet, and of items with {@code as}. */
     private static boolean isNew(String risk, NodePlan due) {
         return Foresight.isAboutSize(risk)
-                || Stream.of(Messages.text("UnitRemoval.risk", ""), Messages.text("PackageRemoval.risk", ""), Messages.text("PackageRemoval.displaced", ""), Messages.text("PackageRemoval.lost", ""), Messages.text("PackageResource.displaces", ""))
+                || Stream.of(
+                                Messages.text("UnitRemoval.risk", ""),
+                                Messages.text("PackageRemoval.risk", ""),
+                                Messages.text("PackageRemoval.displaced", ""),
+                                Messages.text("PackageRemoval.lost", ""),
+                                Messages.text("PackageResource.displaces", ""))
                         .anyMatch(risk::contains)
                 || due.resources().stream()
                         .filter(resource -> !(resource.declared().resource() instanceof RunAs))
