@@ -78,11 +78,15 @@ record ComposeProject(String name, String folder, String engine) {
 
     Operation goingBack() {
         return Operation.of(
-                Messages.text("ComposeProject.back", name),
-                functions() + "rejected=yes\nsuil_back \"$state/previous\"\n");
+                Messages.text("ComposeProject.back", name), functions() + "rejected=yes\nsuil_back_to_previous\n");
     }
 
     String functions() {
+        return controlFunctions() + Bundled.script(ComposeProject.class, "compose-crashing.sh");
+    }
+
+    /** The functions in the {@link #control} script. If their text changes, every host with an application has a change. */
+    String controlFunctions() {
         return "name=" + name + " engine=" + engine + "\n" + FolderScripts.STAGE
                 + Bundled.script(ComposeProject.class, "compose-read.sh")
                 + Bundled.script(ComposeProject.class, "compose-change.sh")

@@ -237,7 +237,9 @@ record ComposeResource(
 
     private Operation up() {
         return project.operation(
-                Messages.text("ComposeResource.up", project.name()), settings, "suil_find_program\nsuil_up\n");
+                Messages.text("ComposeResource.up", project.name()),
+                settings,
+                "suil_find_program\nsuil_stop_crashing\nsuil_up\n");
     }
 
     private Plan boot(Facts facts, boolean force) {
@@ -256,7 +258,7 @@ record ComposeResource(
 
     private FileResource control() {
         ComposeProject any = new ComposeProject(project.name(), project.folder(), "");
-        String script = any.functions() + Bundled.script(ComposeResource.class, "compose-control.sh");
+        String script = any.controlFunctions() + Bundled.script(ComposeResource.class, "compose-control.sh");
         return FileResource.of(project.control(), Bytes.of(script), Attributes.ANY);
     }
 

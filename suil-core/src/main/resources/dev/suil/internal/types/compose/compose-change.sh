@@ -47,23 +47,6 @@ suil_stop_containers() {
   ids=$(suil_ids)
   [ -z "$ids" ] || "$engine" stop $ids >/dev/null
 }
-# Reads two lists of containers. Prints service, status and container for each one that has restarted in between.
-suil_restarted() { awk '($2 in count) && $7 > count[$2] { print $1, "restarting", $2 } { count[$2] = $7 }'; }
-# Between two of its starts, podman reports a container that keeps crashing as stopped, and ignores a stop. docker-compose
-# would then start its replacement beside it, and the two would fight for the port.
-suil_stop_crashing() (
-  [ "$engine" = podman ] || exit 0
-  now=$(suil_containers) tries=0
-  while [ $((tries += 1)) -le 60 ] && printf '%s\n' "$now" | awk '$7 > 0 { any = 1 } END { exit !any }'; do
-    earlier=$now
-    sleep 2
-    now=$(suil_containers)
-    crashing=$(printf '%s\n' "$earlier" "$now" | suil_restarted | cut -d ' ' -f 3)
-    [ -n "$crashing" ] || break
-    for _ in 1 2 3 4 5; do podman stop $crashing >/dev/null 2>&1 || :; done
-    now=$(suil_containers)
-  done
-)
 suil_remove_containers() {
   suil_note_data
   suil_stop_containers || :
@@ -112,7 +95,6 @@ suil_up() {
   [ ! -d "$state/applied" ] || [ "$(suil_use_settings "$state/applied"; printf %s "$folder")" = "$folder" ] || changed=all
   suil_note_secrets
   suil_note_data
-  [ "$program" = podman-compose ] || suil_stop_crashing
   stale=$(suil_stale_services | sort -u)
   if [ "$program" = podman-compose ]; then
     # It cannot replace a single container, and its exit status says nothing about them.
@@ -154,7 +136,7 @@ suil_await() {
       [ -n "$faults" ] || return 0
       case $faults in *' stopped '* | *' ended '* | *' missing'* | *' unhealthy '*) suil_fail_with_logs ;; esac
     fi
-    restarted=$(printf '%s\n' "$earlier" "$now" | suil_restarted)
+    restarted=$(printf '%s\n' "$earlier" "$now" | awk '($2 in count) && $7 > count[$2] { print $1, "restarting", $2 } { count[$2] = $7 }')
     [ -z "$restarted" ] || restarts=$((restarts + 1))
     # A container may need a few attempts while its database starts.
     if [ -n "$restarted" ] && [ $restarts -gt 2 ] && [ $((time - since)) -gt $((wait / 4)) ]; then
