@@ -49,9 +49,7 @@ record RunningOperation(RootShell shell, Mark mark, Request request, int kept, R
                         continue;
                     }
                 } catch (TransportException | IOException e) {
-                    if (e instanceof IOException) {
-                        lost.run();
-                    }
+                    lost.run();
                     if (deadline.passed()) {
                         return new Outcome(request.number(), Outcome.TIMED_OUT, output.text(), since(start));
                     }
