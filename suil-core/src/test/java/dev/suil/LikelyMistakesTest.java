@@ -59,6 +59,8 @@ class LikelyMistakesTest {
                     data/roles/web.yaml            | modules: [nginx, cron]~sites: []                 | nginx
                     data/roles/web.yaml            | modules: [nginx, cron]~cron: {nginx: {a: b}}     | nginx
                     data/modules/nginx.yaml        | nginx: {sites: [{name: a, enabeld: yes}]}        | nginx
+                    data/modules/nginx.yaml        | '# nothing'                                      | nginx
+                    modules/nginx/data/main.yaml   | ''                                               | nginx
                     data/modules/nginx.yaml.txt    | nginx: {sites: []}                               | nginx
                     data/modules/ngnix.yaml        | nginx: {sites: []}                               | nginx
                     data/module/nginx.yaml         | nginx: {sites: []}                               | nginx

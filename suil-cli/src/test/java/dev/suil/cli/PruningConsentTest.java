@@ -2,8 +2,15 @@ package dev.suil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.cli.process.ProcessContext;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +67,35 @@ final class PruningConsentTest extends PruningHost {
 
         assertThat(host.resolve("a")).doesNotExist();
         assertThat(host.resolve("b")).doesNotExist();
+    }
+
+    @Test
+    void yesInTheInteractiveModeIsConsent() throws IOException {
+        prune("reviewed");
+        resources("{file: HOST/old, content: a}");
+        apply();
+        resources();
+
+        assertThat(typed("web\na\nno\nq\n")).contains("old (to be pruned)");
+        assertThat(host.resolve("old")).exists();
+        typed("web\na\nyes\n");
+        assertThat(host.resolve("old")).doesNotExist();
+    }
+
+    private String typed(String lines) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream screen = new PrintStream(out, true, StandardCharsets.UTF_8);
+        ProcessContext terminal = new ProcessContext(
+                new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8)),
+                screen,
+                screen,
+                Map.of("TERM", "dumb", "HOME", folder.toString(), "COLUMNS", "300"),
+                workspace(),
+                true,
+                false,
+                true);
+        assertThat(Main.run(List.of(), terminal)).as("%s", out).isZero();
+        return out.toString(StandardCharsets.UTF_8);
     }
 
     @Test

@@ -9,6 +9,8 @@ import dev.suil.cli.laws.Team.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -22,13 +24,14 @@ import org.junit.jupiter.params.provider.EnumSource;
  * that never had a person does not remove that person.
  */
 @Tag("slow")
+@Tag("lengthy")
 final class GitHabitsTest {
 
     @TempDir
     Path scratch;
 
-    private Team team;
-    private Pruning pruning;
+    private @Nullable Team team;
+    private Pruning pruning = Pruning.YES;
 
     @BeforeAll
     static void needsGit(@TempDir Path folder) throws IOException {
@@ -37,7 +40,7 @@ final class GitHabitsTest {
 
     @AfterEach
     void stop() throws IOException {
-        team.close();
+        team().close();
     }
 
     @Test
@@ -77,7 +80,7 @@ final class GitHabitsTest {
 
     private Checkout rebasedBranchWithBob() throws IOException {
         Checkout mine = start(Pruning.AS_INIT_WROTE).add("bob").commit("Add").apply();
-        team.checkout().editGreeting().commit("Greet").git("push -q");
+        team().checkout().editGreeting().commit("Greet").git("push -q");
         mine.git("pull -q --rebase");
         return mine;
     }
@@ -86,9 +89,9 @@ final class GitHabitsTest {
     void squashMergeAndRevert() throws IOException {
         Checkout mine = start(Pruning.YES);
         mine.add("bob").commit("Add").editGreeting().commit("Greet").apply();
-        squash(mine, team.checkout());
+        squash(mine, team().checkout());
 
-        Checkout later = team.checkout();
+        Checkout later = team().checkout();
         later.git("revert --no-edit HEAD");
 
         goesAtOnce("bob", later);
@@ -97,22 +100,22 @@ final class GitHabitsTest {
     @Test
     void squashMergeIntoAMainThatHasMoved() throws IOException {
         Checkout mine = start(Pruning.YES).add("bob").commit("Add").apply();
-        squash(mine, team.checkout().editGreeting().commit("Greet"));
+        squash(mine, team().checkout().editGreeting().commit("Greet"));
 
-        goesAfterTheAdvice("bob", team.checkout().delete("bob").commit("Delete"));
+        goesAfterTheAdvice("bob", team().checkout().delete("bob").commit("Delete"));
     }
 
     /** The apply from {@code main} changes nothing that the branch has applied. */
     @Test
     void squashMergeThatWasApplied() throws IOException {
         Checkout mine = start(Pruning.AS_INIT_WROTE).add("bob").commit("Add").apply();
-        Checkout main = team.checkout();
+        Checkout main = team().checkout();
         main.repository().file("data/roles/unused.yaml", "modules: []\n").commit();
         squash(mine, main);
         assertThat(main.run("suil apply --all --confirm").all("resource_planned"))
                 .isEmpty();
 
-        goesAtOnce("bob", team.checkout().delete("bob").commit("Delete"));
+        goesAtOnce("bob", team().checkout().delete("bob").commit("Delete"));
     }
 
     /** Afterwards, the shared repository has the changes of the branch, and none of its commits. */
@@ -127,24 +130,24 @@ final class GitHabitsTest {
         Checkout mine = start(Pruning.YES).add("bob").commit("Add").apply();
         mine.delete("bob").commit("Delete").git("push -q");
 
-        goesAtOnce("bob", team.checkout("--depth=1"));
+        goesAtOnce("bob", team().checkout("--depth=1"));
     }
 
     @Test
     void shallowCloneOfALaterCommit() throws IOException {
         Checkout mine = start(Pruning.AS_INIT_WROTE).add("bob").commit("Add").apply();
         mine.editGreeting().commit("Greet").delete("bob").commit("Delete").git("push -q");
-        Checkout deepened = team.checkout("--depth=1");
+        Checkout deepened = team().checkout("--depth=1");
         deepened.git("fetch -q --unshallow");
         assertThat(deepened.plan().waits()).as("with the whole history").isFalse();
 
-        goesAfterTheAdvice("bob", team.checkout("--depth=1"));
+        goesAfterTheAdvice("bob", team().checkout("--depth=1"));
     }
 
     @Test
     void applyWithoutEverCommitting() throws IOException {
         Checkout mine = start(Pruning.AS_INIT_WROTE).add("bob").apply();
-        staysAndIsARisk("bob", team.checkout());
+        staysAndIsARisk("bob", team().checkout());
 
         goesAtOnce("bob", mine.delete("bob"));
     }
@@ -153,7 +156,7 @@ final class GitHabitsTest {
     void applyBeforeCommitAndAnotherPersonDeletes() throws IOException {
         start(Pruning.YES).add("bob").apply().commit("Add").git("push -q");
 
-        goesAfterTheAdvice("bob", team.checkout().delete("bob").commit("Delete"));
+        goesAfterTheAdvice("bob", team().checkout().delete("bob").commit("Delete"));
     }
 
     @Test
@@ -163,14 +166,14 @@ final class GitHabitsTest {
         mine.git("switch -q -c older HEAD~");
         staysAndIsARisk("bob", mine);
 
-        goesAtOnce("bob", team.checkout().delete("bob").commit("Delete"));
+        goesAtOnce("bob", team().checkout().delete("bob").commit("Delete"));
     }
 
     @ParameterizedTest
     @EnumSource
     void outdatedClone(Pruning setting) throws IOException {
         Checkout outdated = start(setting).apply();
-        team.checkout().add("bob").commit("Add").apply().git("push -q");
+        team().checkout().add("bob").commit("Add").apply().git("push -q");
 
         staysAndIsARisk("bob", outdated);
         outdated.git("fetch -q");
@@ -184,12 +187,12 @@ final class GitHabitsTest {
     @Test
     void twoPeopleOnTwoBranches() throws IOException {
         Checkout mine = start(Pruning.YES).apply();
-        Checkout theirs = team.checkout().add("eve").commit("Eve");
+        Checkout theirs = team().checkout().add("eve").commit("Eve");
         mine.add("bob").commit("Bob").apply();
 
         staysAndIsARisk("bob", theirs);
         staysAndIsARisk("eve", mine);
-        assertThat(team.admitted()).containsExactly("ann", "bob", "eve");
+        assertThat(team().admitted()).containsExactly("ann", "bob", "eve");
 
         theirs.git("push -q");
         mine.git("pull -q --no-rebase --no-edit");
@@ -200,20 +203,24 @@ final class GitHabitsTest {
     @Test
     void deletionOnOneBranchWhileTheOtherHasAppliedMuch() throws IOException {
         Checkout mine = start(Pruning.YES).apply();
-        Checkout theirs = team.checkout().add("eve").commit("Eve").apply();
+        Checkout theirs = team().checkout().add("eve").commit("Eve").apply();
         for (int again = 0; again < 4; again++) {
             theirs.editGreeting().commit("Greet").apply();
         }
 
         JsonRun apply = mine.delete("ann").commit("Delete").run("suil apply --all --confirm");
 
-        assertThat(team.admitted()).as("%s", apply).containsExactly("eve");
+        assertThat(team().admitted()).as("%s", apply).containsExactly("eve");
+    }
+
+    private Team team() {
+        return Objects.requireNonNull(team);
     }
 
     private Checkout start(Pruning setting) throws IOException {
         pruning = setting;
         team = new Team(scratch, setting);
-        return team.checkout();
+        return team().checkout();
     }
 
     /** Nothing waits: the apply needs at most the consent that the setting asks for. */
@@ -225,11 +232,11 @@ final class GitHabitsTest {
         assertThat(apply.waits()).as("%s", apply).isFalse();
         if (pruning == Pruning.AS_INIT_WROTE) {
             apply.exits(1);
-            assertThat(team.admitted()).contains(account);
+            assertThat(team().admitted()).contains(account);
             apply = checkout.run(apply.advice("--prune"));
         }
         apply.exits(0);
-        assertThat(team.admitted()).as("%s", apply).isEqualTo(others);
+        assertThat(team().admitted()).as("%s", apply).isEqualTo(others);
     }
 
     /** The drift check and the apply fail. The command that the apply names works at the first try. */
@@ -242,7 +249,7 @@ final class GitHabitsTest {
         JsonRun advised = checkout.run(refused.advice("--prune-anyway"));
 
         advised.exits(0);
-        assertThat(team.admitted()).as("%s", advised).isEqualTo(others);
+        assertThat(team().admitted()).as("%s", advised).isEqualTo(others);
     }
 
     private void staysAndIsARisk(String account, Checkout checkout) throws IOException {
@@ -255,11 +262,11 @@ final class GitHabitsTest {
 
         assertThat(apply.removals()).as("%s", apply).isEmpty();
         assertThat(apply.waits()).as("%s", apply).isTrue();
-        assertThat(team.admitted()).as("%s", apply).contains(account);
+        assertThat(team().admitted()).as("%s", apply).contains(account);
     }
 
     private List<String> others(String account) {
-        assertThat(team.admitted()).contains(account);
-        return team.admitted().stream().filter(name -> !name.equals(account)).toList();
+        assertThat(team().admitted()).contains(account);
+        return team().admitted().stream().filter(name -> !name.equals(account)).toList();
     }
 }

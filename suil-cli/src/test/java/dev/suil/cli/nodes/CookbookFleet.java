@@ -22,14 +22,16 @@ record CookbookFleet(RealNodes nodes, FollowedPage page, SuilCommand suil) {
                 "UserKnownHostsFile %s\nUser deploy\nIdentityFile %s\n"
                         .formatted(knownHosts, nodes.host(LB).identityFile()));
         Files.writeString(home.resolve(".gitconfig"), "[user]\nname = Bob\nemail = bob@example.com\n");
-        String common = "```yaml data/common.yaml\n";
+        String init = "$ suil init\n";
         FollowedPage page = FollowedPage.of(Path.of("../docs/cookbook.md"))
                 .with(Map.of(
                         "192.0.2.10", nodes.host(LB).address(),
                         "192.0.2.11", nodes.host(ONE).address(),
                         "192.0.2.12", nodes.host(TWO).address()))
                 // ssh ignores HOME when it looks for ~/.ssh/config
-                .with(Map.of(common, common + "deployment: {ssh_config_file: " + config + "}\n"));
+                .with(Map.of(
+                        init,
+                        init + "$ sed -i '/^deployment:/a\\  ssh_config_file: " + config + "' data/common.yaml\n"));
         CookbookFleet fleet =
                 new CookbookFleet(nodes, page, SuilCommand.in(Files.createDirectory(home.resolve("workspace")), home));
         fleet.follow("The example fleet");

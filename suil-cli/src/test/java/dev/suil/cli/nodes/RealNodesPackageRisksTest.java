@@ -117,6 +117,12 @@ final class RealNodesPackageRisksTest {
 
         assertThat(nodes.outside(DEBIAN_13, "ssh -F \"$SSH_CONFIG\" -l ci \"$NODE\" pwd"))
                 .isEqualTo("/var/lib/ci");
+
+        site.file(MODULE, module.formatted(", home: /srv/ci, create_home: no")).apply("--all");
+        site.file(MODULE, module.formatted(", home: /var/tmp/ci"));
+        assertThat(site.suil().line("suil apply --all --confirm").all()).contains("before the user");
+        assertThat(nodes.outside(DEBIAN_13, "ssh -F \"$SSH_CONFIG\" -l ci \"$NODE\" pwd"))
+                .isEqualTo("/srv/ci");
     }
 
     @Test

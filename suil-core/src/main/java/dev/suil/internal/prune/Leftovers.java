@@ -340,6 +340,16 @@ public final class Leftovers {
                 .toList();
     }
 
+    /** What the checkout lacks of the applies that declared a thing whose removal waits. */
+    public Optional<String> newerWork() {
+        return judged.stream()
+                .filter(Leftover::waits)
+                .map(leftover -> leftover.holding().applied().revisions())
+                .filter(revisions -> run.checkout().doubt(revisions).isPresent())
+                .flatMap(revisions -> run.checkout().behind(revisions.get(revisions.size() - 1)).stream())
+                .findFirst();
+    }
+
     /** The names of the declared accounts that pruning has closed, so that an apply would open them again. */
     public List<String> reopened(Facts facts) {
         return ledger.holdings().stream()

@@ -8,6 +8,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
+import dev.suil.explain.LayerLookup;
 import dev.suil.internal.data.Contents;
 import dev.suil.internal.explain.Explainer.ExplainedLayer;
 import dev.suil.internal.problem.Suggest;
@@ -72,6 +73,7 @@ public final class NodeMistakes {
                     .filter(one -> one.code() == ProblemCode.WORKSPACE_UNUSED_KEY)
                     .forEach(this::warning);
             new UnreadFiles(data).of(explained).forEach(this::unread);
+            explained.forEach(one -> emptyModuleFile(one.lookup()));
         }
         emptyParts();
         labels();
@@ -179,6 +181,14 @@ public final class NodeMistakes {
         return !data.modules().has(entries.key(index))
                 && (hasKey.test(module, entries.key(index))
                         || follows && Contents.entries(entries.value(index)) == null);
+    }
+
+    private void emptyModuleFile(LayerLookup layer) {
+        String module = layer.module();
+        ReadFile file = module == null || layer.state() != LayerLookup.State.FOUND ? null : files.layer(layer.file());
+        if (file != null && (file.root() == null || isNull(file.root()))) {
+            add(Messages.text("NodeMistakes.emptyData", files.stored(layer.file())), other -> other.equals(module));
+        }
     }
 
     private void emptyParts() {

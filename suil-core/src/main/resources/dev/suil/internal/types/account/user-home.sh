@@ -1,9 +1,15 @@
-# Creates the folder $home before it becomes the home of an existing user. It is left out if others could replace it.
+# Creates the folder $home before it becomes the home of an existing user. A user who logs in with a key always needs it.
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # set earlier: $name, $home, $make_home
 was=$(awk -F : -v name="$name" '$1 == name { print $6; exit }' /etc/passwd)
-if [ -n "$make_home" ] && [ -n "$was" ] && [ "${home:-$was}" != "$was" ] && [ "$home" != /nonexistent ] &&
-  ! suil_is "$home" && suil_alone "$home" '' 2>/dev/null; then
+suil_needs_home() {
+  if [ -s "$was/.ssh/authorized_keys" ]; then
+    suil_alone "$home" 'declare the new home as a directory before the user' || exit
+  else
+    [ -n "$make_home" ] && suil_alone "$home" '' 2>/dev/null
+  fi
+}
+if [ -n "$was" ] && [ "${home:-$was}" != "$was" ] && [ "$home" != /nonexistent ] && ! suil_is "$home" && suil_needs_home; then
   mode=$(awk '$1 == "HOME_MODE" { print $2 }' /etc/login.defs 2>/dev/null) || :
   (umask 022 && mkdir -p "${home%/*}/")
   mkdir -m "${mode:-755}" "$home"

@@ -55,7 +55,10 @@ class PackageTypeTest {
 
     private static List<String> missing(Resource resource, String candidate, boolean release) {
         Map<Fact<?, ?>, Object> facts = new HashMap<>();
-        for (Need need : resource.needs()) {
+        List<Need> needs = resource.needs().stream()
+                .filter(need -> !AptTrials.decides(need))
+                .toList();
+        for (Need need : needs) {
             for (Fact<?, ?> fact : need.reads()) {
                 facts.put(
                         fact,
@@ -64,7 +67,7 @@ class PackageTypeTest {
                                 : fact.source() instanceof AptUpgrades ? PackageUpgrades.UNKNOWN : release);
             }
         }
-        return resource.needs().stream()
+        return needs.stream()
                 .filter(need -> !need.isMet(Facts.of(facts), Set.of()))
                 .map(Need::missing)
                 .toList();

@@ -17,10 +17,12 @@ import java.util.stream.Stream;
 /** Decides what the removals of a plan ask of the user: consent, a reviewed plan, or an answer to a doubt. */
 public record Consent(NodeSession session, Inspection found, NodePlanner.Result planned) {
 
-    /** What the checkout lacks of the host's last apply; empty if it lacks nothing. */
+    /** What the checkout lacks of the applies to the host; empty if it lacks nothing. */
     Optional<String> behind() {
         String latest = found.probe().ledger().latest().get(DeploymentReader.workspace(found.node()));
-        return latest == null ? Optional.empty() : found.scope().checkout().behind(latest);
+        return Optional.ofNullable(latest)
+                .flatMap(found.scope().checkout()::behind)
+                .or(planned.leftovers()::newerWork);
     }
 
     /** @throws NodeFailure if an apply lacks what its plan asks for. A dry run only says what that is */
