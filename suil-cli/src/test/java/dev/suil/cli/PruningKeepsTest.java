@@ -59,7 +59,7 @@ final class PruningKeepsTest extends PruningHost {
         apply();
         resources();
 
-        assertThat(prune()).contains("4 leftovers");
+        assertThat(prune()).contains("/srv", "HOST/etc/crypttab", "data.mount", "(stays");
 
         assertThat(fstab).content().contains("/srv", "/mnt").doesNotContain("swap");
         assertThat(host.resolve("etc/crypttab")).exists();
@@ -76,7 +76,7 @@ final class PruningKeepsTest extends PruningHost {
         apply();
         resources();
 
-        assertThat(prune()).contains("3 leftovers");
+        assertThat(prune()).contains("HOST/pgp", "HOST/putty", "HOST/store.p12", "(stays");
 
         assertThat(host.resolve("public")).doesNotExist();
     }

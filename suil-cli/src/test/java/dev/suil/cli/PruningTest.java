@@ -59,8 +59,9 @@ final class PruningTest extends PruningHost {
         assertThat(Files.readSymbolicLink(host.resolve("linked"))).hasToString("equal");
         assertThat(host.resolve("equal")).hasContent("a");
         assertThat(prune())
-                .contains("HOST/edited (stays", "HOST/log (stays", "HOST/data (stays", "HOST/password (stays")
-                .contains("private key", "5 leftovers", "nothing to do");
+                .contains("HOST/edited", "HOST/log", "HOST/data (stays", "HOST/password")
+                .contains("private key", "nothing to do")
+                .doesNotContain("pruned", "waits");
     }
 
     @Test

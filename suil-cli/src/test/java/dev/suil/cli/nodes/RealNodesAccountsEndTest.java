@@ -137,7 +137,7 @@ final class RealNodesAccountsEndTest {
         logInAs("deploy");
         apply("--prune");
         assertThat(nodes.shell(HOST, "cat /etc/sudoers.d/accounts")).isEmpty();
-        assertThat(settled()).contains("user ops (stays: a closed account");
+        assertThat(settled()).containsPattern("user ops[^(]* \\(stays: a closed account");
     }
 
     private void logInAs(String user, String... more) {

@@ -36,8 +36,8 @@ final class RealNodesAptTest {
         SuilCommand.Result result = apply("""
                 resources:
                   - package: tree
-                  - file: /etc/between
-                    content: what parts the two
+                  - command: touch /etc/between
+                    creates: /etc/between
                   - package: no-such-thing
                 """);
 
@@ -88,7 +88,7 @@ final class RealNodesAptTest {
                 chmod +x /usr/local/bin/apt-get""");
 
         assertThat(apply("resources: [{package: tree}]\n").exit()).isZero();
-        assertThat(nodes.shell(HOST, "cat /var/tmp/calls")).hasLineCount(1);
+        assertThat(nodes.shell(HOST, "grep -v '^-s ' /var/tmp/calls")).as("the calls that are no simulations").hasLineCount(1);
         assertThat(renewed()).isEqualTo(1);
 
         // The index names a file that the archive no longer has.

@@ -65,8 +65,10 @@ final class RealNodesOpenRcTest {
         String pid = nodes.shell(HOST, "cat /run/demo.pid");
         configure("1000000", "yes");
         applied("restart demo");
+        // OpenRC returns before a service in the background has started its program.
+        RealNodes.await("the new program", () -> !nodes.shell(HOST, "pgrep -fx '/usr/bin/sleep 1000000' || :").isEmpty());
         assertThat(nodes.shell(HOST, "cat /run/demo.pid; pgrep -fx '/usr/bin/sleep 1000000'"))
-                .doesNotContain(pid)
+                .doesNotStartWith(pid + "\n")
                 .matches("(\\d+)\\n\\1");
 
         configure("1000000", "no");
