@@ -61,6 +61,8 @@ class LikelyMistakesTest {
                     data/modules/nginx.yaml        | nginx: {sites: [{name: a, enabeld: yes}]}        | nginx
                     data/modules/nginx.yaml        | '# nothing'                                      | nginx
                     modules/nginx/data/main.yaml   | ''                                               | nginx
+                    data/modules/nginx.yaml        | nginx: {sites: [], blog: {name: b}}              | nginx
+                    data/modules/nginx.yaml        | nginx: {sites: [{name: a}], enabled: yes}        | nginx
                     data/modules/nginx.yaml.txt    | nginx: {sites: []}                               | nginx
                     data/modules/ngnix.yaml        | nginx: {sites: []}                               | nginx
                     data/module/nginx.yaml         | nginx: {sites: []}                               | nginx

@@ -70,6 +70,16 @@ final class PruningConsentTest extends PruningHost {
     }
 
     @Test
+    void emptyingAFileIsARisk() throws IOException {
+        resources("{file: HOST/site.conf, template: site.conf}");
+        write("modules/m/templates/site.conf", "listen 80;");
+        apply();
+        Files.writeString(workspace().resolve("modules/m/templates/site.conf"), "");
+
+        assertThat(suil(4, DRIFT)).contains("a file becomes empty: HOST/site.conf");
+    }
+
+    @Test
     void yesInTheInteractiveModeIsConsent() throws IOException {
         prune("reviewed");
         resources("{file: HOST/old, content: a}");

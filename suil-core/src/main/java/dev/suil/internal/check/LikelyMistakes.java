@@ -51,7 +51,7 @@ public final class LikelyMistakes {
                             key.place(),
                             key.name(),
                             key.meant().get()));
-                } else if (isIndented(key, module)) {
+                } else if (isIndented(key, module) || owner.name().equals(module) && key.isMisplaced(owner.reads())) {
                     return Optional.of(Messages.text("NodeMistakes.unused", key.place(), key.name()));
                 }
             }

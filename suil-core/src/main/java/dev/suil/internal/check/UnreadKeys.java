@@ -44,8 +44,16 @@ final class UnreadKeys {
     /**
      * @param path starts with the module, and has no list positions
      * @param meant the key that the module reads in this place, and that has almost this name
+     * @param value its value
      */
-    record Key(KeyPath path, String name, Origin place, Optional<String> meant) {
+    record Key(KeyPath path, String name, Origin place, Optional<String> meant, Value value) {
+
+        /** Whether the module reads this key, or one right below it, in another place, as after a wrong indentation. */
+        boolean isMisplaced(ReadKeys reads) {
+            return reads.namesAnywhere(name)
+                    || value instanceof Mapping mapping && mapping.entries().keys().stream().anyMatch(reads::namesAnywhere);
+        }
+
 
         Problem warning() {
             String module = path.segments().get(0);
@@ -93,7 +101,7 @@ final class UnreadKeys {
                         && !isCopied(node, entries.value(i))) {
                     Set<String> known = reads.names();
                     known.removeAll(path.segments().size() == 1 ? ModuleScope.RESERVED : Set.<String>of());
-                    found.add(new Key(path.child(key), key, entries.keyOrigin(i), Suggest.nearest(key, known)));
+                    found.add(new Key(path.child(key), key, entries.keyOrigin(i), Suggest.nearest(key, known), entries.value(i)));
                 }
             }
         }

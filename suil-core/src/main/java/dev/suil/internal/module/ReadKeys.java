@@ -39,6 +39,11 @@ public final class ReadKeys {
         return names;
     }
 
+    /** Whether a key of this name is read at any depth. */
+    public boolean namesAnywhere(String key) {
+        return paths.stream().anyMatch(path -> path.contains(key));
+    }
+
     /** What is read of the value of {@code key}, if this value is a mapping. */
     public ReadKeys at(String key) {
         return below.computeIfAbsent(key, unknown -> step(key, false));

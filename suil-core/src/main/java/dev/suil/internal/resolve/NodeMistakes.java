@@ -185,8 +185,8 @@ public final class NodeMistakes {
 
     private void emptyModuleFile(LayerLookup layer) {
         String module = layer.module();
-        ReadFile file = module == null || layer.state() != LayerLookup.State.FOUND ? null : files.layer(layer.file());
-        if (file != null && (file.root() == null || isNull(file.root()))) {
+        ReadFile file = module == null ? null : files.layer(YamlFiles.asYaml(layer.file()));
+        if (file != null && entries(file).size() == 0) {
             add(Messages.text("NodeMistakes.emptyData", files.stored(layer.file())), other -> other.equals(module));
         }
     }

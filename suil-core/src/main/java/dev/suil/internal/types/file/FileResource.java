@@ -260,7 +260,10 @@ public record FileResource(
             predicted.putAll(content.predict(path));
         }
         List<String> risks = new ArrayList<>(FileRisks.ofMode(at, before, then));
-        rewrite.ifPresent(any -> risks.addAll(FileRisks.ofLosing(at, before)));
+        if (rewrite.isPresent()) {
+            risks.addAll(FileRisks.ofLosing(at, before));
+            risks.addAll(FileRisks.ofEmptying(at, before, content()));
+        }
         return new Plan(changes, List.of(operation), predicted, false, risks);
     }
 

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.resource.Bytes;
+import org.jspecify.annotations.Nullable;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.FileState;
 import java.util.ArrayList;
@@ -17,6 +19,13 @@ final class FileRisks {
     static List<String> ofLosing(String path, FileState before) {
         return before.isFile() && before.size() > KEPT << 20
                 ? List.of(Messages.text("FileRisks.noCopy", path, KEPT))
+                : List.of();
+    }
+
+    /** The risk of writing nothing over {@code before}, as an emptied template does. */
+    static List<String> ofEmptying(String path, FileState before, @Nullable Bytes content) {
+        return before.isFile() && before.size() > 0 && content != null && content.size() == 0
+                ? List.of(Messages.text("FileRisks.emptied", path))
                 : List.of();
     }
 

@@ -103,6 +103,16 @@ suil_quadlet_errors() {
   [ -x "$generator" ] && [ "$(suil_property LoadState "$unit")" = not-found ] || return 0
   "$generator" --dryrun 2>&1 >/dev/null | grep -v 'Loading source' >&2 || :
 }
+# A unit that systemd keeps restarting is active for a moment each time, with another invocation ID.
+suil_fails_at_once() {
+  began=$(systemctl show -p Type,InvocationID -- "$unit") || :
+  case $began in *Type=simple* | *Type=exec*) sleep 0.2 ;; *) began= ;; esac
+  went=$(systemctl show -p ActiveState,SubState,InvocationID -- "$unit") || :
+  case $went in *=failed* | *=auto-restart*) return 0 ;; esac
+  began=${began#*InvocationID=} went=${went#*InvocationID=}
+  began=${began%%[!0-9a-f]*} went=${went%%[!0-9a-f]*}
+  [ -n "$began" ] && [ -n "$went" ] && [ "$began" != "$went" ]
+}
 suil_unit() {
   known=$(systemctl show -p NeedDaemonReload,LoadState,UnitFileState,ActiveState,ControlGroup,TriggeredBy -- "$unit") || :
   # systemd does not notice a new file for a generator, such as a quadlet of podman or one of its drop-ins.
@@ -129,10 +139,9 @@ suil_unit() {
   # A unit without a reload was restarted.
   [ -z "$server" ] || [ "$(suil_property CanReload "$unit")" != yes ] || "suil_${server}_reloaded"
   case $1 in start|restart|reload-or-restart)
-    [ "$(systemctl show -p Type -- "$unit")" != Type=simple ] || sleep 0.2
-    case $(systemctl show -p ActiveState,SubState -- "$unit") in *=failed*|*=auto-restart*)
+    if suil_fails_at_once; then
       echo "$unit was started and failed at once" >&2
       suil_said
-    esac
+    fi
   esac
 }

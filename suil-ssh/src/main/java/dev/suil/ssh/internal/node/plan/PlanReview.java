@@ -95,11 +95,14 @@ final class PlanReview {
                 shownInFull(planned.plan(), planned.desired()));
     }
 
-    /** 0.2.0 did not show the risks of removals, of conflicting packages, of large folders, of commands that are not due yet, and of items with {@code as}. */
+    /**
+     * 0.2.0 did not show the risks of removals, of emptied files, of conflicting packages, of large folders, of commands that
+     * are not due yet, and of items with {@code as}.
+     */
     private static boolean isNew(String risk, NodePlan due) {
         return Foresight.isAboutSize(risk)
                 || Stream.of(
-                                Messages.text("UnitRemoval.risk", ""),
+                                Messages.text("UnitRemoval.risk", ""), Messages.text("FileRisks.emptied", ""),
                                 Messages.text("PackageRemoval.risk", ""),
                                 Messages.text("PackageRemoval.displaced", ""),
                                 Messages.text("PackageRemoval.lost", ""),
