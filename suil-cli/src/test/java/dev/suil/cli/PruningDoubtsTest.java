@@ -32,8 +32,12 @@ final class PruningDoubtsTest extends PruningHost {
 
     /** The first run stores what it saw, which must not make the second one sure. */
     private void onlyListed(String why) {
-        assertThat(prune()).containsPattern("file HOST/a \\((stays|its removal waits): ").contains(why);
-        assertThat(prune()).containsPattern("file HOST/a \\((stays|its removal waits): ").contains(why);
+        assertThat(prune())
+                .containsPattern("file HOST/a \\((stays|its removal waits): ")
+                .contains(why);
+        assertThat(prune())
+                .containsPattern("file HOST/a \\((stays|its removal waits): ")
+                .contains(why);
     }
 
     @Test

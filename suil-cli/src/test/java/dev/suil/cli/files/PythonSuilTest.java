@@ -121,6 +121,8 @@ final class PythonSuilTest {
         String folded = payload.replaceAll("(.{1,60})", "    $1\n");
         site.with("data/modules/m.yaml", "m:\n  password: >\n    !ENC[\n" + folded + "    ]\n  port: 1\n");
 
+        site.with("modules/m/module.yaml", "resources: [{file: /m, content: '{{ password }} {{ port }}'}]\n");
+
         assertThat(site.run("config --node a")).contains("sha256:").doesNotContain("warning");
         assertThat(site.run("decrypt data/modules/m.yaml:m.password")).startsWith("hidden");
         site.run("rekey");

@@ -185,6 +185,16 @@ final class GitHabitsTest {
     }
 
     @Test
+    void outdatedCloneGivesNoKeyBack() throws IOException {
+        Checkout outdated = start(Pruning.YES).apply();
+        team().checkout().delete("ann").commit("Delete").apply();
+
+        outdated.run("suil apply --all --confirm").exits(1);
+
+        assertThat(team().admitted()).isEmpty();
+    }
+
+    @Test
     void twoPeopleOnTwoBranches() throws IOException {
         Checkout mine = start(Pruning.YES).apply();
         Checkout theirs = team().checkout().add("eve").commit("Eve");

@@ -88,7 +88,9 @@ final class RealNodesAptTest {
                 chmod +x /usr/local/bin/apt-get""");
 
         assertThat(apply("resources: [{package: tree}]\n").exit()).isZero();
-        assertThat(nodes.shell(HOST, "grep -v '^-s ' /var/tmp/calls")).as("the calls that are no simulations").hasLineCount(1);
+        assertThat(nodes.shell(HOST, "grep -v '^-s ' /var/tmp/calls"))
+                .as("the calls that are no simulations")
+                .hasLineCount(1);
         assertThat(renewed()).isEqualTo(1);
 
         // The index names a file that the archive no longer has.

@@ -66,7 +66,10 @@ final class RealNodesOpenRcTest {
         configure("1000000", "yes");
         applied("restart demo");
         // OpenRC returns before a service in the background has started its program.
-        RealNodes.await("the new program", () -> !nodes.shell(HOST, "pgrep -fx '/usr/bin/sleep 1000000' || :").isEmpty());
+        RealNodes.await(
+                "the new program",
+                () -> !nodes.shell(HOST, "pgrep -fx '/usr/bin/sleep 1000000' || :")
+                        .isEmpty());
         assertThat(nodes.shell(HOST, "cat /run/demo.pid; pgrep -fx '/usr/bin/sleep 1000000'"))
                 .doesNotStartWith(pid + "\n")
                 .matches("(\\d+)\\n\\1");

@@ -118,6 +118,10 @@ final class RealNodesPackageRisksTest {
         assertThat(nodes.outside(DEBIAN_13, "ssh -F \"$SSH_CONFIG\" -l ci \"$NODE\" pwd"))
                 .isEqualTo("/var/lib/ci");
 
+        // usermod refuses a user who has a process.
+        RealNodes.await(
+                "the end of the session",
+                () -> nodes.shell(DEBIAN_13, "pkill -u ci || echo none").equals("none"));
         site.file(MODULE, module.formatted(", home: /srv/ci, create_home: no")).apply("--all");
         site.file(MODULE, module.formatted(", home: /var/tmp/ci"));
         assertThat(site.suil().line("suil apply --all --confirm").all()).contains("before the user");

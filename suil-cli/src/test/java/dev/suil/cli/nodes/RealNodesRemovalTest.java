@@ -110,6 +110,20 @@ final class RealNodesRemovalTest {
     }
 
     @Test
+    void crashLoopIsAFailedRestart() {
+        String restarting = service("shop", 8080, "")
+                .replace("Type=notify", "Restart=on-failure\\nRestartSec=0")
+                .replace("[Unit]", "[Unit]\\nStartLimitIntervalSec=0");
+        apply(0, restarting);
+        nodes.shell(
+                HOST, "printf '#!/bin/sh\\nsleep 0.1; exit 1\\n' >/usr/local/bin/crash; chmod +x /usr/local/bin/crash");
+
+        assertThat(apply(1, restarting.replace("bin/serve", "bin/crash"))).contains("failed at once");
+
+        assertThat(get(8080)).isEqualTo("shop");
+    }
+
+    @Test
     void aliasIsTheSameService() {
         apply(0, service("shop", 8080, ""));
         String before = process("shop");

@@ -51,9 +51,9 @@ final class UnreadKeys {
         /** Whether the module reads this key, or one right below it, in another place, as after a wrong indentation. */
         boolean isMisplaced(ReadKeys reads) {
             return reads.namesAnywhere(name)
-                    || value instanceof Mapping mapping && mapping.entries().keys().stream().anyMatch(reads::namesAnywhere);
+                    || value instanceof Mapping mapping
+                            && mapping.entries().keys().stream().anyMatch(reads::namesAnywhere);
         }
-
 
         Problem warning() {
             String module = path.segments().get(0);
@@ -101,10 +101,19 @@ final class UnreadKeys {
                         && !isCopied(node, entries.value(i))) {
                     Set<String> known = reads.names();
                     known.removeAll(path.segments().size() == 1 ? ModuleScope.RESERVED : Set.<String>of());
-                    found.add(new Key(path.child(key), key, entries.keyOrigin(i), Suggest.nearest(key, known), entries.value(i)));
+                    Optional<String> meant = Suggest.nearest(key, known);
+                    if (!isDefault(path, entries.keyOrigin(i))
+                            || meant.filter(near -> !entries.has(near)).isPresent()) {
+                        found.add(new Key(path.child(key), key, entries.keyOrigin(i), meant, entries.value(i)));
+                    }
                 }
             }
         }
+    }
+
+    /** The author of a module may keep a default that it does not use. */
+    private static boolean isDefault(KeyPath path, Origin place) {
+        return place.file().startsWith("modules/" + path.segments().get(0) + "/data/");
     }
 
     /** Whether an alias or a reference has put a part of {@code value} in a second place, where it may be read. */

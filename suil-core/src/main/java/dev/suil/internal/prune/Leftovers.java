@@ -363,6 +363,28 @@ public final class Leftovers {
                 .toList();
     }
 
+    /** The names of the access that an outdated checkout would give again, after a later apply has removed it. */
+    public List<String> givenBack(Facts facts) {
+        Set<String> revisions = new HashSet<>();
+        Set<String> held = new HashSet<>();
+        for (Holding holding : ledger.holdings()) {
+            revisions.addAll(holding.applied().revisions());
+            held.add(holding.key());
+        }
+        if (!run.checkout().isOutdated(ledger.latest().getOrDefault(run.workspace(), ""), revisions)) {
+            return List.of();
+        }
+        return claims.tracked().values().stream()
+                .filter(claim -> claim.module().touched() && !held.contains(claim.key()))
+                .flatMap(claim -> known(
+                        Removables.of(claim.removal(), run.host()),
+                        thing -> (claim.removal().access() || thing.givesAccess())
+                                        && (thing.note(facts).isEmpty() || !thing.exists(facts))
+                                ? Stream.of(claim.name())
+                                : Stream.empty()))
+                .toList();
+    }
+
     /** @param now the run as it is after the changes so far */
     public Bookkeeper bookkeeper(Circumstances now) {
         return new Bookkeeper(ledger, inherited, now);

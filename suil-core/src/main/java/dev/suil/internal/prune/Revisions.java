@@ -2,6 +2,7 @@ package dev.suil.internal.prune;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Compares a workspace's Git checkout with the revisions that a host remembers: those that declared a thing, and the one
@@ -25,6 +26,15 @@ public interface Revisions {
     /** Says what this checkout lacks of the revision that was applied last; empty if it lacks nothing. */
     default Optional<String> behind(String latest) {
         return Optional.empty();
+    }
+
+    /**
+     * Whether this checkout is only an earlier state of the host, with no work of its own.
+     *
+     * @param known the revisions that the host remembers
+     */
+    default boolean isOutdated(String latest, Set<String> known) {
+        return false;
     }
 
     /** The revision to remember as the last one once this checkout is applied; empty for none. */

@@ -81,11 +81,10 @@ record Verdicts(Circumstances run, Doubts doubts, Map<String, ResourceId> needed
         }
         Optional<Verdict> verdict = new Removing(holding, thing, past).verdict(facts);
         if (doubt.isPresent()) {
-            return kept(
-                    candidate,
-                    access,
-                    doubt.get(),
-                    pruned && verdict.filter(Verdict::changes).isPresent());
+            boolean changes = verdict.filter(Verdict::changes).isPresent();
+            // The doubt is no reason for what stays anyway, such as a closed account.
+            String why = verdict.filter(any -> !changes).map(Verdict::stays).orElse(doubt.get());
+            return kept(candidate, access, why, pruned && changes);
         }
         return verdict.map(
                 decided -> new Leftover(holding, thing, decided, access, pruned, Messages.text("Leftovers.nothing")));

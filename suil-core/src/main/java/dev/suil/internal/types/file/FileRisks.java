@@ -1,11 +1,11 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.resource.Bytes;
-import org.jspecify.annotations.Nullable;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.FileState;
+import dev.suil.resource.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What a change to a regular file destroys. */
 final class FileRisks {

@@ -145,6 +145,12 @@ public final class GitCheckout implements Revisions {
     }
 
     @Override
+    public synchronized boolean isOutdated(String latest, Set<String> known) {
+        String own = head().revision();
+        return !isUncommitted(own) && behind(latest).isPresent() && (known.contains(own) || isOlderThan(latest));
+    }
+
+    @Override
     public synchronized String applied(String latest) {
         return head().error() != null || isOlderThan(latest) ? latest : head().revision();
     }

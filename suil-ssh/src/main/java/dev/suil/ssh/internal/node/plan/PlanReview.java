@@ -102,7 +102,8 @@ final class PlanReview {
     private static boolean isNew(String risk, NodePlan due) {
         return Foresight.isAboutSize(risk)
                 || Stream.of(
-                                Messages.text("UnitRemoval.risk", ""), Messages.text("FileRisks.emptied", ""),
+                                Messages.text("UnitRemoval.risk", ""),
+                                Messages.text("FileRisks.emptied", ""),
                                 Messages.text("PackageRemoval.risk", ""),
                                 Messages.text("PackageRemoval.displaced", ""),
                                 Messages.text("PackageRemoval.lost", ""),
