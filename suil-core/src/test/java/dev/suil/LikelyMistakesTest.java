@@ -63,6 +63,7 @@ class LikelyMistakesTest {
                     modules/nginx/data/main.yaml   | ''                                               | nginx
                     data/modules/nginx.yaml        | nginx: {sites: [], blog: {name: b}}              | nginx
                     data/modules/nginx.yaml        | nginx: {sites: [{name: a}], enabled: yes}        | nginx
+                    data/modules/nginx.yaaml       | nginx: {sites: []}                               | nginx
                     data/modules/nginx.yaml.txt    | nginx: {sites: []}                               | nginx
                     data/modules/ngnix.yaml        | nginx: {sites: []}                               | nginx
                     data/module/nginx.yaml         | nginx: {sites: []}                               | nginx

@@ -61,11 +61,12 @@ public final class Slips {
         Set<String> paths = new TreeSet<>();
         for (String file : correct.files().keySet()) {
             paths.add(file);
-            // The folders at the top stay: without them, there is no workspace.
+            // The folders at the top and common.yaml stay: without them, there is no workspace.
             for (int end = file.lastIndexOf('/'); end > file.indexOf('/'); end = file.lastIndexOf('/', end - 1)) {
                 paths.add(file.substring(0, end));
             }
         }
+        paths.remove("data/common.yaml");
         for (String path : paths) {
             int start = path.lastIndexOf('/') + 1;
             for (String wrong : misspellings(path.substring(start))) {

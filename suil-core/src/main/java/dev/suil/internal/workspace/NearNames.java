@@ -9,8 +9,7 @@ import java.util.regex.Pattern;
 /** Recognises file names that were meant for a YAML file, such as {@code a.YAML} or {@code a.yaml.txt}. */
 public final class NearNames {
 
-    private static final Pattern NEAR =
-            Pattern.compile("(?is)(.+?)\\.(?:ya?ml|json|yam|yal|ymal|yalm|yamll)(?:[.\\s].*)?");
+    private static final Pattern NEAR = Pattern.compile("(?is)(.+?)\\.(?:json|[yaml]{3,5})(?:[.\\s].*)?");
 
     private static final Pattern PUT_ASIDE =
             Pattern.compile("(?is).*\\.(?:bak|orig|rej|old|off|disabled|example|sample|dist)");
