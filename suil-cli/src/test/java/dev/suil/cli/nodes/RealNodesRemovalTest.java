@@ -124,6 +124,16 @@ final class RealNodesRemovalTest {
     }
 
     @Test
+    void prunedMountDoesNotReturnByHalves() {
+        apply(0, "{mount: /mnt/old, device: tmpfs, type: tmpfs, mounted: yes}");
+
+        apply(1, FAILS);
+        apply(0);
+
+        assertThat(nodes.shell(HOST, "cat /etc/fstab /proc/mounts")).doesNotContain("/mnt/old");
+    }
+
+    @Test
     void aliasIsTheSameService() {
         apply(0, service("shop", 8080, ""));
         String before = process("shop");

@@ -90,8 +90,10 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                         .isPresent())
                 .filter(entry -> entry.isDone()
                         || HandlerUnits.units(entry.footprint()).findAny().isPresent())
-                .filter(entry -> entry.footprint().claims().stream()
-                        .anyMatch(claim -> !(claim.backup() instanceof Backup.Impossible)))
+                // If only a part returned, such as the entry of a mount, the host would not remember it.
+                .filter(entry -> !entry.footprint().claims().isEmpty()
+                        && entry.footprint().claims().stream()
+                                .noneMatch(claim -> claim.backup() instanceof Backup.Impossible))
                 .toList();
     }
 
