@@ -43,7 +43,9 @@ final class RealNodesAptTest {
 
         assertThat(result.exit()).as(result.all()).isEqualTo(1);
         assertThat(result.all()).contains("Unable to locate package no-such-thing");
-        assertThat(renewed()).isEqualTo(1);
+        assertThat(renewed())
+                .as("once for the plan, in a temporary folder, and once for the apply")
+                .isEqualTo(2);
         assertThat(nodes.shell(HOST, "dpkg-query -Wf '${db:Status-Status}' tree"))
                 .isEqualTo("installed");
     }
@@ -59,7 +61,7 @@ final class RealNodesAptTest {
                 """);
 
         assertThat(result.exit()).as(result.all()).isZero();
-        assertThat(renewed()).isEqualTo(2);
+        assertThat(renewed()).as("once for the plan, and twice for the apply").isEqualTo(3);
     }
 
     @Test

@@ -140,6 +140,28 @@ final class RealNodesMistakeLawTest {
         assertThat(annLogsIn()).isTrue();
     }
 
+    @Test
+    void outdatedCloneGivesNoReplacedKeyBack() throws IOException {
+        nodes.reset(HOST);
+        WorkspaceText old = WorkspaceText.named("ready-services").with("data/roles/web.yaml", "modules: []\n");
+        Repository main = Repository.in(workspace.suil().folder());
+        workspace.write(old, Pruning.YES);
+        main.commit();
+        workspace.apply().exits(0);
+        main.git("clone", "-q", ".", "../outdated");
+        String other = Files.readString(Path.of(host.identityFile()).resolveSibling("id_rsa.pub"))
+                .strip();
+        workspace.write(old.edited("data/modules/users.yaml", "PUBLIC_KEY", other), Pruning.YES);
+        main.commit();
+        workspace.apply().exits(0);
+
+        JsonRun refused =
+                JsonRun.of(SuilCommand.in(scratch.resolve("outdated"), scratch), "suil apply --all --confirm");
+
+        assertThat(annLogsIn()).as("%s", refused).isFalse();
+        assertThat(refused.advice("--out")).contains("--dry-run");
+    }
+
     /**
      * @param page what nginx answers
      * @param common mistakes that every run tries

@@ -200,7 +200,10 @@ final class RealNodesPruningTest {
     private String succeed(String host, String... more) throws IOException {
         SuilCommand.Result result = apply(host, more);
         assertThat(result.exit()).as("%s\n%s", failure(result), story).isZero();
-        assertThat(result.all().lines().filter(line -> line.contains("was not pruned")))
+        // Packages go last, and one that this apply has installed may need them.
+        assertThat(result.all()
+                        .lines()
+                        .filter(line -> line.contains("was not pruned") && !line.contains("other packages need it")))
                 .as("%s", story)
                 .isEmpty();
         return result.out();

@@ -270,7 +270,7 @@ public final class Leftovers {
     }
 
     /** The answer to a question about a thing; none if the facts do not tell. */
-    private static Stream<String> known(Removable thing, Function<Removable, Stream<String>> identities) {
+    static Stream<String> known(Removable thing, Function<Removable, Stream<String>> identities) {
         try {
             return identities.apply(thing);
         } catch (PlanException | FactException e) {
@@ -350,39 +350,8 @@ public final class Leftovers {
                 .findFirst();
     }
 
-    /** The names of the declared accounts that pruning has closed, so that an apply would open them again. */
-    public List<String> reopened(Facts facts) {
-        return ledger.holdings().stream()
-                .filter(holding -> claims.tracked().containsKey(holding.key()))
-                .filter(holding -> holding.beginning() == Holding.Beginning.CREATED)
-                .flatMap(holding -> known(
-                        Removables.of(holding.removal(), run.host()),
-                        thing -> thing.givesAccess() && thing.exists(facts) && !thing.givesAccess(facts)
-                                ? Stream.of(holding.name())
-                                : Stream.empty()))
-                .toList();
-    }
-
-    /** The names of the access that an outdated checkout would give again, after a later apply has removed it. */
-    public List<String> givenBack(Facts facts) {
-        Set<String> revisions = new HashSet<>();
-        Set<String> held = new HashSet<>();
-        for (Holding holding : ledger.holdings()) {
-            revisions.addAll(holding.applied().revisions());
-            held.add(holding.key());
-        }
-        if (!run.checkout().isOutdated(ledger.latest().getOrDefault(run.workspace(), ""), revisions)) {
-            return List.of();
-        }
-        return claims.tracked().values().stream()
-                .filter(claim -> claim.module().touched() && !held.contains(claim.key()))
-                .flatMap(claim -> known(
-                        Removables.of(claim.removal(), run.host()),
-                        thing -> (claim.removal().access() || thing.givesAccess())
-                                        && (thing.note(facts).isEmpty() || !thing.exists(facts))
-                                ? Stream.of(claim.name())
-                                : Stream.empty()))
-                .toList();
+    public EndedAccess endedAccess() {
+        return new EndedAccess(ledger, claims, run);
     }
 
     /** @param now the run as it is after the changes so far */

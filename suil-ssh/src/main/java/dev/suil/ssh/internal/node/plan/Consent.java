@@ -9,7 +9,6 @@ import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.inspect.Inspection;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -32,11 +31,8 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
         if (settings.plan() != null) {
             return;
         }
-        List<String> reopened = new ArrayList<>();
-        if (behind().isPresent()) {
-            reopened.addAll(planned.leftovers().reopened(planned.facts()));
-            reopened.addAll(planned.leftovers().givenBack(planned.facts()));
-        }
+        List<String> reopened =
+                behind().isPresent() ? planned.leftovers().endedAccess().reopened(planned.facts()) : List.of();
         if (!reopened.isEmpty()) {
             refuse(
                     Messages.text("Consent.reopens", String.join(", ", reopened)),
