@@ -172,11 +172,17 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
 
     private String script(List<String> removed) {
         String remove = manager.remove(removed, PackageOptions.NONE);
-        // dnf would take along whatever has come to need them.
-        return manager == Apt.INSTANCE
-                ? Bundled.script(PackageRemoval.class, "apt-stop-units.sh") + "units=$(suil_units " + Sh.words(removed)
-                        + ")\n" + remove + "suil_stop $units\n"
-                : "rpm -e --test --allmatches -- " + Sh.words(removed) + " </dev/null || exit\n" + remove;
+        String names = Sh.words(removed);
+        if (manager != Apt.INSTANCE) {
+            // dnf would take along whatever has come to need them.
+            return "rpm -e --test --allmatches -- " + names + " </dev/null || exit\n" + remove;
+        }
+        return Bundled.script(PackageRemoval.class, "apt-stop-units.sh")
+                + Bundled.script(PackageRemoval.class, "apt-keep-folders.sh")
+                + "suil_remove() (\n" + remove + ")\n"
+                + "units=$(suil_units " + names + ")\n"
+                + "suil_keeping_folders suil_remove " + names + "\n"
+                + "suil_stop $units\n";
     }
 
     @Override
