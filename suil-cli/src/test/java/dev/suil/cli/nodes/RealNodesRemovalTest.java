@@ -3,6 +3,7 @@ package dev.suil.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.internal.secret.Age;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,22 @@ final class RealNodesRemovalTest {
 
     private static final String HOST = "web-01.example.com";
     private static final String FAILS = "{command: 'false', creates: /never}";
+    private static final String SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0";
 
+    /** With these options from its first start, BIND writes nothing into its working folder. */
+    private static final String BIND = """
+            {directory: /etc/bind},
+             {file: /etc/bind/named.conf.options, mode: '0644', notify: restart named,
+              content: 'options { directory "/var/cache/bind"; recursion no; dnssec-validation no; };'},
+             {package: bind9},
+             {file: /etc/bind/db.shop, mode: '0644', notify: restart named,
+              content: "@ 60 SOA ns admin 1 60 60 60 60\\n@ 60 NS ns\\nns 60 A 192.0.2.7\\n"},
+             {file: /etc/bind/named.conf.local, group: bind, mode: '0640', notify: restart named,
+              content: 'key transfer { algorithm hmac-sha256; secret "{{ secret }}"; };
+                zone "shop.test" { type primary; file "/etc/bind/db.shop"; };'},
+             {service: named, running: yes, enabled: yes}""";
+
+    private final Age.NewKey key = Age.newKey();
     private final RealNodes nodes = RealNodes.orSkip(HOST);
 
     @TempDir
@@ -52,9 +68,29 @@ final class RealNodesRemovalTest {
 
     private String apply(int exit, String... items) {
         site.file("modules/m/module.yaml", "resources: [" + String.join(",\n ", items) + "]\n");
-        SuilCommand.Result result = site.suil().run(ExampleSite.applyArguments("--all"));
+        SuilCommand.Result result = suil().run(ExampleSite.applyArguments("--all"));
         assertThat(result.exit()).as(result.all()).isEqualTo(exit);
         return result.all().replaceAll("\\s+", " ");
+    }
+
+    private SuilCommand suil() {
+        return site.suil().with("SUIL_AGE_KEY", key.identity()).with("SUIL_AGE_RECIPIENT", key.recipient());
+    }
+
+    private void prepareForBind() {
+        nodes.script("fetch", "bind9", "bind9-dnsutils");
+        nodes.shell(HOST, "apt-get update && apt-get install -y --no-install-recommends bind9-dnsutils");
+        site.file(
+                "data/roles/server.yaml",
+                "modules: [m]\nm:\n  secret: " + suil().run("encrypt", SECRET).out());
+    }
+
+    private String dig() {
+        return nodes.shell(HOST, "dig +short @127.0.0.1 ns.shop.test || :");
+    }
+
+    private String filesWithTheSecret() {
+        return nodes.shell(HOST, "grep -rl " + SECRET + " /etc /var/lib/suil/originals || :");
     }
 
     private String get(int port) {
@@ -180,5 +216,31 @@ final class RealNodesRemovalTest {
         String failed = apply(1, "{wait_for: 80, timeout: 2}");
 
         assertThat(get(80)).as(failed).contains("nginx");
+    }
+
+    @Test
+    void prunedPackageWorksWhenItIsDeclaredAgain() {
+        prepareForBind();
+        apply(0, BIND);
+        assertThat(dig()).isEqualTo("192.0.2.7");
+        apply(0);
+        assertThat(dig()).contains("connection refused");
+
+        apply(0, BIND);
+
+        assertThat(dig()).isEqualTo("192.0.2.7");
+        assertThat(nodes.shell(HOST, "ls -A /var/cache/bind")).doesNotContain("suil");
+    }
+
+    @Test
+    void secretGoesWithItsModuleAlsoAfterAFailedFirstApply() {
+        prepareForBind();
+        apply(1, FAILS, BIND);
+        apply(0, BIND);
+        assertThat(filesWithTheSecret()).isEqualTo("/etc/bind/named.conf.local");
+
+        String pruned = apply(0);
+
+        assertThat(filesWithTheSecret()).as(pruned).isEmpty();
     }
 }

@@ -6,6 +6,7 @@ import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Machine;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.problem.StoredFormat;
+import dev.suil.internal.prune.Holding;
 import dev.suil.internal.prune.HostJournal;
 import dev.suil.internal.prune.Ledger;
 import dev.suil.internal.state.StateFolder;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,6 +123,17 @@ public record Probe(
     public Ledger ledger() {
         Ledger stored = memory.ledger().orElseGet(() -> Ledger.ofIds(memory.resources()));
         return journal.isEmpty() ? stored : HostJournal.replay(stored, journal);
+    }
+
+    /**
+     * The resources whose things may hold a secret now. The stored names also include those that an apply never reached,
+     * and those that were pruned.
+     */
+    public Set<String> secretsInPlace() {
+        return ledger().holdings().stream()
+                .map(Holding::resource)
+                .filter(memory.secrets()::contains)
+                .collect(Collectors.toSet());
     }
 
     /** Whether the user of the shell may not read the state, which then looks like that of a new host. */

@@ -112,8 +112,9 @@ public final class NodePlanner {
                                         module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
             plan = Planner.plan(wanted, facts, declared.probe().pending(), new OpenConditions());
         }
-        NodePlan whole =
-                foresight.into(plan, listed.stream().map(Leftover::shown).toList(), facts);
+        Set<String> secrets = declared.probe().memory().secrets();
+        NodePlan whole = foresight.into(
+                plan, listed.stream().map(leftover -> leftover.shown(secrets)).toList(), facts);
         List<Problem> narrowed = plan.isEmpty()
                 ? List.of()
                 : new Narrowed(scope.directory(), scope.declarer())

@@ -1,8 +1,10 @@
 package dev.suil.internal.prune;
 
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.plan.NodePlan;
+import java.util.Set;
 
 /**
  * A thing that is no longer declared and still exists.
@@ -21,6 +23,9 @@ public record Leftover(
         String note,
         boolean waits) {
 
+    /** The kinds of things that are text in a file. */
+    private static final Set<String> CONTENT = Set.of("file", "path", "line", "block", "replace");
+
     Leftover(Holding holding, Removable thing, Verdict verdict, boolean givesAccess, boolean pruned, String note) {
         this(holding, thing, verdict, givesAccess, pruned, note, false);
     }
@@ -30,9 +35,18 @@ public record Leftover(
         return pruned && verdict.stays() == null;
     }
 
-    /** As a plan shows it. */
-    public NodePlan.Leftover shown() {
+    /**
+     * As a plan shows it.
+     *
+     * @param secrets the resources that may have left a secret on the host
+     */
+    public NodePlan.Leftover shown(Set<String> secrets) {
         String stays = verdict.stays();
+        if (stays != null
+                && secrets.contains(holding.resource())
+                && CONTENT.contains(holding.removal().kind())) {
+            stays = Messages.text("Leftovers.secret", stays);
+        }
         boolean removable = verdict.changes() || stays == null && note.isEmpty();
         String fate = removable ? pruned ? "pruned" : "prunable" : ends() ? "forgotten" : "kept";
         return new NodePlan.Leftover(

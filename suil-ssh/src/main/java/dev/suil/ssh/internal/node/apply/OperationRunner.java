@@ -49,7 +49,7 @@ public final class OperationRunner implements AutoCloseable {
         this.log = new OperationLog(session, found.node(), journal);
         this.tasks = new Tasks(
                 journal,
-                found.probe().memory().secrets(),
+                found.probe().secretsInPlace(),
                 session.context().settings().timeout());
         this.confirmation = new Confirmation(
                 session,

@@ -1,0 +1,79 @@
+package dev.suil.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.internal.secret.Age;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A secret that suil wrote goes with its declaration, or the plan says that it stays. */
+final class PruningSecretsTest extends PruningHost {
+
+    private static final String CONF = "{file: HOST/conf, content: '{{ secret }}'}";
+
+    @BeforeEach
+    void secret() throws IOException {
+        Age.NewKey key = Age.newKey();
+        write(".env", "SUIL_AGE_KEY=" + key.identity() + "\nSUIL_AGE_RECIPIENT=" + key.recipient());
+        String encrypted =
+                SuilCommand.in(workspace(), folder).run("encrypt", "tr0ub4dor").out();
+        write("data/roles/web.yaml", "modules: [m]\nm:\n  secret: " + encrypted);
+        Files.writeString(host.resolve("conf"), "as shipped");
+    }
+
+    private String applyAndPrune(String... items) throws IOException {
+        resources(items);
+        apply();
+        assertThat(host.resolve("conf")).hasContent("tr0ub4dor");
+        resources();
+        return prune();
+    }
+
+    @Test
+    void originalReturnsAfterAFailedFirstApply() throws IOException {
+        resources("{command: 'false', creates: /never}", CONF);
+        suil(1, "apply --all --confirm");
+
+        applyAndPrune(CONF);
+
+        assertThat(host.resolve("conf")).hasContent("as shipped");
+    }
+
+    @Test
+    void originalReturnsEachTime() throws IOException {
+        applyAndPrune(CONF);
+        applyAndPrune(CONF);
+
+        assertThat(host.resolve("conf")).hasContent("as shipped");
+    }
+
+    @Test
+    void secretThatWasAlreadyThereIsNoOriginal() throws IOException {
+        Files.writeString(host.resolve("conf"), "tr0ub4dor");
+        resources(CONF);
+        apply();
+
+        resources("{file: HOST/conf, content: open}");
+        apply();
+
+        assertThat(Path.of(host + "/var/lib/suil/originals" + host, "conf")).doesNotExist();
+    }
+
+    @Test
+    void fileThatStaysIsListedWithItsSecret() throws IOException {
+        resources(CONF, "{file: HOST/plain, content: a}");
+        apply();
+        Files.delete(Path.of(host + "/var/lib/suil/originals" + host, "conf"));
+        Files.writeString(host.resolve("plain"), "edited");
+        resources();
+
+        for (String output : new String[] {prune(), prune()}) {
+            assertThat(output)
+                    .contains("the host has no original; it may still hold a secret")
+                    .contains("HOST/plain (stays: it has changed since suil wrote it)");
+        }
+    }
+}
