@@ -195,6 +195,32 @@ final class GitHabitsTest {
     }
 
     @Test
+    void outdatedCloneNoticesARevertThoughItsHistoryHasThatContent() throws IOException {
+        start(Pruning.YES).apply().add("bob").commit("Add").apply().git("push -q");
+        Checkout outdated = team().checkout();
+        Checkout mine = team().checkout();
+        mine.git("revert --no-edit HEAD");
+        mine.apply();
+
+        outdated.run("suil apply --all --confirm").exits(1);
+
+        assertThat(team().admitted()).containsExactly("ann");
+    }
+
+    @Test
+    void mainRepairsWhatAnOldBranchHasApplied() throws IOException {
+        Checkout main = start(Pruning.YES).apply();
+        Checkout old = team().checkout().delete("ann").commit("Delete");
+        main.add("bob").commit("Add").apply();
+        old.run("suil apply --all --confirm");
+        old.run("suil apply --all --confirm");
+
+        main.run("suil apply --all --confirm").exits(0);
+
+        assertThat(team().admitted()).containsExactly("ann", "bob");
+    }
+
+    @Test
     void twoPeopleOnTwoBranches() throws IOException {
         Checkout mine = start(Pruning.YES).apply();
         Checkout theirs = team().checkout().add("eve").commit("Eve");

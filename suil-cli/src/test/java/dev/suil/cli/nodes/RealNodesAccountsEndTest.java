@@ -87,6 +87,23 @@ final class RealNodesAccountsEndTest {
     }
 
     @Test
+    void personWhoWasAbsentGetsTheOldHomeBack() {
+        String ann = "modules: [users]\nusers: {accounts: {ann: {keys: [\"" + key("ann") + "\"], absent: %s}}}\n";
+        site.file("data/roles/server.yaml", ann.formatted("no")).apply("--all");
+        ssh("ann", "ann", "echo mine >notes");
+        site.file("data/roles/server.yaml", ann.formatted("yes"));
+        apply("--prune");
+        nodes.shell(HOST, "useradd successor; ln /etc/hosts.allow /home/ann/linked || ln /etc/passwd /home/ann/linked");
+
+        site.file("data/roles/server.yaml", ann.formatted("no"));
+        apply("--prune");
+
+        assertThat(ssh("ann", "ann", "echo more >>notes; cat notes; stat -c %U linked").lines())
+                .containsExactly("mine", "more", "root");
+        settled();
+    }
+
+    @Test
     void foundAccountLosesOnlyWhatSuilGave() {
         nodes.shell(HOST, """
                 useradd -m -s /bin/sh -G staff -p "$(openssl passwd -6 old)" bob

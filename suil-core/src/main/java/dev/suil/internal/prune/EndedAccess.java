@@ -37,13 +37,13 @@ public final class EndedAccess {
 
     /** The host forgets a removed key. But if the checkout is only an earlier state, a missing one cannot be new. */
     private Stream<String> removed(Facts facts) {
-        Set<String> revisions = new HashSet<>();
+        
         Set<String> held = new HashSet<>();
         for (Holding holding : ledger.holdings()) {
-            revisions.addAll(holding.applied().revisions());
+            
             held.add(holding.key());
         }
-        if (!run.checkout().isOutdated(ledger.latest().getOrDefault(run.workspace(), ""), revisions)) {
+        if (!run.checkout().isOutdated(ledger.latest().getOrDefault(run.workspace(), ""), ledger.knownRevisions())) {
             return Stream.empty();
         }
         return claims.tracked().values().stream()

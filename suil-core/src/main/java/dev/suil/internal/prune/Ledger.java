@@ -145,4 +145,9 @@ public record Ledger(List<Holding> holdings, Map<String, String> handlers, Map<S
         }
         return true;
     }
+
+    /** The revisions that declared any of the things. */
+    public Set<String> knownRevisions() {
+        return holdings.stream().flatMap(holding -> holding.applied().revisions().stream()).collect(Collectors.toSet());
+    }
 }

@@ -346,7 +346,7 @@ public final class Leftovers {
                 .filter(Leftover::waits)
                 .map(leftover -> leftover.holding().applied().revisions())
                 .filter(revisions -> run.checkout().doubt(revisions).isPresent())
-                .flatMap(revisions -> run.checkout().behind(revisions.get(revisions.size() - 1)).stream())
+                .flatMap(revisions -> run.checkout().behind(revisions.get(revisions.size() - 1), Set.of()).stream())
                 .findFirst();
     }
 

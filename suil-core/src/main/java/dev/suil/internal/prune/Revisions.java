@@ -23,8 +23,12 @@ public interface Revisions {
         return revisions;
     }
 
-    /** Says what this checkout lacks of the revision that was applied last; empty if it lacks nothing. */
-    default Optional<String> behind(String latest) {
+    /**
+     * Says what this checkout lacks of the revision that was applied last; empty if it lacks nothing.
+     *
+     * @param known the revisions that the host remembers
+     */
+    default Optional<String> behind(String latest, Set<String> known) {
         return Optional.empty();
     }
 

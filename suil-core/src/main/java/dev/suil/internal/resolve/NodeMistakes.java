@@ -1,5 +1,6 @@
 package dev.suil.internal.resolve;
 
+import java.util.stream.IntStream;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
@@ -177,10 +178,16 @@ public final class NodeMistakes {
         if (follows && isNull(entries.value(index - 1))) {
             return true;
         }
-        // The settings of a module that was taken out of the list are a mapping, and have the name of a module.
+        // The settings of a module that was taken out of the list are a mapping with other keys, and may have its name.
+        Entries<? extends Written> inside = Contents.entries(entries.value(index));
         return !data.modules().has(entries.key(index))
                 && (hasKey.test(module, entries.key(index))
-                        || follows && Contents.entries(entries.value(index)) == null);
+                        || follows && (inside == null || inside.keys().stream().anyMatch(key -> hasKey.test(module, key) || hasAnywhere(entries.value(index - 1), key))));
+    }
+
+    private static boolean hasAnywhere(Written value, String key) {
+        Entries<? extends Written> entries = Contents.entries(value);
+        return entries != null && (entries.has(key) || IntStream.range(0, entries.size()).anyMatch(i -> hasAnywhere(entries.value(i), key)));
     }
 
     private void emptyModuleFile(LayerLookup layer) {

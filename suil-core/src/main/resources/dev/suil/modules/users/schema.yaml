@@ -34,7 +34,7 @@ properties:
         absent:
           description: >-
             This person has left: suil closes the account, ends its services and processes, and removes the user and the
-            crontab. The files in the home directory stay, and only root can read them. If another user has the same ID,
+            crontab. The files in the home directory stay, and only root can read them until the person is back. If another user has the same ID,
             the processes and the home directory stay as they are.
           type: boolean
         remove_home: {description: "With `absent`, also remove the home directory.", type: boolean}

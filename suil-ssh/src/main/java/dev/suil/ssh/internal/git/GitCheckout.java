@@ -25,6 +25,9 @@ public final class GitCheckout implements Revisions {
     /** A host keeps this many revisions of a thing: the first, and the latest ones. */
     private static final int KEPT = 4;
 
+    /** In the revision that was applied last, this precedes one that it replaced without having it. */
+    private static final String INSTEAD = "~";
+
     private final Path workspace;
     private final CheckoutHistory history;
 
@@ -128,10 +131,11 @@ public final class GitCheckout implements Revisions {
     }
 
     @Override
-    public synchronized Optional<String> behind(String latest) {
+    public synchronized Optional<String> behind(String stored, Set<String> known) {
+        String latest = stored.split(INSTEAD, -1)[0];
         String commit = Revisions.commit(latest);
         try {
-            if (latest.isEmpty() || has(latest)) {
+            if (latest.isEmpty() || has(latest) && !isLaterRevert(latest, known)) {
                 return Optional.empty();
             } else if (!isUncommitted(latest) || !has(commit)) {
                 return Optional.of(Messages.text("GitCheckout.behind", shown(latest)));
@@ -147,12 +151,33 @@ public final class GitCheckout implements Revisions {
     @Override
     public synchronized boolean isOutdated(String latest, Set<String> known) {
         String own = head().revision();
-        return !isUncommitted(own) && behind(latest).isPresent() && (known.contains(own) || isOlderThan(latest));
+        return !isUncommitted(own)
+                && !latest.endsWith(INSTEAD + own)
+                && behind(latest, known).isPresent()
+                && (known.contains(own) || isOlderThan(latest));
+    }
+
+    /** Whether {@code latest} came after this checkout, and only has the content of one of its earlier commits. */
+    private boolean isLaterRevert(String latest, Set<String> known) throws GitException {
+        String own = head().revision();
+        return !isUncommitted(latest)
+                && !content(latest).equals(content(own))
+                && !descendsFrom(latest)
+                && (known.contains(own) || isOlderThan(latest));
     }
 
     @Override
     public synchronized String applied(String latest) {
-        return head().error() != null || isOlderThan(latest) ? latest : head().revision();
+        String own = head().revision();
+        String[] parts = latest.split(INSTEAD, -1);
+        if (head().error() != null || isOlderThan(latest) || parts[0].equals(own)) {
+            return latest;
+        }
+        return Stream.of(parts)
+                .filter(earlier -> !own.isEmpty() && behind(earlier, Set.of()).isPresent())
+                .findFirst()
+                .map(displaced -> own + INSTEAD + displaced)
+                .orElse(own);
     }
 
     private boolean has(String revision) throws GitException {
@@ -164,19 +189,27 @@ public final class GitCheckout implements Revisions {
             return false;
         } else if (isUncommitted(revision)) {
             return revision.endsWith("::" + place) && !isOlderThan(revision);
-        } else if (Revisions.commit(revision).equals(own.id())) {
-            return true;
-        }
-        if (ancestors == null) {
-            ancestors = history.ancestors(own.id());
-        }
-        if (ancestors.contains(Revisions.commit(revision))) {
+        } else if (descendsFrom(revision)) {
             return true;
         }
         if (contents == null) {
             contents = history.earlierContents(own.id());
         }
-        return contents.contains(revision.substring(revision.indexOf(':') + 1));
+        return contents.contains(content(revision));
+    }
+
+    private boolean descendsFrom(String revision) throws GitException {
+        String own = Revisions.commit(head().revision());
+        if (Revisions.commit(revision).equals(own)) {
+            return true;
+        } else if (ancestors == null) {
+            ancestors = history.ancestors(own);
+        }
+        return ancestors.contains(Revisions.commit(revision));
+    }
+
+    private static String content(String revision) {
+        return revision.substring(revision.indexOf(':') + 1);
     }
 
     /** Whether Git knows that the revision is newer. */
