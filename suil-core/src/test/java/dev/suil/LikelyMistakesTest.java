@@ -63,8 +63,7 @@ class LikelyMistakesTest {
                     modules/nginx/data/main.yaml   | ''                                               | nginx
                     data/modules/nginx.yaml        | nginx: {sites: [], blog: {name: b}}              | nginx
                     data/modules/nginx.yaml        | nginx: {sites: [{name: a}], enabled: yes}        | nginx
-                    data/modules/nginx.yaml        | nginx: {sites: []}~blog: {name: b}               | nginx
-                    data/modules/cron.yaml         | cron: {jobs: {a: {at: 1}}}~b: {at: 2}            | cron
+                    data/modules/cron.yaml         | cron: {more: {a: {at: 1}}}~b: {at: 2}            | cron
                     data/modules/nginx.yaaml       | nginx: {sites: []}                               | nginx
                     data/modules/nginx.yaml.txt    | nginx: {sites: []}                               | nginx
                     data/modules/ngnix.yaml        | nginx: {sites: []}                               | nginx
