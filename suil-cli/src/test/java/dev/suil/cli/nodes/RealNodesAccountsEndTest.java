@@ -98,7 +98,8 @@ final class RealNodesAccountsEndTest {
         site.file("data/roles/server.yaml", ann.formatted("no"));
         apply("--prune");
 
-        assertThat(ssh("ann", "ann", "echo more >>notes; cat notes; stat -c %U linked").lines())
+        assertThat(ssh("ann", "ann", "echo more >>notes; cat notes; stat -c %U linked")
+                        .lines())
                 .containsExactly("mine", "more", "root");
         settled();
     }

@@ -37,10 +37,10 @@ public final class EndedAccess {
 
     /** The host forgets a removed key. But if the checkout is only an earlier state, a missing one cannot be new. */
     private Stream<String> removed(Facts facts) {
-        
+
         Set<String> held = new HashSet<>();
         for (Holding holding : ledger.holdings()) {
-            
+
             held.add(holding.key());
         }
         if (!run.checkout().isOutdated(ledger.latest().getOrDefault(run.workspace(), ""), ledger.knownRevisions())) {

@@ -148,6 +148,8 @@ public record Ledger(List<Holding> holdings, Map<String, String> handlers, Map<S
 
     /** The revisions that declared any of the things. */
     public Set<String> knownRevisions() {
-        return holdings.stream().flatMap(holding -> holding.applied().revisions().stream()).collect(Collectors.toSet());
+        return holdings.stream()
+                .flatMap(holding -> holding.applied().revisions().stream())
+                .collect(Collectors.toSet());
     }
 }

@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve;
 
-import java.util.stream.IntStream;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
@@ -31,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -182,12 +182,18 @@ public final class NodeMistakes {
         Entries<? extends Written> inside = Contents.entries(entries.value(index));
         return !data.modules().has(entries.key(index))
                 && (hasKey.test(module, entries.key(index))
-                        || follows && (inside == null || inside.keys().stream().anyMatch(key -> hasKey.test(module, key) || hasAnywhere(entries.value(index - 1), key))));
+                        || follows
+                                && (inside == null
+                                        || inside.keys().stream()
+                                                .anyMatch(key -> hasKey.test(module, key)
+                                                        || hasAnywhere(entries.value(index - 1), key))));
     }
 
     private static boolean hasAnywhere(Written value, String key) {
         Entries<? extends Written> entries = Contents.entries(value);
-        return entries != null && (entries.has(key) || IntStream.range(0, entries.size()).anyMatch(i -> hasAnywhere(entries.value(i), key)));
+        return entries != null
+                && (entries.has(key)
+                        || IntStream.range(0, entries.size()).anyMatch(i -> hasAnywhere(entries.value(i), key)));
     }
 
     private void emptyModuleFile(LayerLookup layer) {

@@ -21,7 +21,9 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
     Optional<String> behind() {
         String latest = found.probe().ledger().latest().get(DeploymentReader.workspace(found.node()));
         return Optional.ofNullable(latest)
-                .flatMap(last -> found.scope().checkout().behind(last, found.probe().ledger().knownRevisions()))
+                .flatMap(last -> found.scope()
+                        .checkout()
+                        .behind(last, found.probe().ledger().knownRevisions()))
                 .or(planned.leftovers()::newerWork);
     }
 
