@@ -75,7 +75,7 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/build/WriteItems.java</argument>
-                <argument>${project.basedir}/src/main/resources/META-INF/services/dev.suil.resource.ResourceType</argument>
+                <argument>${project.basedir}/src/main/resources/dev/suil/types.txt</argument>
                 <argument>${project.basedir}/src/main/java/dev/suil/internal/types</argument>
                 <argument>${project.build.directory}/generated-sources/resources</argument>
               </arguments>

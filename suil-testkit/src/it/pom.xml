@@ -13,5 +13,6 @@
     <module>rollout</module>
     <module>database</module>
     <module>planner</module>
+    <module>packagings</module>
   </modules>
 </project>

@@ -1,9 +1,13 @@
 package dev.suil;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.suil.internal.json.DirectoryJson;
+import dev.suil.internal.json.JsonTrees;
 import dev.suil.problem.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of resolving a {@link Run}: its nodes with their data, in phases and in the order in which they are
@@ -59,6 +63,12 @@ public interface Directory {
      * @throws IllegalArgumentException if this {@code Directory} does not contain the node
      */
     Node probed(String name, OsFacts os);
+
+    /** The document of {@code suil config --json}, in plain maps and lists. Jackson writes this. */
+    @JsonValue
+    default Map<String, @Nullable Object> toJava() {
+        return JsonTrees.object(json -> DirectoryJson.fields(this, false, json));
+    }
 
     /** @deprecated use {@link #probed(String, OsFacts)} */
     @Deprecated

@@ -1,8 +1,12 @@
 package dev.suil;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Value;
+import dev.suil.internal.json.DirectoryJson;
+import dev.suil.internal.json.JsonTrees;
+import dev.suil.internal.resolve.ResolvedNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -98,7 +102,7 @@ public interface Node extends NodeView {
 
     /**
      * Returns the value at {@code path} in the data or in {@code deployment} as a {@code type}: a string, number,
-     * boolean, enum, record, or a map or list of plain values. The rules are as strict as for the configuration of a
+     * boolean, enum, duration, record, or a map or list of plain values. The rules are as strict as for the configuration of a
      * Java module. With {@link Value} as the type, the result includes its source location. A secret is returned as its
      * digest.
      *
@@ -107,6 +111,11 @@ public interface Node extends NodeView {
      * @throws IllegalArgumentException if {@code path} is not a dotted path
      */
     <T> T get(String path, Class<T> type);
+
+    /** Like {@link #get(String, Class)}, for a generic type. */
+    default <T> T get(String path, TypeOf<T> type) {
+        return ResolvedNode.of(this).get(path, type);
+    }
 
     /**
      * Like {@link #get(String, Class)}, but returns an empty {@code Optional} if the value is absent or empty.
@@ -130,4 +139,10 @@ public interface Node extends NodeView {
      *     every problem
      */
     <T> T config(String module, Class<T> type);
+
+    /** The node as in {@code suil config --json}, in plain maps and lists. Jackson writes this. */
+    @JsonValue
+    default Map<String, @Nullable Object> toJava() {
+        return JsonTrees.object(json -> DirectoryJson.node(this, json));
+    }
 }

@@ -15,9 +15,10 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /**
- * An open workspace: programs use it to resolve, check, plan and apply. It reads each file once, when it first needs
- * it, and merges layers that nodes share once for all runs. So it does not see later changes to a file until you call
- * {@link #refresh}. Thread-safe. Only suil implements this interface; later versions may add methods.
+ * An open workspace: programs use it to resolve, check, plan and apply. It is one revision of the folder. It reads
+ * each file once, when it first needs it, and keeps it. A call that needs a further file which has changed since the
+ * workspace was opened throws a {@link SuilException} with the code {@code workspace.changed}: call {@link #refresh}.
+ * Thread-safe. Only suil implements this interface; later versions may add methods.
  */
 public interface OpenWorkspace {
 
@@ -78,6 +79,24 @@ public interface OpenWorkspace {
     /** The workspace folder. */
     Path root();
 
+    /** The folder that has {@code facts} and {@code .runs}: {@link #root}, or that of {@link WorkspaceOptions#withState}. */
+    default Path state() {
+        return root();
+    }
+
+    /** The workspace that suil has opened. A proxy or wrapper passes this call on, so that it works wherever that one does. */
+    default OpenWorkspace unwrapped() {
+        return this;
+    }
+
+    /**
+     * Returns {@code directory} with the types of the modules' schemas, as {@code suil config --json} shows it: {@code no}
+     * is false where a module takes a boolean, and stays a string elsewhere.
+     */
+    default Directory typed(Directory directory) {
+        throw notOpenedBySuil("typed");
+    }
+
     /**
      * Returns this workspace with {@code code} as the code of a module. This lets a program supply modules from its own
      * class path. If the module also has a folder, its data, templates and files are used.
@@ -86,7 +105,7 @@ public interface OpenWorkspace {
 
     /**
      * Returns the current state of the workspace: this object if no file that it has read changed, otherwise a new one,
-     * which reuses all unchanged files. This object is not modified.
+     * which reuses all unchanged files. What this object has read stays as it is.
      *
      * @throws SuilException if {@code data/common.yaml} is now missing or invalid, or a layer source fails
      */

@@ -1,5 +1,7 @@
 package dev.suil;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.suil.internal.json.RunJson;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -8,6 +10,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -169,6 +172,11 @@ public record Run(
     /** The selected role; null if this run does not select by role. */
     public @Nullable String role() {
         return kind == Kind.ROLE ? name : null;
+    }
+
+    @JsonValue
+    Map<String, Object> json() {
+        return RunJson.of(this);
     }
 
     private static Run of(Kind kind, String name) {

@@ -4,7 +4,6 @@ import dev.suil.data.KeyPath;
 import dev.suil.internal.check.CheckedRuns;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.LayeredWorkspace;
-import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.internal.workspace.NewWorkspace;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,7 +32,16 @@ public final class Suil {
      * @throws SuilException if {@code data/common.yaml} is missing or invalid
      */
     public static OpenWorkspace open(Path workspace) {
-        return open(workspace, CacheFolder.standard(System.getenv()), List.of());
+        return open(workspace, WorkspaceOptions.defaults());
+    }
+
+    /**
+     * Opens a workspace with the program's own folders, types, threads or secrets.
+     *
+     * @throws SuilException if {@code data/common.yaml} is missing or invalid
+     */
+    public static OpenWorkspace open(Path workspace, WorkspaceOptions options) {
+        return new WorkspaceFacade(new LayeredWorkspace(workspace, options.of(workspace)));
     }
 
     /**
@@ -66,7 +74,11 @@ public final class Suil {
      * @throws SuilException if {@code data/common.yaml} is missing or invalid
      */
     public static OpenWorkspace open(Path workspace, Path cache, List<LayerSource> sources) {
-        return new WorkspaceFacade(new LayeredWorkspace(workspace, cache, sources));
+        WorkspaceOptions options = WorkspaceOptions.defaults().withCache(cache);
+        for (LayerSource source : sources) {
+            options = options.withSource(source);
+        }
+        return open(workspace, options);
     }
 
     /**

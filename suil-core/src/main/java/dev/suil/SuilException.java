@@ -1,5 +1,6 @@
 package dev.suil;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.suil.problem.Problem;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -23,6 +24,7 @@ public final class SuilException extends RuntimeException {
         }
     }
 
+    @JsonProperty
     public List<Problem> problems() {
         return problems;
     }

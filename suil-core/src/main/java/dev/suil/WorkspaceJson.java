@@ -8,10 +8,13 @@ import dev.suil.internal.json.ExplanationJson;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.json.PublicJson;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.plan.PlanJson;
 import dev.suil.internal.problem.Rejections;
 import dev.suil.internal.text.Messages;
+import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -96,6 +99,11 @@ public final class WorkspaceJson {
             json.writeEndArray();
             json.writeEndObject();
         });
+    }
+
+    /** A plan from {@link OpenWorkspace#plan}, as Jackson writes it. */
+    public static void plan(NodePlan plan, OutputStream out) throws IOException {
+        JsonOutput.document(out, json -> RecordJson.write(PlanJson.of(plan), json));
     }
 
     /** As any command that fails with {@code --json}. */

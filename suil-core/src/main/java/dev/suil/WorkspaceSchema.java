@@ -9,6 +9,7 @@ import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.schema.EditorSchemas;
 import dev.suil.internal.schema.KnownNames;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.workspace.Surroundings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -46,7 +47,7 @@ public final class WorkspaceSchema {
 
     /** Writes the schema for any workspace. */
     public void write(OutputStream out) throws IOException {
-        writeWith(KnownNames.NONE, out);
+        writeWith(KnownNames.NONE, TypeRecord.installed(), out);
     }
 
     /**
@@ -56,16 +57,19 @@ public final class WorkspaceSchema {
      */
     public void write(OpenWorkspace workspace, OutputStream out) throws IOException {
         List<String> modules = List.copyOf(workspace.moduleNames());
+        Surroundings surroundings = WorkspaceFacade.layered(workspace).surroundings();
         writeWith(
                 new KnownNames(
                         workspace.roles(),
                         modules,
                         ModuleSchemas.read(WorkspaceFacade.layered(workspace), modules),
                         true),
+                TypeRecord.installed(surroundings.loader(), surroundings.types()),
                 out);
     }
 
-    private void writeWith(KnownNames known, OutputStream out) throws IOException {
-        JsonOutput.document(out, EditorSchemas.of(name, known, TypeRecord.installed()));
+    private void writeWith(KnownNames known, List<TypeRecord> types, OutputStream out) throws IOException {
+
+        JsonOutput.document(out, EditorSchemas.of(name, known, types));
     }
 }

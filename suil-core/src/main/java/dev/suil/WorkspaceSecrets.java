@@ -1,5 +1,6 @@
 package dev.suil;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
@@ -48,12 +49,12 @@ public final class WorkspaceSecrets {
     private final @Nullable Recipients added;
 
     /**
-     * An age key. {@code toString} shows only the public key.
+     * An age key. {@code toString} and Jackson show only the public key.
      *
      * @param recipient the public key, {@code age1...}
      * @param identity the private key, {@code AGE-SECRET-KEY-1...}
      */
-    public record Key(String recipient, String identity) {
+    public record Key(String recipient, @JsonIgnore String identity) {
         @Override
         public String toString() {
             return recipient;

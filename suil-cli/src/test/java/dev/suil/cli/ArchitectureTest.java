@@ -33,6 +33,8 @@ final class ArchitectureTest {
             "URL",
             "URLClassLoader",
             "URLEncoder",
+            "URLDecoder",
+            "JarURLConnection",
             "URISyntaxException",
             "MalformedURLException",
             "InetAddress",

@@ -63,7 +63,7 @@ class ModuleTestsTest {
     @Test
     void copyOfAReadyModulePassesItsTests() throws IOException {
         StringBuilder all = new StringBuilder("modules:\n  m:\n");
-        List<String> names = ReadyModules.names(folder.resolve("cache"));
+        List<String> names = ReadyModules.names();
         names.forEach(ready -> all.append("  %1$s: {builtin: yes}\n".formatted(ready)));
         module("resources: []");
         for (String ready : names) {

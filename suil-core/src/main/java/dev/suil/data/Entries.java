@@ -1,7 +1,10 @@
 package dev.suil.data;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -233,5 +236,14 @@ public final class Entries<T extends Written> {
             size = kept;
             base = null;
         }
+    }
+
+    @JsonValue
+    Map<String, T> json() {
+        Map<String, T> map = new LinkedHashMap<>();
+        for (int i = 0; i < size(); i++) {
+            map.put(key(i), value(i));
+        }
+        return map;
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.data;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.data.Kinds;
 import dev.suil.internal.json.JavaValues;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ public sealed interface Value extends Written permits Mapping, Sequence, Scalar,
      * {@link java.util.List}, a string, number or boolean, or null. A secret becomes its digest. Numbers that JSON
      * cannot represent, such as {@code 0644}, become strings.
      */
+    @JsonValue
     default @Nullable Object toJava() {
         return JavaValues.of(this);
     }

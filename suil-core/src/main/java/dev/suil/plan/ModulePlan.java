@@ -1,11 +1,15 @@
 package dev.suil.plan;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.suil.internal.plan.PlanJson;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The changes for one module, or for a part of it that ends where its handlers run.
@@ -56,5 +60,10 @@ public record ModulePlan(String module, List<PlannedResource> resources, List<Pl
                         resources.stream().flatMap(resource -> resource.operations().stream()),
                         handlers.stream().map(PlannedHandler::operation))
                 .toList();
+    }
+
+    @JsonValue
+    Map<String, @Nullable Object> json() {
+        return PlanJson.of(this);
     }
 }

@@ -1,10 +1,13 @@
 package dev.suil.plan;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.SuilException;
+import dev.suil.internal.plan.PlanJson;
 import dev.suil.internal.plan.PlanText;
 import dev.suil.problem.Problem;
 import dev.suil.resource.ResourceId;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -127,5 +130,10 @@ public record NodePlan(
                 warnings,
                 leftovers,
                 notes);
+    }
+
+    @JsonValue
+    Map<String, @Nullable Object> json() {
+        return PlanJson.of(this);
     }
 }

@@ -1,11 +1,15 @@
 package dev.suil.plan;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.plan.BuiltInHandlers;
+import dev.suil.internal.plan.PlanJson;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A handler that may run on a node.
@@ -40,5 +44,10 @@ public record PlannedHandler(HandlerRef handler, Operation operation, Set<Resour
         Set<ResourceId> others = new HashSet<>(notifiedBy);
         others.removeAll(left);
         return new PlannedHandler(handler, operation, others, pending);
+    }
+
+    @JsonValue
+    Map<String, @Nullable Object> json() {
+        return PlanJson.of(this);
     }
 }

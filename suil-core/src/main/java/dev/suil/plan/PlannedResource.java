@@ -1,11 +1,14 @@
 package dev.suil.plan;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.Origin;
+import dev.suil.internal.plan.PlanJson;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -65,5 +68,10 @@ public record PlannedResource(
     /** The facts that the plan is based on. */
     public Set<Fact<?, ?>> reads() {
         return declared.resource().reads();
+    }
+
+    @JsonValue
+    Map<String, @Nullable Object> json() {
+        return PlanJson.of(this);
     }
 }

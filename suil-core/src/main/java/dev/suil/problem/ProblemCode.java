@@ -87,7 +87,9 @@ public enum ProblemCode {
     REF_CYCLE,
     REF_BAD_VALUE,
     /** A module is not made for the OS of a node. */
-    MODULE_UNSUPPORTED;
+    MODULE_UNSUPPORTED,
+    /** A file that is needed has changed since the workspace was opened. */
+    WORKSPACE_CHANGED;
 
     /** The code as it appears in messages and JSON, such as {@code merge.type-mismatch}. */
     public String id() {

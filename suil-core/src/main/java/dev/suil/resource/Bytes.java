@@ -1,5 +1,6 @@
 package dev.suil.resource;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -122,6 +123,7 @@ public final class Bytes {
         return Arrays.hashCode(head());
     }
 
+    @JsonValue
     @Override
     public String toString() {
         return length() + " bytes";

@@ -1,5 +1,7 @@
 package dev.suil.resource;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A difference between a node's current and desired state, as shown to users. */
@@ -43,6 +45,12 @@ public sealed interface Change permits Change.Attribute, Change.Content {
         @Override
         public byte[] to() {
             return toBytes == null ? to : toBytes.toArray();
+        }
+
+        /** Only the plan knows whether the bytes are secret, so Jackson gets none. */
+        @JsonValue
+        Map<String, String> json() {
+            return Map.of("what", what);
         }
     }
 }

@@ -1,7 +1,10 @@
 package dev.suil.resource;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.Origin;
+import dev.suil.internal.plan.PlanJson;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,5 +44,10 @@ public record DeclaredResource(
     /** Returns a copy with another resource and the same options. */
     public DeclaredResource with(Resource other) {
         return new DeclaredResource(other, notifies, optional, place, once, retries);
+    }
+
+    @JsonValue
+    Map<String, @Nullable Object> json() {
+        return PlanJson.of(this);
     }
 }

@@ -1,5 +1,6 @@
 package dev.suil.resource;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -19,5 +20,11 @@ public record Fact<K, V>(FactSource<K, V> source, K key) {
     @Override
     public int hashCode() {
         return Objects.hash(source, key);
+    }
+
+    /** A key may hold a secret, so Jackson gets only the name of the source. */
+    @JsonValue
+    String json() {
+        return source.name();
     }
 }

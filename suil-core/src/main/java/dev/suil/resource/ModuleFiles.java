@@ -27,6 +27,11 @@ public interface ModuleFiles {
     /** The sorted, relative paths of all files under {@code files/<folder>}. Never empty. */
     List<String> moduleFiles(String folder);
 
+    /** The sorted, relative paths of all folders under {@code files/<folder>}, including empty ones. */
+    default List<String> moduleFolders(String folder) {
+        return List.of();
+    }
+
     /** The rendered text of {@code templates/<name>}. */
     String template(String name);
 

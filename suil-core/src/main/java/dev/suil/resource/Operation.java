@@ -1,5 +1,6 @@
 package dev.suil.resource;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -92,7 +93,8 @@ public record Operation(
         return new Operation(whole.summary, whole.script, whole.input, timeout, user, batch, trigger, whole.inputBytes);
     }
 
-    /** Omits the script, which is long. */
+    /** Omits the script, which is long, and the input, which may be secret. Jackson writes this too. */
+    @JsonValue
     @Override
     public String toString() {
         return summary;

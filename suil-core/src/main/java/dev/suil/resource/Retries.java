@@ -1,5 +1,6 @@
 package dev.suil.resource;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Duration;
 
 /**
@@ -17,5 +18,10 @@ public record Retries(int times, Duration delay) {
         if (times < 0 || delay.isNegative()) {
             throw new IllegalArgumentException("retries and their delay must not be negative");
         }
+    }
+
+    @JsonValue
+    String json() {
+        return toString();
     }
 }

@@ -1,5 +1,7 @@
 package dev.suil.ssh;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.suil.internal.json.JsonTrees;
 import dev.suil.ssh.internal.record.RecordReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,5 +92,10 @@ public record PastRun(String name, List<Path> folders, RunRecord record) {
             }
         }
         return null;
+    }
+
+    @JsonValue
+    Map<String, @Nullable Object> json() {
+        return JsonTrees.object(json -> RunsJson.head(this, json));
     }
 }

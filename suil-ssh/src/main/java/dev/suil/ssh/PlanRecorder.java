@@ -4,6 +4,9 @@ import dev.suil.Directory;
 import dev.suil.PhaseRule;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.problem.StoredFormat;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.resolve.WorkspaceData;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
@@ -107,7 +110,8 @@ public final class PlanRecorder implements RunListener {
      */
     public SavedPlan preview() {
         Directory whole = Objects.requireNonNull(directory, "the run has not started");
-        Optional<WorkspaceCommit> commit = WorkspaceCommit.of(workspace);
+        WorkspaceData data = ResolvedRun.of(whole).workspace();
+        Optional<WorkspaceCommit> commit = WorkspaceCommit.of(data == null ? new Revision(workspace) : data.revision());
         return new SavedPlan(
                 RunJson.of(whole.run()),
                 commit.map(WorkspaceCommit::id).orElse(null),

@@ -28,8 +28,7 @@ public final class ProgressJson implements RunListener {
         try {
             JsonOutput.line(out, json -> {
                 json.writeStartObject();
-                json.writeStringField("event", name(event));
-                write(event, json);
+                fields(event, json);
                 json.writeEndObject();
             });
         } catch (IOException e) {
@@ -37,6 +36,11 @@ public final class ProgressJson implements RunListener {
         }
         out.print('\n');
         out.flush();
+    }
+
+    static void fields(RunEvent event, JsonGenerator json) throws IOException {
+        json.writeStringField("event", name(event));
+        write(event, json);
     }
 
     /** Converts {@code NodeStarted} to {@code node_started}. */

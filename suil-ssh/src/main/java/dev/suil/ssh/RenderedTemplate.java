@@ -54,7 +54,7 @@ public record RenderedTemplate(String use, String text) {
                 .orElseThrow(() -> Rejections.usage(
                         Messages.text("RenderedTemplate.moduleDataOnly", module),
                         Messages.text("RenderedTemplate.noTemplates")));
-        FactsFolder facts = new FactsFolder(workspace.root());
+        FactsFolder facts = new FactsFolder(WorkspaceFacade.layered(workspace).withFactsOf(node));
         NodeContext context = new NodeContext(
                         node, resolved.role(), os, HostFacts.orStandIn(node, os, facts.host(node)))
                 .labelled(resolved.labels());

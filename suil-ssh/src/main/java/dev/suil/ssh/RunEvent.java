@@ -1,7 +1,9 @@
 package dev.suil.ssh;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.Directory;
 import dev.suil.data.Origin;
+import dev.suil.internal.json.JsonTrees;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.internal.node.Reason;
 import java.nio.file.Path;
@@ -18,6 +20,12 @@ import org.jspecify.annotations.Nullable;
  * from the start. Later versions may add new events, so a {@code switch} needs a {@code default}.
  */
 public sealed interface RunEvent {
+
+    /** The event as {@link ProgressJson} writes it, in plain maps and lists. Jackson writes this. */
+    @JsonValue
+    default Map<String, @Nullable Object> toJava() {
+        return JsonTrees.object(json -> ProgressJson.fields(this, json));
+    }
 
     /** The run has started. If any node in {@code directory} still has an unknown OS, a {@link RunResolved} follows. */
     record RunStarted(Directory directory, boolean dryRun) implements RunEvent {}

@@ -1,5 +1,6 @@
 package dev.suil.ssh;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,7 @@ public final class RunSettings {
     private @Nullable SavedPlan plan;
     private int keep;
     private @Nullable Connector connector;
+    private SshCredentials ssh = SshCredentials.ofUser();
 
     private RunSettings() {}
 
@@ -70,6 +73,7 @@ public final class RunSettings {
         copy.plan = plan;
         copy.keep = keep;
         copy.connector = connector;
+        copy.ssh = ssh;
         change.accept(copy);
         return copy;
     }
@@ -182,6 +186,16 @@ public final class RunSettings {
     /** Connects to the hosts with this connector; null for SSH or a local shell, as configured in the node's data. */
     public RunSettings withConnector(@Nullable Connector other) {
         return with(copy -> copy.connector = other);
+    }
+
+    /** Logs in with these keys, and trusts these hosts. */
+    public RunSettings withSsh(SshCredentials credentials) {
+        return with(copy -> copy.ssh = Objects.requireNonNull(credentials, "credentials"));
+    }
+
+    /** The keys and known hosts for SSH. */
+    public SshCredentials ssh() {
+        return ssh;
     }
 
     /** Whether the run is a dry run. */
@@ -311,6 +325,7 @@ public final class RunSettings {
     }
 
     /** Leaves out settings that may be secret. */
+    @JsonValue
     @Override
     public String toString() {
         return "RunSettings[dryRun=" + dryRun + ", force=" + force + ", modules=" + modules + "]";

@@ -45,7 +45,7 @@ public final class RunsJson {
         });
     }
 
-    private static void head(PastRun run, JsonGenerator json) throws IOException {
+    static void head(PastRun run, JsonGenerator json) throws IOException {
         json.writeStringField("name", run.name());
         json.writeFieldName("folders");
         RecordJson.write(

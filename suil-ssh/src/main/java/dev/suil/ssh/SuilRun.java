@@ -5,6 +5,7 @@ import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.threads.CallerThread;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
@@ -17,8 +18,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -88,9 +87,8 @@ public final class SuilRun {
             throw new IllegalArgumentException(Messages.text("SuilRun.nothingToForget"));
         }
         RunSettings forgetting = settings.withPlan(null).withPrune(false).withForgotten(names);
-        return finish(() -> new RunEngine(
-                        workspace.root(), RunInputs.of(workspace), run, forgetting, listener, interruption, true)
-                .run());
+        return finish(
+                () -> new RunEngine(RunInputs.of(workspace), run, forgetting, listener, interruption, true).run());
     }
 
     /**
@@ -175,34 +173,16 @@ public final class SuilRun {
      * waiting thread may be interrupted. If the run is stopped before its nodes are known, the result has no nodes.
      */
     private RunResult finish(Supplier<RunResult> work) {
-        FutureTask<RunResult> task = new FutureTask<>(() -> {
-            try {
-                return work.get();
-            } catch (CancelledException e) {
-                return new RunResult(run, Map.of(), true, List.of());
-            }
-        });
-        new Thread(task, "suil-run").start();
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    return task.get();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                    stop();
-                }
-            }
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw (RuntimeException) e.getCause();
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        return CallerThread.await(
+                "suil-run",
+                () -> {
+                    try {
+                        return work.get();
+                    } catch (CancelledException e) {
+                        return new RunResult(run, Map.of(), true, List.of());
+                    }
+                },
+                this::stop);
     }
 
     private void refuseDryRun(String method) {
@@ -219,6 +199,6 @@ public final class SuilRun {
 
     private RunEngine engine(RunListener listener, boolean factsOnly) {
         RunSettings used = factsOnly ? settings.withPlan(null) : settings;
-        return new RunEngine(workspace.root(), RunInputs.of(workspace), run, used, listener, interruption, factsOnly);
+        return new RunEngine(RunInputs.of(workspace), run, used, listener, interruption, factsOnly);
     }
 }

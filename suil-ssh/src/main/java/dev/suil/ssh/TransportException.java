@@ -1,5 +1,6 @@
 package dev.suil.ssh;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,10 +42,12 @@ public final class TransportException extends Exception {
         this.hint = hint;
     }
 
+    @JsonProperty
     public Kind kind() {
         return kind;
     }
 
+    @JsonProperty
     public String hint() {
         return hint;
     }

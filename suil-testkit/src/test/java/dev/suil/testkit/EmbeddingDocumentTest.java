@@ -21,7 +21,8 @@ final class EmbeddingDocumentTest {
         String page = Files.readString(Path.of("../docs/embedding.md"));
         List<Path> shown;
         try (Stream<Path> files = Files.walk(PROGRAMS)) {
-            shown = files.filter(file -> file.toString().endsWith(".java"))
+            shown = files.filter(file ->
+                            file.toString().endsWith(".java") && !file.startsWith(PROGRAMS.resolve("packagings")))
                     .filter(file -> file.toString().contains("/src/main/") || file.endsWith("BootTest.java"))
                     .toList();
         }

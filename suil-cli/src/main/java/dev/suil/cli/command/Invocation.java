@@ -4,6 +4,7 @@ import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.cli.arguments.Arguments;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
@@ -101,7 +102,8 @@ public record Invocation(
 
     /** Opens the workspace. */
     public OpenWorkspace open() {
-        return Suil.open(workspace(), settings().cache());
+        return Suil.open(
+                workspace(), WorkspaceOptions.defaults().withCache(settings().cache()));
     }
 
     /** Colours for standard error, if it is a terminal and the settings allow them. */

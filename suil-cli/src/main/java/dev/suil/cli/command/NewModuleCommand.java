@@ -8,12 +8,12 @@ import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.TemporaryFiles;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.NewFiles;
 import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.resource.Bytes;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** {@code suil new-module}: creates a working module, which the user then changes. */
 final class NewModuleCommand implements Subcommand {
@@ -58,9 +57,7 @@ final class NewModuleCommand implements Subcommand {
         Optional<String> copied = invocation.option(COPY);
         Map<String, Bytes> files;
         try {
-            files = copied.isPresent()
-                    ? copy(copied.get(), name, invocation.settings().cache())
-                    : template(name);
+            files = copied.isPresent() ? copy(copied.get(), name) : template(name);
             NewFiles.writeFolder(folder, files);
         } catch (IOException e) {
             throw new CommandException(
@@ -94,26 +91,15 @@ final class NewModuleCommand implements Subcommand {
     }
 
     /** Copies the module {@code from} and renames its configuration to {@code name}. */
-    private static Map<String, Bytes> copy(String from, String name, Path cache) throws IOException {
-        Path source = ReadyModules.folder(cache).resolve(from);
-        if (!Names.isModule(from) || !Files.isDirectory(source)) {
+    private static Map<String, Bytes> copy(String from, String name) {
+        Map<String, Bytes> copy = ReadyModules.files(from);
+        if (copy.isEmpty()) {
             throw CommandException.usage(
-                    Messages.text("ModuleHomes.unknownBuiltin", from), Suggest.hint(from, ReadyModules.names(cache)));
+                    Messages.text("ModuleHomes.unknownBuiltin", from), Suggest.hint(from, ReadyModules.names()));
         }
-        Map<String, Bytes> copy = new LinkedHashMap<>();
-        try (Stream<Path> files = Files.walk(source)) {
-            for (Path file : files.filter(Files::isRegularFile)
-                    .filter(one -> !TemporaryFiles.matches(one.getFileName().toString()))
-                    .sorted()
-                    .toList()) {
-                String path = source.relativize(file).toString();
-                copy.put(
-                        path,
-                        path.startsWith("data/") || path.startsWith("tests/")
-                                ? Bytes.of(renamed(Files.readString(file), from, name))
-                                : Bytes.of(Files.readAllBytes(file)));
-            }
-        }
+        copy.replaceAll((path, content) -> path.startsWith("data/") || path.startsWith("tests/")
+                ? Bytes.of(renamed(new String(content.toArray(), StandardCharsets.UTF_8), from, name))
+                : content);
         return copy;
     }
 

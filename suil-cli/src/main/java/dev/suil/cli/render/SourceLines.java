@@ -2,6 +2,8 @@ package dev.suil.cli.render;
 
 import dev.suil.data.Origin;
 import dev.suil.internal.problem.Harmless;
+import dev.suil.internal.workspace.ReadyModules;
+import dev.suil.resource.Bytes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -10,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -102,12 +105,13 @@ final class SourceLines {
             return null;
         }
         try {
+            Optional<Bytes> ready = ReadyModules.at(place.file());
             Path file = workspace.resolve(place.file());
-            if (!Files.isRegularFile(file)) {
+            if (ready.isEmpty() && !Files.isRegularFile(file)) {
                 return null;
             }
-            try (BufferedReader reader =
-                    new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
+            try (BufferedReader reader = new BufferedReader(new InputStreamReader(
+                    ready.isPresent() ? ready.get().open() : Files.newInputStream(file), StandardCharsets.UTF_8))) {
                 @Nullable
                 String line = reader.lines().skip(place.line() - 1L).findFirst().orElse(null);
                 if (line == null) {

@@ -10,6 +10,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.compile.ClassPath;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.resolve.LayeredWorkspace;
@@ -78,14 +79,19 @@ public final class CheckedRuns {
             modules.addAll(node.moduleNames());
         });
         try {
-            for (Path code : ClassPath.ofProcess(CheckedRuns.class).entries()) {
+            for (Path code : ClassPath.of(homes.surroundings().loader()).entries()) {
                 state.add(code);
             }
+            homes.surroundings().types().forEach(type -> state.add(type.getName()));
             for (String module : modules) {
                 Optional<ModuleHomes.Home> home = homes.find(module, new Problems());
                 state.add(module);
                 if (home.isPresent()) {
-                    state.add(home.get().folder());
+                    ModuleFolder folder = ModuleFolder.of(home.get());
+                    state.add(folder.shown());
+                    for (String file : folder.ready() ? List.<String>of() : folder.code()) {
+                        state.add(file + folder.files().stamp(file));
+                    }
                 }
             }
             return Optional.of(state.toString());

@@ -164,7 +164,7 @@ public final class ModuleChecks {
 
     /** Like {@link #check(Directory)}, but also declares the modules whose facts are saved. */
     Directory checkWithSavedFacts(Directory directory) {
-        return check(directory, node -> SavedFacts.read(workspace.root(), node.name()));
+        return check(directory, node -> SavedFacts.read(workspace.withFactsOf(node.name()), node.name()));
     }
 
     private Directory check(Directory directory, Function<Node, SavedFacts> facts) {
@@ -172,9 +172,8 @@ public final class ModuleChecks {
         all.addAll(directory.problems());
         all.addAll(problems);
         List<Node> correct = new ArrayList<>();
-        List<List<Problem>> found = directory.nodes().parallelStream()
-                .map(node -> problems(node, facts.apply(node)))
-                .toList();
+        List<List<Problem>> found =
+                workspace.surroundings().workers().map(directory.nodes(), node -> problems(node, facts.apply(node)));
         for (int i = 0; i < found.size(); i++) {
             all.addAll(found.get(i));
             Node node = directory.nodes().get(i);

@@ -32,7 +32,11 @@ public final class WholeWorkspace {
     }
 
     public static Checked check(LayeredWorkspace workspace) {
-        return new WholeWorkspace(workspace).check();
+        try {
+            return new WholeWorkspace(workspace).check();
+        } catch (SuilException e) { // a file has changed, or a source has failed
+            return new Checked(0, 0, List.of(), e.problems(), List.of());
+        }
     }
 
     private Checked check() {

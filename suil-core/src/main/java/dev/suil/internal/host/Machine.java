@@ -26,7 +26,11 @@ import org.jspecify.annotations.Nullable;
  *     unknown values are left out
  * @param pending the handlers that earlier applies left pending
  */
-public record Machine(OsFacts os, Map<String, Object> host, Set<HandlerRef> pending) {
+public record Machine(
+        OsFacts os,
+        Map<String, Object> host,
+        Set<HandlerRef> pending,
+        @Nullable SimulatedHost simulated) {
 
     private static final Set<String> NUMBERS = Set.of("cpus", "memory");
     private static final Set<String> LISTS = Set.of("addresses", "mounts");
@@ -55,7 +59,8 @@ public record Machine(OsFacts os, Map<String, Object> host, Set<HandlerRef> pend
         return new Machine(
                 OsRelease.facts(os, OsRelease.fields(os).get(ARCH)),
                 host(answers.get(1).text()),
-                handlers(answers.get(2)));
+                handlers(answers.get(2)),
+                SimulatedHost.parse(OsRelease.fields(os).getOrDefault("SUIL_LIMITS", "")));
     }
 
     /**

@@ -13,7 +13,6 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.ModuleHomes;
-import dev.suil.internal.workspace.ModulesFile;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.NewFiles;
 import dev.suil.internal.workspace.NewWorkspace;
@@ -145,9 +144,9 @@ public final class Importer {
     private List<String> hierarchy() {
         Problems problems = new Problems();
         // The hierarchy needs no module, and so no cache folder.
-        ModuleHomes modules =
-                new ModuleHomes(workspace, workspace, new ModulesFile(false, Map.of(), Map.of(), List.of()));
-        CommonFile common = CommonFile.read(new WorkspaceFiles(modules, List.of()), problems);
+
+        CommonFile common =
+                CommonFile.read(new WorkspaceFiles(ModuleHomes.read(workspace, workspace), List.of()), problems);
         SuilException.throwIfAny(problems.list());
         return Objects.requireNonNull(common).hierarchy().patterns().stream()
                 .map(pattern -> YamlFiles.asYaml(pattern.text()))

@@ -38,26 +38,31 @@ public final class DirectoryJson {
     public static void write(Directory directory, boolean origins, OutputStream out) throws IOException {
         JsonOutput.document(out, json -> {
             json.writeStartObject();
-            head(directory, json);
-            json.writeArrayFieldStart("nodes");
-            for (Node node : directory.nodes()) {
-                json.writeStartObject();
-                node(node, json);
-                if (origins) {
-                    json.writeObjectFieldStart("origins");
-                    json.writeFieldName("deployment");
-                    origins(node.deployment(), json);
-                    json.writeFieldName("config");
-                    origins(node.config(), json);
-                    json.writeEndObject();
-                }
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            ProblemsJson.writeBeside("problems", directory.problems(), json);
-            ProblemsJson.writeBeside("warnings", directory.warnings(), json);
+            fields(directory, origins, json);
             json.writeEndObject();
         });
+    }
+
+    /** Writes the fields of the whole document. */
+    public static void fields(Directory directory, boolean origins, JsonGenerator json) throws IOException {
+        head(directory, json);
+        json.writeArrayFieldStart("nodes");
+        for (Node node : directory.nodes()) {
+            json.writeStartObject();
+            node(node, json);
+            if (origins) {
+                json.writeObjectFieldStart("origins");
+                json.writeFieldName("deployment");
+                origins(node.deployment(), json);
+                json.writeFieldName("config");
+                origins(node.config(), json);
+                json.writeEndObject();
+            }
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        ProblemsJson.writeBeside("problems", directory.problems(), json);
+        ProblemsJson.writeBeside("warnings", directory.warnings(), json);
     }
 
     /** Writes the fields before {@code nodes}: the run and its phases. */

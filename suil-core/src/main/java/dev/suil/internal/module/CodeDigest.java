@@ -4,12 +4,11 @@ import dev.suil.resource.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** A SHA-256 digest of the names and contents of files. */
@@ -33,8 +32,7 @@ public final class CodeDigest {
     public CodeDigest files(ModuleFolder module, List<String> paths) throws IOException {
         for (String path : paths) {
             text(path);
-            Path file = module.root().resolve(path);
-            Optional<Bytes> content = module.content(file);
+            Optional<Bytes> content = module.content(path);
             if (content.isPresent()) {
                 Bytes bytes = content.get();
                 // a file that stays on the disk is digested only once
@@ -43,7 +41,7 @@ public final class CodeDigest {
                 // add the length after the content: otherwise the end of one file could look like the start of the next
                 digest.update(ByteBuffer.allocate(Long.BYTES).putLong(0, bytes.length()));
             } else {
-                text(Files.isSymbolicLink(file) ? Files.readSymbolicLink(file).toString() : "");
+                text(Objects.requireNonNullElse(module.files().entry(path).link(), ""));
             }
         }
         return this;

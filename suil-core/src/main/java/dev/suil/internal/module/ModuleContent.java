@@ -23,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,15 +110,20 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
 
     @Override
     public boolean isExecutable(String name) {
-        return folder.isExecutable("files", name);
+        return folder.files().entry("files/" + name).executable();
     }
 
     @Override
     public Optional<String> linkTarget(String name) {
+        return Optional.ofNullable(folder.files().entry("files/" + name).link());
+    }
+
+    @Override
+    public List<String> moduleFolders(String name) {
         try {
-            return folder.linkTarget("files", name);
+            return Names.isFilePath(name) ? folder.folders("files/" + name) : List.of();
         } catch (IOException e) {
-            throw new BadResource(Messages.text("ModuleContent.unreadablePath", name));
+            throw new BadResource(Messages.text("ModuleContent.unreadableFiles"));
         }
     }
 
@@ -167,7 +173,10 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
                         .withHint(Suggest.hint(name, folder.code()));
                 throw new BadResource(missing.message(), List.of(missing));
             }
-            return folder.root().resolve(name).toAbsolutePath();
+            return folder.files()
+                    .location(name)
+                    .orElseThrow(() -> new NoSuchFileException(name))
+                    .toAbsolutePath();
         } catch (IOException e) {
             throw new BadResource(Messages.text("ModuleContent.cannotRead", folder.shown(), name));
         }

@@ -1,72 +1,89 @@
 package dev.suil.internal.module;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.text.TemporaryFiles;
-import dev.suil.internal.text.YamlFiles;
+import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
-import dev.suil.internal.workspace.ReadOnce;
 import dev.suil.resource.Bytes;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/**
- * A module's folder. Nothing outside it is read, even through {@code ..} or a link.
- *
- * @param name the module's name
- * @param root the folder
- * @param shown the folder as shown in messages: relative to the workspace if it is inside it
- * @param files reads the files, and caches them
- * @param ready whether the module comes with suil, so that users cannot edit it
- */
-public record ModuleFolder(String name, Path root, String shown, ReadOnce files, boolean ready) {
+/** A module's folder. Nothing outside it is read, even through {@code ..} or a link. Thread-safe. */
+public final class ModuleFolder {
 
     /** The code of a module that is written in YAML. */
     public static final String YAML = "module.yaml";
 
     private static final String SCHEMA = "schema.yaml";
+    private static final String FILES = "files";
+
+    /** How many bytes of the module's {@code files} are kept in memory. */
+    private static final long LARGE_FOLDER = 16 << 20;
+
+    private final ModuleHomes.Home home;
+    private final FileTree files;
+    private final Map<String, List<String>> names = new ConcurrentHashMap<>();
+    private volatile @Nullable List<String> code;
+    private volatile long limit = -1;
+
+    private ModuleFolder(ModuleHomes.Home home) {
+        this.home = home;
+        this.files = home.files();
+    }
 
     public static ModuleFolder of(ModuleHomes.Home home) {
-        return new ModuleFolder(home.name(), home.folder(), home.shown(), home.files(), home.ready());
+        return new ModuleFolder(home);
+    }
+
+    public String name() {
+        return home.name();
+    }
+
+    /** The folder as shown in messages: relative to the workspace if it is inside it. */
+    public String shown() {
+        return home.shown();
+    }
+
+    /** Whether the module comes with suil, so that users cannot edit it. */
+    public boolean ready() {
+        return home.ready();
+    }
+
+    public FileTree files() {
+        return files;
     }
 
     /** The location that refers to the module file {@code path} as a whole. */
     public Origin place(String path) {
-        return Origin.file(shown + "/" + stored(path));
+        return Origin.file(shown() + "/" + stored(path));
     }
 
     /** The name of {@code module.yaml} or {@code schema.yaml} in this folder. Other paths stay as they are. */
     public String stored(String path) {
-        return !ready && (path.equals(YAML) || path.equals(SCHEMA)) ? YamlFiles.stored(root, path) : path;
-    }
-
-    /** Whether {@code folder/name} is executable. */
-    public boolean isExecutable(String folder, String name) {
-        return Files.isExecutable(root.resolve(folder).resolve(name));
-    }
-
-    /** The target of {@code folder/name} as written, if that is a link; otherwise empty. */
-    public Optional<String> linkTarget(String folder, String name) throws IOException {
-        Path file = root.resolve(folder).resolve(name);
-        return Files.isSymbolicLink(file)
-                ? Optional.of(Files.readSymbolicLink(file).toString())
-                : Optional.empty();
+        return path.equals(YAML) || path.equals(SCHEMA) ? files.stored(path) : path;
     }
 
     /** The bytes of {@code folder/name}; empty if there is no such file inside the module. */
     public Optional<byte[]> read(String folder, String name) throws IOException {
-        return ReadOnce.whole(content(folder, name));
+        try {
+            return content(folder, name).map(Bytes::toArray);
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
     }
 
     /** Like {@link #read}, but a large file stays on the disk. */
@@ -74,37 +91,70 @@ public record ModuleFolder(String name, Path root, String shown, ReadOnce files,
         if (!Names.isFilePath(name)) {
             return Optional.empty();
         }
-        Path file = root.resolve(folder).resolve(folder.isEmpty() || folder.equals(".") ? stored(name) : name);
-        return isInside(file) ? content(file) : Optional.empty();
+        String path = folder.isEmpty() || folder.equals(".") ? stored(name) : folder + "/" + name;
+        return files.leadsOut(path) ? Optional.empty() : content(path);
     }
 
-    Optional<Bytes> content(Path file) throws IOException {
-        Path payload = root.resolve("files");
-        return files.content(file, file.startsWith(payload) ? files.limit(payload, names("files")) : ReadOnce.LARGE);
+    Optional<Bytes> content(String path) throws IOException {
+        return files.isFile(path)
+                ? files.content(path, path.startsWith(FILES + "/") ? limit() : Revision.LARGE)
+                : Optional.empty();
     }
 
-    private boolean isInside(Path file) throws IOException {
-        return Files.isRegularFile(file) && file.toRealPath().startsWith(root.toRealPath());
+    /** The size up to which the module's {@code files} fit into memory together, smallest first. */
+    private long limit() throws IOException {
+        if (limit < 0) {
+            long total = 0;
+            long largest = Revision.LARGE;
+            for (long size : names(FILES).stream()
+                    .mapToLong(name -> files.entry(FILES + "/" + name).size())
+                    .sorted()
+                    .toArray()) {
+                total += size;
+                if (total > LARGE_FOLDER) {
+                    largest = Math.min(largest, Math.max(0, size - 1));
+                }
+            }
+            limit = largest;
+        }
+        return limit;
     }
 
     /** The files under {@code folder}, relative to it and sorted, without temporary files. */
     public List<String> names(String folder) throws IOException {
-        Path below = root.resolve(folder);
-        return files.list(below, () -> Files.isDirectory(below) ? list(below, path -> true) : List.of());
+        List<String> known = names.get(folder);
+        if (known == null) {
+            known = list(files.below(folder), path -> true, false);
+            names.put(folder, known);
+        }
+        return known;
+    }
+
+    /** The folders under {@code folder}, relative to it and sorted. */
+    List<String> folders(String folder) throws IOException {
+        return list(files.below(folder), path -> true, true);
     }
 
     /** The files that are the module's code, sorted: all except data, tests, Markdown and version control. */
     public List<String> code() throws IOException {
-        return files.list(root, () -> list(root, path -> isCode(path) && !FileTrees.isNixTree(root, Path.of(path))));
+        List<String> known = code;
+        if (known == null) {
+            known = list(
+                    files,
+                    path -> isCode(files.isFolder(path) && files.entry(path).link() == null ? path + "/" : path)
+                            && !FileTrees.isNixTree(files, path),
+                    false);
+            code = known;
+        }
+        return known;
     }
 
     /** Returns the {@code paths} that are broken links or that point outside the module. */
     public List<String> leadingOut(List<String> paths) throws IOException {
         List<String> out = new ArrayList<>();
         for (String path : paths) {
-            Path file = root.resolve(path);
-            if (Files.isSymbolicLink(file)
-                    && !(Files.exists(file) && file.toRealPath().startsWith(root.toRealPath()))) {
+            if (files.entry(path).link() != null
+                    && (!(files.isFile(path) || files.isFolder(path)) || files.leadsOut(path))) {
                 out.add(path);
             }
         }
@@ -123,34 +173,26 @@ public record ModuleFolder(String name, Path root, String shown, ReadOnce files,
         return !path.toLowerCase(Locale.ROOT).endsWith(".md");
     }
 
-    private static boolean isTemporary(Path path) {
-        return TemporaryFiles.matches(String.valueOf(path.getFileName()));
-    }
-
-    private static List<String> list(Path folder, Predicate<String> filter) throws IOException {
+    /** Lists either the folders or all the rest. A link to a folder counts as a file. */
+    private static List<String> list(FileTree tree, Predicate<String> filter, boolean folders) throws IOException {
         List<String> paths = new ArrayList<>();
-        Files.walkFileTree(folder, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                return directory.equals(folder) || !isTemporary(directory) && filter.test(relative(directory) + "/")
-                        ? FileVisitResult.CONTINUE
-                        : FileVisitResult.SKIP_SUBTREE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                String path = relative(file);
-                if (!isTemporary(file) && filter.test(path)) {
-                    paths.add(path);
+        Deque<String> ahead = new ArrayDeque<>(List.of(""));
+        while (!ahead.isEmpty()) {
+            String folder = ahead.remove();
+            for (String name : tree.names(folder)) {
+                String path = FileTree.join(folder, name);
+                if (filter.test(path)) {
+                    boolean isFolder = tree.isFolder(path) && tree.entry(path).link() == null;
+                    if (isFolder) {
+                        ahead.add(path);
+                    }
+                    if (isFolder == folders) {
+                        paths.add(path);
+                    }
                 }
-                return FileVisitResult.CONTINUE;
             }
-
-            private String relative(Path path) {
-                return folder.relativize(path).toString().replace('\\', '/');
-            }
-        });
+        }
         Collections.sort(paths);
-        return paths;
+        return List.copyOf(paths);
     }
 }

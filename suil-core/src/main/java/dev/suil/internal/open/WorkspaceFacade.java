@@ -8,9 +8,11 @@ import dev.suil.Shell;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Value;
 import dev.suil.internal.check.WholeWorkspace;
+import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.planning.ShellPlanner;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.secret.Identities;
+import dev.suil.internal.text.Messages;
 import dev.suil.module.Module;
 import dev.suil.plan.NodePlan;
 import java.io.IOException;
@@ -31,7 +33,26 @@ public final class WorkspaceFacade implements OpenWorkspace {
 
     /** The data of {@code workspace}, for the packages below this one. */
     public static LayeredWorkspace layered(OpenWorkspace workspace) {
-        return ((WorkspaceFacade) workspace).layered;
+        if (workspace.unwrapped() instanceof WorkspaceFacade own) {
+            return own.layered;
+        }
+        throw new IllegalArgumentException(
+                Messages.text("WorkspaceFacade.foreign", workspace.getClass().getName()));
+    }
+
+    @Override
+    public OpenWorkspace unwrapped() {
+        return this;
+    }
+
+    @Override
+    public Path state() {
+        return layered.surroundings().state();
+    }
+
+    @Override
+    public Directory typed(Directory directory) {
+        return ModuleSchemas.typed(layered, directory);
     }
 
     @Override
@@ -46,7 +67,11 @@ public final class WorkspaceFacade implements OpenWorkspace {
 
     @Override
     public NodePlan plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
-        return new ShellPlanner(layered, shell).plan(run, node, Identities.of(ageKeys));
+        return new ShellPlanner(layered, shell)
+                .plan(
+                        run,
+                        node,
+                        Identities.of(ageKeys).with(layered.surroundings().secrets()));
     }
 
     @Override

@@ -19,6 +19,7 @@ import dev.suil.internal.prune.Revisions;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Identities;
+import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.text.Messages;
@@ -83,19 +84,19 @@ public final class ShellPlanner {
                                     .map(Node.NodeModule::code)
                                     .toList()),
                     Set.of());
-            SuilException.throwIfAny(Secrets.check(declarer.secrets(node), identities));
+            SuilException.throwIfAny(Secrets.check(
+                    declarer.secrets(node), identities, workspace.surroundings().workers()));
             NodeContext host = probe.context(node).with(facts(declarer.probes(node, probe.context(node))));
+            Revealer revealer = new Revealer(identities);
             DeclaredNode declared = new DeclaredNode(
-                    node,
-                    probe,
-                    declarer.declare(node, host, new Revealer(identities), false),
-                    declarer.facts(node, host));
+                    node, probe, declarer.declare(node, host, revealer, false), declarer.facts(node, host));
             Set<ResourceId> elsewhere = elsewhere(declared, facts(NodePlanner.reads(declared.desired())));
             PlanScope scope = new PlanScope(directory, declarer, false, false, leftover -> false, Revisions.UNKNOWN);
-            return withUnknowns(
+            NodePlan plan = withUnknowns(
                     new NodePlanner(scope, declared).plan(elsewhere, (desired, facts) -> desired, this::facts),
                     declared,
                     directory);
+            return new SafePlan(Redactor.of(revealer.texts()), probe.memory().secrets()).of(plan);
         } catch (FactException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -1,5 +1,6 @@
 package dev.suil.internal.resolve;
 
+import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.internal.workspace.OsCache;
 import dev.suil.problem.Problem;
@@ -50,6 +51,12 @@ public final class IgnoredInput {
                             .files()
                             .hidden(OsCache.file(node.name()))
                             .ifPresent(warnings::add));
+        }
+        for (LoadedNode node : nodes) {
+            OsFacts os = node.os();
+            if (os != null && !data.surroundings().sources().isEmpty()) {
+                OsCache.overridden(data.layers().files(), node.name(), os).ifPresent(warnings::add);
+            }
         }
         warnings.addAll(new IgnoredModules(data, values, everything).of(nodes));
         warnings.addAll(new IgnoredKeys(data, run, nodes, files.shared()).find(everything));

@@ -3,7 +3,6 @@ package dev.suil.internal.resolve;
 import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Directory.Phase;
-import dev.suil.LayerSource;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace.Explanations;
 import dev.suil.OpenWorkspace.ModuleName;
@@ -17,6 +16,7 @@ import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
+import dev.suil.data.Secret;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.data.WrittenMapping;
@@ -27,10 +27,12 @@ import dev.suil.internal.phase.Phases;
 import dev.suil.internal.problem.ProblemCollector;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.resolve.Resolution.Tolerance;
+import dev.suil.internal.secret.SuppliedSecret;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
+import dev.suil.internal.workspace.Surroundings;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.module.Module;
@@ -58,13 +60,9 @@ public final class LayeredWorkspace {
 
     private final WorkspaceData data;
 
-    /**
-     * @param cache the folder that contains the modules from Git repositories
-     * @param sources provide layers in addition to the files
-     * @throws SuilException if {@code data/common.yaml} is missing or invalid
-     */
-    public LayeredWorkspace(Path root, Path cache, List<LayerSource> sources) {
-        this(new WorkspaceData(ModuleHomes.read(root, cache), List.copyOf(sources)));
+    /** @throws SuilException if {@code data/common.yaml} is missing or invalid */
+    public LayeredWorkspace(Path root, Surroundings surroundings) {
+        this(new WorkspaceData(ModuleHomes.read(root, surroundings)));
     }
 
     private LayeredWorkspace(WorkspaceData data) {
@@ -87,6 +85,21 @@ public final class LayeredWorkspace {
 
     public Path root() {
         return data.layers().files().root();
+    }
+
+    public Surroundings surroundings() {
+        return data.surroundings();
+    }
+
+    /** The folder whose {@code facts} has those of {@code node}. */
+    public Path withFactsOf(String node) {
+        return data.layers().files().withFactsOf(node);
+    }
+
+    /** Reads the layers that a run may need later, when it learns the OS of a host or asks other hosts. */
+    public void secure() {
+        data.revision().secure("data");
+        data.modules().names().forEach(module -> data.revision().secure("modules/" + module + "/data"));
     }
 
     public LayeredWorkspace with(String module, Module<?> code) {
@@ -137,7 +150,12 @@ public final class LayeredWorkspace {
             Selection.Nodes nodes = selection.of(run);
             List<PhaseRule> rules = run.phases().isEmpty() ? data.common().phases() : run.phases();
             Map<PhaseRule, List<ResolvedNode>> byPhase = new Resolution(
-                            rules, nodes.lookups(), reported, tolerance, cancellation)
+                            rules,
+                            nodes.lookups(),
+                            reported,
+                            tolerance,
+                            cancellation,
+                            surroundings().workers())
                     .resolve(nodes.touched(), run.where());
             reported.addAll(unknownNames(rules, byPhase.values()));
             List<Phase> phases = new ArrayList<>();
@@ -294,8 +312,16 @@ public final class LayeredWorkspace {
         }
     }
 
-    private static List<Layer> overrides(List<String> assignments, Problems problems) {
+    private List<Layer> overrides(List<String> assignments, Problems problems) {
         List<Layer> overrides = new ArrayList<>();
+        for (SuppliedSecret supplied : surroundings().secrets()) {
+            Secret secret = supplied.secret();
+            String key = supplied.path().segments().get(0);
+            if (LayerFiles.OWN.contains(key)) {
+                problems.add(LayerFiles.notOwn(key, secret.origin()));
+            }
+            overrides.add(new Layer(secret.origin().file(), nest(supplied.path(), secret), List.of()));
+        }
         for (String assignment : assignments) {
             int equals = assignment.indexOf('=');
             Optional<KeyPath> path = equals < 0 ? Optional.empty() : KeyPath.parse(assignment.substring(0, equals));

@@ -103,7 +103,7 @@ public final class NodeMistakes {
 
     private void unread(String path) {
         List<String> names = List.of(path.split("/", -1));
-        if (path.startsWith("/") || path.startsWith("facts/") || isOfOthers(names)) {
+        if (UsedKeys.isForOthers(Origin.file(path)) || path.startsWith("facts/") || isOfOthers(names)) {
             return;
         }
         String reason = Messages.text("NodeMistakes.unread", path);

@@ -21,6 +21,7 @@ import dev.suil.internal.phase.Phases;
 import dev.suil.internal.problem.ProblemCollector;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.threads.Workers;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.problem.Problem;
@@ -43,13 +44,16 @@ final class Resolution {
     private final ProblemCollector reported;
     private final Tolerance tolerance;
     private final Cancellation cancellation;
+    private final Workers workers;
 
     Resolution(
             List<PhaseRule> rules,
             Lookups lookups,
             ProblemCollector reported,
             Tolerance tolerance,
-            Cancellation cancellation) {
+            Cancellation cancellation,
+            Workers workers) {
+        this.workers = workers;
         this.rules = rules;
         this.lookups = lookups;
         this.reported = reported;
@@ -105,7 +109,7 @@ final class Resolution {
     Map<PhaseRule, List<ResolvedNode>> resolve(List<LoadedNode> states, @Nullable Predicate<? super Node> where) {
         Map<PhaseRule, List<ResolvedNode>> phases = new LinkedHashMap<>();
         rules.forEach(phase -> phases.put(phase, new ArrayList<>()));
-        for (Resolved resolved : Selection.parallel(states, this::one)) {
+        for (Resolved resolved : Selection.parallel(workers, states, this::one)) {
             reported.addAll(resolved.problems());
             ResolvedNode found = resolved.node();
             if (found != null) {

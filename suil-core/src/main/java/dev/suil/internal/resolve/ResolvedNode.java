@@ -3,6 +3,7 @@ package dev.suil.internal.resolve;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
+import dev.suil.TypeOf;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
@@ -128,6 +129,16 @@ public record ResolvedNode(
     @Override
     public <T> T get(String path, Class<T> type) {
         return find(path, type).orElseThrow(() -> new SuilException(List.of(missing(parsed(path)))));
+    }
+
+    @Override
+    public <T> T get(String path, TypeOf<T> type) {
+        KeyPath parsed = parsed(path);
+        Problems problems = new Problems();
+        Optional<T> bound =
+                present(parsed).flatMap(value -> binder(parsed, problems).bind(value, parsed, type));
+        throwIfAny(problems);
+        return bound.orElseThrow(() -> new SuilException(List.of(missing(parsed))));
     }
 
     @Override

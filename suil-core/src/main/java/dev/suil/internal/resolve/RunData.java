@@ -18,6 +18,7 @@ import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Text;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.threads.Workers;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -53,7 +54,7 @@ record RunData(
             LoadedNode probed = new NodeLoader(data, Map.of(name, os), overrides, cancellation).load(name);
             ProblemCollector reported = new ProblemCollector();
             List<ResolvedNode> resolved = new Resolution(
-                            rules, lookups.with(probed), reported, Tolerance.NONE, cancellation)
+                            rules, lookups.with(probed), reported, Tolerance.NONE, cancellation, Workers.CALLER)
                     .resolve(List.of(probed), null).values().stream()
                             .flatMap(List::stream)
                             .toList();
@@ -158,7 +159,8 @@ record RunData(
 
         private Optional<ResolvedNode> resolve(
                 LoadedNode state, Lookups lookups, ProblemCollector reported, Cancellation cancellation) {
-            return new Resolution(rules, lookups, reported, Resolution.Tolerance.UNKNOWN_OS, cancellation)
+            return new Resolution(
+                            rules, lookups, reported, Resolution.Tolerance.UNKNOWN_OS, cancellation, Workers.CALLER)
                     .resolve(List.of(state), null).values().stream()
                             .flatMap(List::stream)
                             .findFirst();

@@ -8,6 +8,7 @@ import dev.suil.internal.lookup.Lookups;
 import dev.suil.internal.problem.ProblemCollector;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.threads.Workers;
 import dev.suil.internal.workspace.Limit;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.NearNames;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the nodes that a run selects, and the nodes that its lookups search. */
@@ -164,13 +164,12 @@ final class Selection {
     private List<LoadedNode> load(List<String> names) {
         data.layers().files().readAhead(data.common().hierarchy().nodesFolder());
         data.layers().files().readAhead(OsCache.FOLDER);
-        return parallel(names, loader::load);
+        return parallel(data.surroundings().workers(), names, loader::load);
     }
 
     /** Applies {@code work} to all items, and keeps their order. Uses several threads if there are enough items. */
-    static <T, R> List<R> parallel(List<T> items, Function<T, R> work) {
-        Stream<T> stream = items.size() < 64 ? items.stream() : items.parallelStream();
-        return stream.map(work).toList();
+    static <T, R> List<R> parallel(Workers workers, List<T> items, Function<T, R> work) {
+        return items.size() < 64 ? items.stream().map(work).toList() : workers.map(items, work);
     }
 
     /** The valid node names. Reports files with invalid names. */

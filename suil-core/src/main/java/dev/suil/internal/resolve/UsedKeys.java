@@ -16,6 +16,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.Layer;
+import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.Collection;
@@ -65,7 +66,7 @@ public final class UsedKeys {
      * which only some workspaces use.
      */
     public static boolean isForOthers(Origin key) {
-        return key.file().startsWith("/");
+        return key.file().startsWith("/") || key.file().startsWith(ReadyModules.PLACE);
     }
 
     /** Whether a lookup or a reference reads {@code path}, a part of it, or a value that contains it. */

@@ -1,7 +1,6 @@
 package dev.suil.internal.resolve;
 
 import dev.suil.CancelledException;
-import dev.suil.LayerSource;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -13,6 +12,7 @@ import dev.suil.internal.data.Contents;
 import dev.suil.internal.merge.References;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
@@ -23,6 +23,7 @@ import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.ModulesFile;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.ReadyModules;
+import dev.suil.internal.workspace.Surroundings;
 import dev.suil.internal.workspace.WorkspaceFiles;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -40,7 +41,6 @@ import org.jspecify.annotations.Nullable;
 /** The files of a workspace. Each is read once and shared by all runs. Thread-safe. */
 public final class WorkspaceData {
 
-    private final List<LayerSource> sources;
     private final LayerFiles layers;
     private final CommonFile common;
     private final ModuleSet modules;
@@ -51,12 +51,13 @@ public final class WorkspaceData {
     private volatile @Nullable List<String> nodeNames;
 
     /** @throws SuilException if {@code data/common.yaml} is missing or invalid */
-    WorkspaceData(ModuleHomes homes, List<LayerSource> sources) {
-        this(homes, sources, new LayerFiles(new WorkspaceFiles(homes, sources)));
+    WorkspaceData(ModuleHomes homes) {
+        this(
+                homes,
+                new LayerFiles(new WorkspaceFiles(homes, homes.surroundings().sources())));
     }
 
-    private WorkspaceData(ModuleHomes homes, List<LayerSource> sources, LayerFiles layers) {
-        this.sources = sources;
+    private WorkspaceData(ModuleHomes homes, LayerFiles layers) {
         this.layers = layers;
         Problems problems = new Problems();
         CommonFile read = CommonFile.read(layers.files(), problems);
@@ -72,7 +73,7 @@ public final class WorkspaceData {
 
     /** Returns a copy with the same layers that takes module code from {@code homes}. */
     WorkspaceData with(ModuleHomes homes) {
-        return new WorkspaceData(homes, sources, layers);
+        return new WorkspaceData(homes, layers);
     }
 
     /**
@@ -83,14 +84,22 @@ public final class WorkspaceData {
     WorkspaceData refreshed() {
         ModuleHomes before = modules.homes();
         ModuleHomes now = before.refreshed();
-        WorkspaceFiles files = new WorkspaceFiles(now, sources);
-        Set<String> changed = layers.files().changed(files);
+        WorkspaceFiles files = new WorkspaceFiles(now, surroundings().sources());
+        Set<String> changed = layers.files().changed(files, surroundings().workers());
         return changed.isEmpty()
                         && now.modules().equals(before.modules())
-                        && now.elsewhere().equals(before.elsewhere())
-                        && !before.files().isOutdated()
+                        && now.elsewhere().keySet().equals(before.elsewhere().keySet())
+                        && before.revision().continueAs(now.revision())
                 ? this
-                : new WorkspaceData(now, sources, layers.with(files, changed));
+                : new WorkspaceData(now, layers.with(files, changed));
+    }
+
+    public Revision revision() {
+        return modules.homes().revision();
+    }
+
+    public Surroundings surroundings() {
+        return modules.homes().surroundings();
     }
 
     public LayerFiles layers() {

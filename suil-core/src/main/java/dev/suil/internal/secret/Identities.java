@@ -6,6 +6,7 @@ import com.exceptionfactory.jagged.framework.format.StandardPayloadKeyReader;
 import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFactory;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
 import dev.suil.SuilException;
+import dev.suil.data.Secret;
 import dev.suil.internal.secret.SecretException.Kind;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
@@ -18,9 +19,11 @@ import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * The keys that decrypt secrets: any number of age identities ({@code AGE-SECRET-KEY-1...}). Thread-safe. Create it
@@ -40,6 +43,8 @@ public final class Identities {
 
     /** How many keys were left out because of their type. */
     private final int unsupported;
+
+    private final Map<Secret.Ciphertext, SuppliedSecret> supplied = new HashMap<>();
 
     private Identities(List<RecipientStanzaReader> readers, int unsupported) {
         this.unsupported = unsupported;
@@ -111,6 +116,17 @@ public final class Identities {
         return new Identities(both, unsupported + others.unsupported);
     }
 
+    /** Returns these keys together with the secrets that the program holds. */
+    public Identities with(List<SuppliedSecret> secrets) {
+        Identities more = new Identities(readers, unsupported);
+        secrets.forEach(secret -> more.supplied.put(secret.handle(), secret));
+        return more;
+    }
+
+    boolean holds(Secret.Ciphertext handle) {
+        return supplied.containsKey(handle);
+    }
+
     public boolean isEmpty() {
         return readers.isEmpty();
     }
@@ -121,6 +137,10 @@ public final class Identities {
      * @throws SecretException {@link Kind#NO_KEY}, {@link Kind#WRONG_KEY} or {@link Kind#MALFORMED}
      */
     public byte[] decrypt(byte[] ciphertext) {
+        SuppliedSecret held = supplied.get(new Secret.Ciphertext(ciphertext));
+        if (held != null) {
+            return held.plain();
+        }
         return opening(() -> {
             ByteArrayOutputStream plain = new ByteArrayOutputStream(ciphertext.length);
             try (ReadableByteChannel channel = new StandardDecryptingChannelFactory()

@@ -49,6 +49,10 @@ public final class Redactor {
         return of(List.of());
     }
 
+    public boolean isEmpty() {
+        return texts.isEmpty();
+    }
+
     /** Returns a redactor that also redacts {@code more}. */
     public Redactor plus(Collection<String> more) {
         if (texts.containsAll(more)) {

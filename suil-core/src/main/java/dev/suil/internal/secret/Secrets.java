@@ -8,6 +8,7 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.secret.SecretException.Kind;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.threads.Workers;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -64,20 +65,24 @@ public final class Secrets {
      * @return problems with the codes {@link ProblemCode#SECRET_NO_KEY}, {@link ProblemCode#SECRET_WRONG_KEY} and
      *     {@link ProblemCode#SECRET_MALFORMED}
      */
-    public static List<Problem> check(Collection<Use> uses, Identities identities) {
-        return check(uses, identities, false);
+    public static List<Problem> check(Collection<Use> uses, Identities identities, Workers workers) {
+        return check(uses, identities, false, workers);
     }
 
     /** Like {@link #check}, but fully decrypts the secrets. The plain text is discarded. */
     public static List<Problem> checkWhole(Collection<Use> uses, Identities identities) {
-        return check(uses, identities, true);
+        return check(uses, identities, true, Workers.COMMON);
     }
 
-    private static List<Problem> check(Collection<Use> uses, Identities identities, boolean whole) {
+    private static List<Problem> check(Collection<Use> uses, Identities identities, boolean whole, Workers workers) {
         Map<Secret.Ciphertext, Optional<Kind>> flaws = new ConcurrentHashMap<>();
-        uses.parallelStream()
-                .flatMap(use -> ciphertexts(use.secret()))
-                .forEach(part -> flaws.computeIfAbsent(part, c -> flaw(c.bytes(), identities, whole)));
+        workers.map(
+                uses.stream()
+                        .flatMap(use -> ciphertexts(use.secret()))
+                        .filter(part -> !identities.holds(part))
+                        .distinct()
+                        .toList(),
+                part -> flaws.computeIfAbsent(part, c -> flaw(c.bytes(), identities, whole)));
         Set<Origin> seen = new HashSet<>();
         List<Problem> problems = new ArrayList<>();
         for (Use use : uses) {

@@ -94,8 +94,13 @@ public final class Bundled {
 
     /** Reads a file. A relative {@code name} is resolved against the package of {@code owner}. */
     public static String text(Class<?> owner, String name) {
+        return new String(bytes(owner, name), StandardCharsets.UTF_8);
+    }
+
+    /** Like {@link #text}, for any content. */
+    public static byte[] bytes(Class<?> owner, String name) {
         try (InputStream in = Objects.requireNonNull(find(owner, name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return in.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -105,6 +110,8 @@ public final class Bundled {
     static @Nullable InputStream find(Class<?> owner, String name) throws IOException {
         String path = name.startsWith("/") ? name : owner.getPackageName().replace('.', '/') + "/" + name;
         InputStream in = owner.getModule().getResourceAsStream(path);
-        return in != null ? in : owner.getResourceAsStream(name);
+        return in != null
+                ? in
+                : owner.getClassLoader().getResourceAsStream(path.startsWith("/") ? path.substring(1) : path);
     }
 }

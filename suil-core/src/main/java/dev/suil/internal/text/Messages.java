@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -30,13 +29,17 @@ public final class Messages {
     /** A run needs few of the messages, and parsing all would delay every start. So each line is parsed when it is used. */
     private static final class Texts {
         /** The line of each key, with one character for each byte. */
-        private static final Map<String, String> LINES = new HashMap<>(4096);
+        private static final Map<String, String> LINES = new ConcurrentHashMap<>(4096);
 
         private static final Map<String, String> PARSED = new ConcurrentHashMap<>();
 
         static {
+            load(Messages.class);
+        }
+
+        private static void load(Class<?> beside) {
             for (String file : FILES) {
-                try (InputStream in = Bundled.find(Messages.class, file)) {
+                try (InputStream in = Bundled.find(beside, file)) {
                     if (in != null) { // a program can use suil without the command line
                         index(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
                     }
@@ -59,6 +62,13 @@ public final class Messages {
         static String of(String key) {
             String template = PARSED.get(key);
             if (template == null) {
+                if (!LINES.containsKey(key)) { // the caller's jar is in a class loader that this one does not see
+                    StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                            .walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
+                                    .filter(caller -> caller.getNestHost() != Messages.class)
+                                    .findFirst())
+                            .ifPresent(Texts::load);
+                }
                 template = parsed(key, LINES.getOrDefault(key, ""));
                 PARSED.put(key, template);
             }

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param node the node's name
  * @param connector how commands reach the node
  * @param host the address or name of the host; the node's name if it is not set
+ * @param key the file of the private key
+ * @param secretKey the private key itself, if {@code ssh_key} is a secret
  * @param hostKey the only host key that is accepted: a line of {@code known_hosts} without the host, or a fingerprint
  * @param acceptUnknownHosts whether the key of a new host is accepted and saved; a changed key is never accepted
  * @param sudo whether commands run through sudo
@@ -29,6 +31,7 @@ public record Deployment(
         @Nullable String user,
         @Nullable Credential password,
         @Nullable String key,
+        @Nullable Credential secretKey,
         @Nullable Credential keyPassword,
         List<String> knownHostsFiles,
         @Nullable String hostKey,

@@ -12,6 +12,7 @@ import dev.suil.internal.data.Kinds;
 import dev.suil.internal.data.Truth;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.revision.DiskFolder;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Deployment.Connector;
 import dev.suil.internal.workspace.Deployment.Credential;
@@ -19,10 +20,13 @@ import dev.suil.internal.workspace.Deployment.Sudo;
 import dev.suil.internal.workspace.DeploymentKey.Takes;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import java.io.File;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a node's resolved {@code deployment}. */
@@ -68,7 +72,14 @@ public final class DeploymentReader {
                         .withHint(Messages.text("DeploymentReader.notInBootstrapHint")));
             } else if (known.takes() == Takes.LOGIN && value instanceof Mapping login) {
                 check(login.entries(), path.child(key), problems);
-            } else if (!fits(value, known.takes())) {
+            } else if (known == DeploymentKey.SSH_KEY && isKeyText(value)) {
+                problems.add(Problem.of(
+                                ProblemCode.DEPLOYMENT_BAD_VALUE,
+                                entries.keyOrigin(i),
+                                Messages.text("DeploymentReader.keyText"))
+                        .withPath(path.child(key))
+                        .withHint(Messages.text("DeploymentReader.keyTextHint")));
+            } else if (!fits(value, known == DeploymentKey.SSH_KEY ? Takes.CREDENTIAL : known.takes())) {
                 problems.add(Problem.of(
                                 ProblemCode.DEPLOYMENT_BAD_VALUE,
                                 value.origin(),
@@ -80,6 +91,13 @@ public final class DeploymentReader {
                         .withPath(path.child(key)));
             }
         }
+    }
+
+    /** Messages show the name of a key file, so a key must never be taken for one. It may also be in Base64. */
+    private static boolean isKeyText(Value value) {
+        return value instanceof Scalar scalar
+                && Stream.of("\n", "PRIVATE KEY", "PuTTY-User-Key", "b3BlbnNzaC1rZXkt", "LS0tLS1CRUdJT")
+                        .anyMatch(scalar.text().strip()::contains);
     }
 
     private static boolean fits(Value value, Takes takes) {
@@ -156,7 +174,14 @@ public final class DeploymentReader {
      * @param node the node's name, which is also the host if no host is set
      */
     public static Deployment read(String node, Mapping deployment) {
+        return read(node, deployment, null);
+    }
+
+    /** @param workspace has the files with a relative path that the working folder lacks */
+    public static Deployment read(String node, Mapping deployment, @Nullable Path workspace) {
         DeploymentReader reader = new DeploymentReader(deployment.entries());
+        String key = reader.text(DeploymentKey.SSH_KEY);
+        String config = reader.text(DeploymentKey.SSH_CONFIG_FILE);
         String host = reader.text(DeploymentKey.SSH_HOST);
         return new Deployment(
                 node,
@@ -166,15 +191,18 @@ public final class DeploymentReader {
                 reader.port(),
                 reader.text(DeploymentKey.SSH_USER),
                 reader.credential(DeploymentKey.SSH_PASSWORD),
-                reader.text(DeploymentKey.SSH_KEY),
+                key == null ? null : file(key, workspace),
+                key == null ? reader.credential(DeploymentKey.SSH_KEY) : null,
                 reader.credential(DeploymentKey.SSH_KEY_PASSWORD),
-                reader.texts(DeploymentKey.SSH_KNOWN_HOSTS_FILE),
+                reader.texts(DeploymentKey.SSH_KNOWN_HOSTS_FILE).stream()
+                        .map(name -> file(name, workspace))
+                        .toList(),
                 reader.text(DeploymentKey.SSH_HOST_KEY),
                 reader.flag(DeploymentKey.SSH_ACCEPT_UNKNOWN_HOSTS, false),
                 reader.flag(DeploymentKey.SSH_ALLOW_AGENT, true),
                 reader.flag(DeploymentKey.SSH_LOOK_FOR_KEYS, true),
                 reader.flag(DeploymentKey.SSH_FORWARD_AGENT, false),
-                reader.text(DeploymentKey.SSH_CONFIG_FILE),
+                config == null ? null : file(config, workspace),
                 reader.text(DeploymentKey.SSH_PROXY_JUMP),
                 reader.seconds(DeploymentKey.SSH_CONNECT_TIMEOUT, 10),
                 reader.count(DeploymentKey.SSH_CONNECT_RETRIES, 0),
@@ -188,8 +216,16 @@ public final class DeploymentReader {
                 !"keep".equals(reader.word(DeploymentKey.ON_FAILURE)),
                 reader.value(DeploymentKey.BOOTSTRAP) instanceof Mapping login
                                 && login.entries().size() > 0
-                        ? read(node, reader.with(login))
+                        ? read(node, reader.with(login), workspace)
                         : null);
+    }
+
+    private static String file(String name, @Nullable Path workspace) {
+        if (workspace == null || !DiskFolder.isReal(workspace) || name.startsWith("~") || new File(name).exists()) {
+            return name;
+        }
+        File inside = new File(workspace.toFile(), name);
+        return !name.startsWith("/") && inside.exists() ? inside.getAbsolutePath() : name;
     }
 
     /** These settings, with those of {@code login} in their place. */

@@ -1,5 +1,6 @@
 package dev.suil.internal.workspace;
 
+import dev.suil.internal.revision.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,14 +17,12 @@ public final class FileTrees {
      * Whether only Nix reads this folder or link under {@code module}. A copy of nixpkgs is large, and has links, Java
      * files and YAML files.
      */
-    public static boolean isNixTree(Path module, Path below) {
-        if (Set.of("data", "files", "templates", "tests")
-                .contains(below.getName(0).toString())) {
+    public static boolean isNixTree(FileTree module, String below) {
+        if (Set.of("data", "files", "templates", "tests").contains(below.split("/", 2)[0])) {
             return false;
         }
-        Path tree = module.resolve(below);
-        return (below.toString().equals("result") && Files.isSymbolicLink(tree))
-                || Files.exists(tree.resolve("default.nix"));
+        return (below.equals("result") && module.entry(below).link() != null)
+                || module.entry(below + "/default.nix").exists();
     }
 
     /** Deletes a folder and its content, if it exists. Does not follow links. */

@@ -1,5 +1,6 @@
 package dev.suil.internal.workspace;
 
+import dev.suil.internal.threads.Workers;
 import dev.suil.internal.yaml.ReadFile;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -82,13 +83,11 @@ final class Inputs {
     }
 
     /** The paths whose content is different in {@code now}, which reads everything again. */
-    Set<String> changed(WorkspaceFiles now) {
+    Set<String> changed(WorkspaceFiles now, Workers workers) {
         Set<String> changed = ConcurrentHashMap.newKeySet();
-        files.entrySet().parallelStream().forEach(file -> {
+        workers.map(List.copyOf(files.entrySet()), file -> {
             now.note(file.getKey(), file.getValue().kind());
-            if (!file.getValue().equals(now.inputs().files.get(file.getKey()))) {
-                changed.add(file.getKey());
-            }
+            return !file.getValue().equals(now.inputs().files.get(file.getKey())) && changed.add(file.getKey());
         });
         folders.forEach((folder, before) -> {
             if (!before.equals(now.names(folder))) {

@@ -78,6 +78,10 @@ final class LayerSources {
         ahead.computeIfAbsent(folder, this::readAll);
     }
 
+    int size() {
+        return sources.size();
+    }
+
     /** The folders that were prefetched. */
     Set<String> readAhead() {
         return ahead.keySet();
@@ -111,7 +115,12 @@ final class LayerSources {
      * Whether a source has the layer. Also true if a source fails, because reading the layer then reports the failure.
      */
     boolean has(String path) {
-        for (int i = 0; i < sources.size(); i++) {
+        return has(path, 0);
+    }
+
+    /** Like {@link #has(String)}, without the sources before {@code first}. */
+    boolean has(String path, int first) {
+        for (int i = first; i < sources.size(); i++) {
             Boolean listed = listed(i, path);
             try {
                 if (listed == null ? read(i, path).isPresent() : listed) {

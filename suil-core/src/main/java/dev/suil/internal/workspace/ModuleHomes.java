@@ -4,6 +4,8 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.YamlFiles;
 import dev.suil.module.Module;
@@ -22,44 +24,54 @@ import java.util.stream.Stream;
 /**
  * Finds module folders: under the workspace's {@code modules/}, in a cached checkout, or among the built-in modules.
  *
- * @param cache suil's cache folder, which {@code suil install} fills
- * @param files reads and caches module files
+ * @param revision reads the files
  * @param code the modules that the program passes as objects, by name: their folders have data, templates and files
  */
 public record ModuleHomes(
-        Path workspace, Path cache, ModulesFile modules, ReadOnce files, Map<String, Module<?>> code) {
+        Revision revision, Surroundings surroundings, ModulesFile modules, Map<String, Module<?>> code) {
 
     private static final String MODULE = "module.yaml";
 
-    public ModuleHomes(Path workspace, Path cache, ModulesFile modules) {
-        this(workspace, cache, modules, new ReadOnce(), Map.of());
+    public Path workspace() {
+        return revision.root();
+    }
+
+    /** suil's cache folder, which {@code suil install} fills. */
+    public Path cache() {
+        return surroundings.cache();
     }
 
     /** Returns a copy that uses {@code module} as the code for {@code name}. */
     public ModuleHomes with(String name, Module<?> module) {
         Map<String, Module<?>> more = new LinkedHashMap<>(code);
         more.put(name, module);
-        return new ModuleHomes(workspace, cache, modules, files, more);
+        return new ModuleHomes(revision, surroundings, modules, more);
     }
 
     /** Returns a copy that reads all files again. */
     public ModuleHomes refreshed() {
-        return new ModuleHomes(workspace, cache, ModulesFile.read(workspace), new ReadOnce(), code);
+        ModuleHomes now = read(workspace(), surroundings);
+        return new ModuleHomes(now.revision, surroundings, now.modules, code);
     }
 
     /** Reads the module locations from {@code modules.yaml} in {@code workspace}. */
     public static ModuleHomes read(Path workspace, Path cache) {
-        return new ModuleHomes(workspace, cache, ModulesFile.read(workspace));
+        return read(workspace, Surroundings.of(workspace, cache));
+    }
+
+    public static ModuleHomes read(Path workspace, Surroundings surroundings) {
+        Revision revision = new Revision(workspace);
+        return new ModuleHomes(revision, surroundings, ModulesFile.read(revision.files()), Map.of());
     }
 
     /**
      * The folder of a module.
      *
      * @param shown the folder as shown in problems: relative to the workspace if it is inside it
-     * @param files reads its files
+     *
      * @param ready whether it comes with suil
      */
-    public record Home(String name, Path folder, String shown, ReadOnce files, boolean ready) {}
+    public record Home(String name, FileTree files, String shown, boolean ready) {}
 
     /**
      * Finds a module's folder. Returns empty and reports nothing if neither the folder nor {@code modules.yaml} exists.
@@ -76,15 +88,15 @@ public record ModuleHomes(
         if (source instanceof ModuleSource.Git git) {
             return checkout(name, git, problems);
         }
-        Path folder = workspace.resolve("modules").resolve(name);
-        if (Files.isDirectory(folder)) {
-            return Optional.of(new Home(name, folder, "modules/" + name, files, false));
+        String folder = "modules/" + name;
+        if (revision.files().isFolder(folder)) {
+            return Optional.of(new Home(name, revision.files().below(folder), folder, false));
         }
         if (source instanceof ModuleSource.Builtin builtin) {
             return ready(name, builtin, problems);
         }
         if (modules.present() && modules.problems().isEmpty()) {
-            Origin place = source == null ? Origin.file(YamlFiles.stored(workspace, ModulesFile.FILE)) : source.place();
+            Origin place = source == null ? Origin.file(revision.files().stored(ModulesFile.FILE)) : source.place();
             problems.add(missing(name, place, Messages.text("ModuleHomes.missingFolder", name))
                     .withHint(
                             source == null
@@ -95,11 +107,11 @@ public record ModuleHomes(
     }
 
     /** The folders of modules outside the workspace, keyed by module name or versioned name. */
-    public Map<String, Path> elsewhere() {
-        Map<String, Path> folders = new LinkedHashMap<>();
+    public Map<String, Home> elsewhere() {
+        Map<String, Home> folders = new LinkedHashMap<>();
         modules.all().forEach((name, source) -> {
             if (!(source instanceof ModuleSource.Local || isReplaced(name, source))) {
-                find(name, new Problems()).ifPresent(home -> folders.put(name, home.folder()));
+                find(name, new Problems()).ifPresent(home -> folders.put(name, home));
             }
         });
         return folders;
@@ -107,7 +119,7 @@ public record ModuleHomes(
 
     /** Whether a workspace folder overrides a built-in module. */
     private boolean isReplaced(String name, ModuleSource source) {
-        return source instanceof ModuleSource.Builtin && Files.isDirectory(workspace.resolve("modules/" + name));
+        return source instanceof ModuleSource.Builtin && revision.files().isFolder("modules/" + name);
     }
 
     /**
@@ -142,24 +154,18 @@ public record ModuleHomes(
         return problems;
     }
 
-    private Optional<Home> ready(String name, ModuleSource.Builtin source, Problems problems) {
-        try {
-            Path folder = ReadyModules.folder(cache).resolve(name);
-            if (Files.isDirectory(folder)) {
-                return Optional.of(new Home(name, folder, folder.toString(), files, true));
-            }
+    private static Optional<Home> ready(String name, ModuleSource.Builtin source, Problems problems) {
+        Optional<FileTree> folder = ReadyModules.folder(name);
+        if (folder.isEmpty()) {
             problems.add(missing(name, source.place(), Messages.text("ModuleHomes.unknownBuiltin", name))
-                    .withHint(Suggest.hint(name, ReadyModules.names(cache))));
-        } catch (IOException e) {
-            problems.add(missing(name, source.place(), Messages.text("ModuleHomes.cannotUnpack", e.getMessage()))
-                    .withHint(Messages.text("ModuleHomes.checkPermissions", cache)));
+                    .withHint(Suggest.hint(name, ReadyModules.names())));
         }
-        return Optional.empty();
+        return folder.map(files -> new Home(name, files, ReadyModules.PLACE + name, true));
     }
 
     private Optional<Home> checkout(String name, ModuleSource.Git git, Problems problems) {
-        Path checkout = git.checkout(cache);
-        Path folder = git.folder(cache);
+        Path checkout = git.checkout(cache());
+        Path folder = git.folder(cache());
         if (!Files.isDirectory(checkout)) {
             problems.add(missing(name, git.place(), Messages.text("ModuleHomes.notInstalled", git.version(), name))
                     .withHint(Messages.text("ModuleHomes.installHint")));
@@ -169,7 +175,7 @@ public record ModuleHomes(
             if (Files.isDirectory(folder) && folder.toRealPath().startsWith(checkout.toRealPath())) {
                 List<String> others = git.path() == null ? modulesIn(checkout) : List.of();
                 if (others.isEmpty()) {
-                    return Optional.of(new Home(name, folder, folder.toString(), files, false));
+                    return Optional.of(new Home(name, revision.checkout(folder), folder.toString(), false));
                 }
                 problems.add(missing(name, git.place(), Messages.text("ModuleHomes.modulesInFolders"))
                         .withHint(Messages.text("ModuleHomes.choosePathHint", String.join(", ", others))));

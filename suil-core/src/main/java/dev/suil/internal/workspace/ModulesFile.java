@@ -10,14 +10,15 @@ import dev.suil.internal.data.Kinds;
 import dev.suil.internal.data.Truth;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.revision.DiskFolder;
+import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -97,13 +98,16 @@ public record ModulesFile(
 
     /** Reads the file in {@code workspace}. */
     public static ModulesFile read(Path workspace) {
-        String name = YamlFiles.stored(workspace, FILE);
-        Path file = workspace.resolve(name);
-        if (!Files.exists(file)) {
-            return new ModulesFile(false, Map.of(), Map.of(), List.of());
-        }
+        return read(new DiskFolder(workspace));
+    }
+
+    static ModulesFile read(FileTree workspace) {
+        String name = workspace.stored(FILE);
         try {
-            return of(Files.readAllBytes(file), name);
+            return workspace
+                    .content(name, Revision.LARGE)
+                    .map(bytes -> of(bytes.toArray(), name))
+                    .orElseGet(() -> new ModulesFile(false, Map.of(), Map.of(), List.of()));
         } catch (IOException e) {
             Problem unreadable = Problem.of(
                     ProblemCode.WORKSPACE_UNREADABLE,

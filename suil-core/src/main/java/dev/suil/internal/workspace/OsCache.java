@@ -4,6 +4,7 @@ import dev.suil.OsFacts;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.problem.Problems;
@@ -12,6 +13,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +53,28 @@ public final class OsCache {
         String codename = value(entries, "codename", node, problems);
         String arch = value(entries, "arch", node, problems);
         return family == null || release == null ? null : new OsFacts(family, release, distribution, codename, arch);
+    }
+
+    /** A warning if a source of the program has another OS for the node than the one that suil has read from its host. */
+    public static Optional<Problem> overridden(WorkspaceFiles files, String node, OsFacts used) {
+        ReadFile read = files.factsOfSource(file(node));
+        if (read == null || !(read.root() instanceof Mapping mapping)) {
+            return Optional.empty();
+        }
+        String family = value(mapping.entries(), "family", node, new Problems());
+        String release = value(mapping.entries(), "release", node, new Problems());
+        return family == null
+                        || family.equals(used.family())
+                                && (used.release().equals(release)
+                                        || used.major().equals(release))
+                ? Optional.empty()
+                : Optional.of(Problem.of(
+                                ProblemCode.WORKSPACE_UNUSED_FILE,
+                                mapping.origin(),
+                                Messages.text("OsCache.overridden", family, release, used.family(), used.release()))
+                        .withNode(node)
+                        .withOther(Origin.file(file(node)))
+                        .withHint(Messages.text("OsCache.overriddenHint")));
     }
 
     /** The problem if the node's facts have a newer format; otherwise null. This file states it for all of them. */

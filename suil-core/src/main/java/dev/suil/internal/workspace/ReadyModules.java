@@ -1,115 +1,123 @@
 package dev.suil.internal.workspace;
 
 import dev.suil.internal.problem.Problems;
+import dev.suil.internal.revision.FileEntry;
+import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.resource.Bytes;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.URL;
-import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.jar.JarEntry;
-import java.util.jar.JarFile;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** The modules that come with suil. A workspace uses one with {@code builtin: true} in {@code modules.yaml}. */
-public final class ReadyModules {
+/**
+ * The modules that come with suil. A workspace uses one with {@code builtin: true} in {@code modules.yaml}. They are
+ * resources, and a class loader cannot list those, so {@code ready-modules.txt} does.
+ */
+public final class ReadyModules implements FileTree {
 
-    private static final String PACKAGE = "dev/suil/modules/";
+    /** Begins the place of their files, as in {@code builtin:nginx/module.yaml}. */
+    public static final String PLACE = "builtin:";
 
-    /** The name of the unpacked folder, after the jar was read. It cannot change while the program runs. */
-    private static final AtomicReference<@Nullable String> UNPACKED = new AtomicReference<>();
+    private static final String PACKAGE = "/dev/suil/modules/";
+    private static final ReadyModules ALL = new ReadyModules();
 
-    private ReadyModules() {}
+    private final Set<String> files = new HashSet<>();
+    private final Map<String, SortedSet<String>> folders = new HashMap<>();
+    private final Map<String, Bytes> contents = new ConcurrentHashMap<>();
 
-    /**
-     * The folder that contains the module folders. If suil runs from a jar, the modules are unpacked under
-     * {@code cache}, once per version.
-     */
-    public static Path folder(Path cache) throws IOException {
-        String known = UNPACKED.get();
-        if (known != null) {
-            Path folder = CacheFolder.make(cache, "modules").resolve(known);
-            if (Files.isDirectory(folder)) {
-                return folder;
+    private ReadyModules() {
+        for (String file :
+                Bundled.text(ReadyModules.class, "/dev/suil/ready-modules.txt").split("\n", 0)) {
+            files.add(file);
+            for (String path = file; !path.isEmpty(); path = FileTree.parent(path)) {
+                folders.computeIfAbsent(FileTree.parent(path), folder -> new TreeSet<>())
+                        .add(path.substring(path.lastIndexOf('/') + 1));
             }
         }
-        URL module = Objects.requireNonNull(ReadyModules.class.getResource("/" + PACKAGE + "base/module.yaml"));
-        String path = module.getPath();
-        int inJar = path.indexOf("!/");
-        if (inJar < 0) {
-            return Path.of(URI.create(module.toString())).resolve("../..").normalize();
-        }
-        try (JarFile jar =
-                new JarFile(Path.of(URI.create(path.substring(0, inJar))).toFile())) {
-            List<JarEntry> files = jar.stream()
-                    .filter(entry -> entry.getName().startsWith(PACKAGE) && !entry.isDirectory())
-                    .toList();
-            String contents = files.stream()
-                    .map(file -> file.getName() + " " + file.getCrc())
-                    .collect(Collectors.joining("\n"));
-            String name = Bytes.of(contents).sha256().substring(0, 32);
-            UNPACKED.set(name);
-            Path folder = CacheFolder.make(cache, "modules").resolve(name);
-            if (!Files.isDirectory(folder)) {
-                unpack(jar, files, folder);
+    }
+
+    /** The folder of a module; empty if there is no such module. */
+    public static Optional<FileTree> folder(String name) {
+        return Names.isModule(name) && ALL.isFolder(name) ? Optional.of(ALL.below(name)) : Optional.empty();
+    }
+
+    /** All files of a module by their path in it, sorted; none if there is no such module. */
+    public static Map<String, Bytes> files(String name) {
+        Map<String, Bytes> files = new TreeMap<>();
+        for (String file : ALL.files) {
+            if (Names.isModule(name) && file.startsWith(name + "/")) {
+                files.put(
+                        file.substring(name.length() + 1), ALL.content(file, 0).orElseThrow());
             }
-            return folder;
         }
+        return files;
+    }
+
+    /** The file at a place that begins with {@link #PLACE}; empty for any other. */
+    public static Optional<Bytes> at(String place) {
+        return place.startsWith(PLACE) ? ALL.content(place.substring(PLACE.length()), 0) : Optional.empty();
     }
 
     /** The names of the modules, sorted. */
-    public static List<String> names(Path cache) throws IOException {
-        try (Stream<Path> folders = Files.list(folder(cache))) {
-            return folders.map(folder -> folder.getFileName().toString())
-                    .sorted()
-                    .toList();
-        }
-    }
-
-    private static void unpack(JarFile jar, List<JarEntry> files, Path folder) throws IOException {
-        Path fresh = Files.createTempDirectory(folder.getParent(), ".new-");
-        try {
-            for (JarEntry file : files) {
-                Path target = fresh.resolve(file.getName().substring(PACKAGE.length()));
-                Files.createDirectories(target.getParent());
-                try (InputStream in = jar.getInputStream(file)) {
-                    Files.copy(in, target);
-                }
-            }
-            CacheFolder.putInPlace(fresh, folder);
-        } finally {
-            FileTrees.delete(fresh);
-        }
+    public static List<String> names() {
+        return ALL.names("");
     }
 
     /** A hint on how to use the built-in module {@code name}; empty if there is no such module. */
     public static Optional<String> hint(String name) {
-        return Names.isModule(name) && ReadyModules.class.getResource("/" + PACKAGE + name + "/module.yaml") != null
-                ? Optional.of(Messages.text("ReadyModules.builtinHint", name))
-                : Optional.empty();
+        return folder(name).map(found -> Messages.text("ReadyModules.builtinHint", name));
     }
 
     /** The other built-in modules that {@code name} requires. */
     static Set<String> required(String name) {
-        try (InputStream in = ReadyModules.class.getResourceAsStream("/" + PACKAGE + name + "/requires.yaml")) {
-            return in == null
-                    ? Set.of()
-                    : Requires.of(YamlReader.readPlain(in.readAllBytes(), name), new Problems())
-                            .anywhere()
-                            .keySet();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ALL.content(name + "/requires.yaml", 0)
+                .map(bytes -> Requires.of(YamlReader.readPlain(bytes.toArray(), name), new Problems())
+                        .anywhere()
+                        .keySet())
+                .orElse(Set.of());
+    }
+
+    @Override
+    public FileEntry entry(String path) {
+        return FileEntry.of(
+                files.contains(path)
+                        ? FileEntry.Kind.FILE
+                        : folders.containsKey(path) ? FileEntry.Kind.FOLDER : FileEntry.Kind.NONE);
+    }
+
+    @Override
+    public List<String> names(String folder) {
+        return List.copyOf(folders.getOrDefault(folder, Collections.emptySortedSet()));
+    }
+
+    @Override
+    public Optional<Bytes> content(String path, long limit) {
+        return files.contains(path)
+                ? Optional.of(contents.computeIfAbsent(
+                        path, file -> Bytes.of(Bundled.bytes(ReadyModules.class, PACKAGE + file))))
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<Path> location(String path) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Path target(String path) throws IOException {
+        throw new NoSuchFileException(PLACE + path);
     }
 }

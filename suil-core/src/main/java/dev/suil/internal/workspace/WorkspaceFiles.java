@@ -3,24 +3,24 @@ package dev.suil.internal.workspace;
 import dev.suil.CancelledException;
 import dev.suil.LayerSource;
 import dev.suil.data.Origin;
+import dev.suil.internal.revision.DiskFolder;
+import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.TemporaryFiles;
 import dev.suil.internal.text.YamlFiles;
+import dev.suil.internal.threads.Workers;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.SharedTexts;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.channels.ClosedChannelException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,11 +45,14 @@ public final class WorkspaceFiles {
 
     private static final ReadFile UNPARSED = new ReadFile(null, List.of());
 
-    private final Path root;
-    /** The folders that replace {@code modules/<name>}, by that name. */
-    private final Map<String, Path> checkouts;
+    private static final String FACTS = OsCache.FOLDER + "/";
 
-    private final ReadOnce ofModules;
+    private final Revision revision;
+    private final DiskFolder disk;
+    private final Path state;
+    /** The folders that replace {@code modules/<name>}, by that name. */
+    private final Map<String, ModuleHomes.Home> elsewhere;
+
     private final LayerSources sources;
     private final SharedTexts texts = new SharedTexts();
     private final Inputs inputs = new Inputs();
@@ -65,17 +68,23 @@ public final class WorkspaceFiles {
      * @param sources where layers come from besides files
      */
     public WorkspaceFiles(ModuleHomes modules, List<LayerSource> sources) {
-        this.root = modules.workspace();
-        this.checkouts = Map.copyOf(modules.elsewhere());
-        this.ofModules = modules.files();
+        this.revision = modules.revision();
+        this.disk = new DiskFolder(revision.root());
+        this.state = modules.surroundings().state();
+        this.elsewhere = Map.copyOf(modules.elsewhere());
         List<LayerSource> all = new ArrayList<>();
         all.add(new JsonFiles(this));
-        all.addAll(sources);
+        sources.forEach(source -> all.add(new ProgramSource(source)));
         this.sources = new LayerSources(all);
     }
 
     public Path root() {
-        return root;
+        return revision.root();
+    }
+
+    /** The folder whose {@code facts} has those of {@code node}: the state folder, or else the workspace. */
+    public Path withFactsOf(String node) {
+        return state.equals(root()) || Files.isDirectory(state.resolve(FACTS + node)) ? state : root();
     }
 
     /**
@@ -153,7 +162,7 @@ public final class WorkspaceFiles {
 
     private @Nullable ReadFile yml(String path, Inputs.Noting noting) {
         String yml = YamlFiles.asYml(path);
-        if (yml.equals(path) || !Files.isRegularFile(resolve(yml, checkout(yml)))) {
+        if (yml.equals(path) || !locate(yml).isFile()) {
             return null;
         }
         fromYml.add(path);
@@ -220,16 +229,18 @@ public final class WorkspaceFiles {
 
     /** The files and folders that were read or searched for, including those that do not exist. */
     public Set<Path> read() {
-        Set<Path> read = new TreeSet<>(ofModules.paths());
-        inputs.paths().forEach(path -> read.add(resolve(path, checkout(path))));
-        fromYml.forEach(path -> read.add(resolve(YamlFiles.asYml(path), checkout(path))));
-        return read;
+        Set<Path> read = new TreeSet<>(Comparator.comparing(Path::toString));
+        read.addAll(revision.ofModules());
+        Stream.concat(inputs.paths().stream(), fromYml.stream().map(YamlFiles::asYml))
+                .map(this::locate)
+                .forEach(at -> at.tree().location(at.path()).ifPresent(read::add));
+        return new LinkedHashSet<>(read);
     }
 
     /** The paths in the workspace whose content is different in {@code now}. */
-    public Set<String> changed(WorkspaceFiles now) {
+    public Set<String> changed(WorkspaceFiles now, Workers workers) {
         sources.readAhead().forEach(now::readAhead);
-        Set<String> changed = inputs.changed(now);
+        Set<String> changed = inputs.changed(now, workers);
         changed.addAll(sources.changed(now.sources));
         return changed;
     }
@@ -268,69 +279,52 @@ public final class WorkspaceFiles {
                 : reader.apply(bytes, name);
     }
 
-    /** The content of a file, possibly truncated after {@link #LIMIT}; null if there is no such file. */
+    /** The content of a file, or only zeros if it is larger than {@link #LIMIT}; null if there is no such file. */
     byte @Nullable [] content(String path) throws IOException {
-        Path checkout = checkout(path);
-        Path file = resolve(path, checkout);
-        try {
-            if (checkout != null && !file.toRealPath().startsWith(checkout.toRealPath())) {
-                throw new IOException(Messages.text("WorkspaceFiles.linkOutsideModule"));
-            }
-            Optional<byte[]> ofModule = path.startsWith(MODULES) ? ofModules.read(file) : Optional.empty();
-            return ofModule.isPresent() ? ofModule.get() : bytes(file);
-        } catch (NoSuchFileException | NotDirectoryException e) {
-            return null;
-        } catch (IOException e) {
-            endIfInterrupted(e);
-            if (isBelowFile(file)) {
-                return null;
-            }
-            throw e;
+        Located at = locate(path);
+        if (home(path) != null && at.tree().leadsOut(at.path())) {
+            throw new IOException(Messages.text("WorkspaceFiles.linkOutsideModule"));
         }
+        return at.tree()
+                .content(at.path(), LIMIT)
+                .map(bytes -> bytes.length() > LIMIT ? new byte[LIMIT + 1] : bytes.toArray())
+                .orElse(null);
     }
 
     /** The file name to show in problems. */
     public String shown(String path) {
-        Path checkout = checkout(path);
-        return checkout == null ? path : resolve(path, checkout).toString();
+        ModuleHomes.Home home = home(path);
+        return home == null ? path : FileTree.join(home.shown(), locate(path).path());
     }
 
-    /** The checkout that contains {@code path}; null if the path is in the workspace itself. */
-    private @Nullable Path checkout(String path) {
-        if (checkouts.isEmpty() || !path.startsWith(MODULES)) {
-            return null;
-        }
-        int slash = path.indexOf('/', MODULES.length());
-        return checkouts.get(slash < 0 ? path.substring(MODULES.length()) : path.substring(MODULES.length(), slash));
+    /** The module outside the workspace that contains {@code path}; null if there is none. */
+    private ModuleHomes.@Nullable Home home(String path) {
+        return elsewhere.isEmpty() || !path.startsWith(MODULES) ? null : elsewhere.get(second(path));
     }
 
-    private Path resolve(String path, @Nullable Path checkout) {
-        if (checkout == null) {
-            return root.resolve(path);
-        }
-        int slash = path.indexOf('/', MODULES.length());
-        return slash < 0 ? checkout : checkout.resolve(path.substring(slash + 1));
+    /** The module in {@code modules/<module>/...}, or the node in {@code facts/<node>/...}. */
+    private static String second(String path) {
+        int from = path.indexOf('/') + 1;
+        int slash = path.indexOf('/', from);
+        return slash < 0 ? path.substring(from) : path.substring(from, slash);
     }
 
-    private static byte[] bytes(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] whole = new byte[Math.min(in.available(), LIMIT) + 1];
-            int length = in.readNBytes(whole, 0, whole.length);
-            if (length < whole.length) {
-                return Arrays.copyOf(whole, length);
-            }
-            // The file has grown in the meantime, or the system does not report its size.
-            byte[] rest = in.readNBytes(LIMIT + 1 - length);
-            byte[] both = Arrays.copyOf(whole, length + rest.length);
-            System.arraycopy(rest, 0, both, length, rest.length);
-            return both;
+    private record Located(FileTree tree, String path) {
+
+        boolean isFile() {
+            return tree.isFile(path);
         }
     }
 
-    /** Whether the parent of {@code file} is not a folder, which some systems report with platform-specific errors. */
-    private static boolean isBelowFile(Path file) {
-        Path parent = file.getParent();
-        return parent != null && !Files.isDirectory(parent);
+    private Located locate(String path) {
+        ModuleHomes.Home home = home(path);
+        if (home != null) {
+            int slash = path.indexOf('/', MODULES.length());
+            return new Located(home.files(), slash < 0 ? "" : path.substring(slash + 1));
+        } else if (path.startsWith(FACTS) && !state.equals(root())) {
+            return new Located(new DiskFolder(withFactsOf(second(path))), path);
+        }
+        return new Located(Revision.covers(path) ? revision.files() : disk, path);
     }
 
     static String reason(IOException e) {
@@ -360,35 +354,21 @@ public final class WorkspaceFiles {
         if (known != null) {
             return known; // a second listing would hide a change from changed()
         }
-        List<String> names = new ArrayList<>();
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(resolve(folder, checkout(folder)))) {
-            for (Path entry : entries) {
-                String name = String.valueOf(entry.getFileName());
-                if (!TemporaryFiles.matches(name)) {
-                    names.add(name);
-                }
-            }
+        List<String> names = List.of();
+        try {
+            Located at = locate(folder);
+            names = at.tree().names(at.path());
         } catch (IOException e) {
             endIfInterrupted(e);
-            inputs.folder(folder, List.of());
-            return List.of();
         }
-        names.sort(null);
-        List<String> sorted = List.copyOf(names);
-        inputs.folder(folder, sorted);
-        return sorted;
+        inputs.folder(folder, names);
+        return names;
     }
 
     /** Whether a folder has more than {@code limit} files or layers. Does not list all files of a large folder. */
     public boolean hasMore(String folder, int limit) {
-        try (Stream<Path> entries = Files.list(resolve(folder, checkout(folder)))) {
-            if (entries.skip(limit).findAny().isPresent()) {
-                return true;
-            }
-        } catch (IOException e) {
-            endIfInterrupted(e);
-        }
-        return layerNames(folder).size() > limit;
+        return (inputs.names(folder) == null && disk.hasMore(folder, limit))
+                || layerNames(folder).size() > limit;
     }
 
     /** The names in a folder, including the layers from other sources, sorted. A {@code .yml} file has both names. */
@@ -413,19 +393,35 @@ public final class WorkspaceFiles {
         return isFile(path) || sources.has(path) || isFile(YamlFiles.asYml(path));
     }
 
+    /** Whether a source that the program has given has {@code path}. */
+    public boolean isInSource(String path) {
+        return sources.has(path, 1);
+    }
+
+    /** Reads the facts that a source of the program has beside suil's own file; null if there are not both. */
+    @Nullable
+    ReadFile factsOfSource(String path) {
+        return sources.size() > 1 && isFile(path) && isInSource(path)
+                ? sources.read(path, this::asPlain).stream()
+                        .reduce((first, later) -> later)
+                        .orElse(null)
+                : null;
+    }
+
     /** Whether the folder exists, or another source has layers in it. */
     public boolean isLayerFolder(String path) {
         return isFolder(path) || !sources.names(path).isEmpty();
     }
 
     public boolean isFile(String path) {
-        boolean is = Files.isRegularFile(resolve(path, checkout(path)));
+        boolean is = locate(path).isFile();
         inputs.tested(path, is);
         return is;
     }
 
     public boolean isFolder(String path) {
-        boolean is = Files.isDirectory(resolve(path, checkout(path)));
+        Located at = locate(path);
+        boolean is = at.tree().isFolder(at.path());
         inputs.tested(path, is);
         return is;
     }

@@ -12,7 +12,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
-import dev.suil.internal.workspace.ReadOnce;
+import dev.suil.internal.revision.Revision;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.NodeContext;
 import java.io.IOException;
@@ -59,19 +59,17 @@ class ReadOnceTest {
 
     @Test
     void largeFileIsDigestedOnceAndItsChangeIsNoticed() throws IOException {
-        Path file = Files.write(folder.resolve("large"), new byte[100]);
-        ReadOnce files = new ReadOnce();
-        Bytes content = files.content(file, 10).orElseThrow();
-
+        Path file = Files.write(folder.resolve("modules/web/files/large"), new byte[100]);
+        Revision revision = new Revision(folder);
+        Bytes content = revision.files().content("modules/web/files/large", 10).orElseThrow();
         assertThat(content.isInMemory()).isFalse();
         assertThat(content).isEqualTo(Bytes.of(new byte[100])).hasSameHashCodeAs(Bytes.of(new byte[100]));
-        assertThat(files.isOutdated()).isFalse();
+        assertThat(revision.isCurrent()).isTrue();
 
         Files.writeString(file, "x".repeat(100));
-
-        assertThat(files.content(file, 10)).containsSame(content);
-        assertThat(files.isOutdated()).isTrue();
-        assertThatThrownBy(() -> files.read(file)).hasMessageContaining("large: the file changed during this run");
+        assertThat(revision.files().content("modules/web/files/large", 10)).containsSame(content);
+        assertThat(revision.isCurrent()).isFalse();
+        assertThatThrownBy(content::toArray).hasMessageContaining("large: the file changed during this run");
     }
 
     private static LoadedModule load(OpenWorkspace workspace) {

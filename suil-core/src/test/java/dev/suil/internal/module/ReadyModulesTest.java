@@ -20,6 +20,7 @@ import dev.suil.internal.module.tests.ModuleTests;
 import dev.suil.internal.module.tests.TestResult;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.text.TemporaryFiles;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.resource.NodeContext;
 import java.io.IOException;
@@ -100,6 +101,24 @@ class ReadyModulesTest {
         }
         List<TestResult> results = ModuleTests.run(folder, folder.resolve("cache"), module, WRITE);
         assertThat(results).isNotEmpty().allMatch(result -> result.failures().isEmpty());
+    }
+
+    @Test
+    void indexListsEveryFile() throws IOException {
+        Path index = MODULES.resolveSibling("ready-modules.txt");
+        try (Stream<Path> files = Files.walk(MODULES)) {
+            List<String> all = files.filter(file -> Files.isRegularFile(file)
+                            && !TemporaryFiles.matches(file.getFileName().toString()))
+                    .map(file -> MODULES.relativize(file).toString())
+                    .sorted()
+                    .toList();
+            if (WRITE) {
+                Files.write(index, all);
+            }
+            assertThat(Files.readAllLines(index))
+                    .as("-Dsuil.reference=write updates it")
+                    .isEqualTo(all);
+        }
     }
 
     @Test

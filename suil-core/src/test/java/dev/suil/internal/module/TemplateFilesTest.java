@@ -253,7 +253,9 @@ class TemplateFilesTest {
         assertThat(Workspace.problems(
                         () -> module.declare(Workspace.configuration("{}"), Secret::digest, Workspace.NODE, false)))
                 .extracting(Problem::message)
-                .containsExactly("there is no 't' in templates/ of the module");
+                .singleElement()
+                .asString()
+                .contains("has changed since the workspace was opened");
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.secret.SecretException.Kind;
+import dev.suil.internal.threads.Workers;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +51,7 @@ class SecretsTest {
         List<Secrets.Use> uses = new ArrayList<>();
         uses.addAll(Secrets.find("n1", mapping("good", good, "wrong", wrong, "broken", broken), KeyPath.ROOT));
         uses.addAll(Secrets.find("n2", mapping("good", good, "wrong", wrong, "composed", composed), KeyPath.ROOT));
-        List<Problem> problems = Secrets.check(uses, Identities.parse(key.identity()));
+        List<Problem> problems = Secrets.check(uses, Identities.parse(key.identity()), Workers.COMMON);
         assertThat(problems)
                 .extracting(Problem::code, Problem::node, Problem::path, Problem::place)
                 .containsExactly(
@@ -66,7 +67,7 @@ class SecretsTest {
     void missingKeyIsReportedForEachDistinctSecret() {
         Secret a = secret("a", key, 1);
         List<Secrets.Use> uses = Secrets.find("n", list(a, a, secret("b", key, 2)), KeyPath.ROOT);
-        assertThat(Secrets.check(uses, Identities.none()))
+        assertThat(Secrets.check(uses, Identities.none(), Workers.COMMON))
                 .extracting(Problem::code)
                 .containsExactly(ProblemCode.SECRET_NO_KEY, ProblemCode.SECRET_NO_KEY);
     }

@@ -1,12 +1,14 @@
 package dev.suil.testkit.ssh;
 
 import dev.suil.internal.host.LinuxTools;
+import dev.suil.internal.host.SimulatedHost;
 import dev.suil.internal.workspace.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.PublicKey;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +26,9 @@ import org.junit.jupiter.api.Assumptions;
  * the user of this process.
  *
  * <p>Commands start in the node's root, a temporary folder. HOME is its {@code home} subfolder. Commands do not see the
- * environment of this process. The files that suil stores on a node are under the root too. This does not protect
- * against malicious commands: each command has the same privileges as this process.
+ * environment of this process. The files that suil stores on a node are under the root too. A resource with another path,
+ * or a package, user or service, changes this machine: {@link #confined} refuses that, and {@link #start} logs a
+ * warning. Neither can tell what the script of a {@code command} or handler does.
  */
 public final class EmbeddedNode implements AutoCloseable {
 
@@ -53,7 +56,7 @@ public final class EmbeddedNode implements AutoCloseable {
         Keys.write(identity, key);
         accepted.add(identity.getPublic());
         KeyPair host = Keys.generate();
-        Map<String, String> environment = environment(builder.environment);
+        Map<String, String> environment = environment(builder);
         server = Servers.create(host, accepted, builder.password, (channel, command) -> {
             execs.incrementAndGet();
             return new ShellCommand(command, root, environment);
@@ -72,6 +75,8 @@ public final class EmbeddedNode implements AutoCloseable {
     public static final class Builder {
 
         private final Map<String, String> environment = new LinkedHashMap<>();
+        private final List<String> allowed = new ArrayList<>();
+        private boolean confined;
         private @Nullable Path root;
         private @Nullable String password;
 
@@ -100,6 +105,24 @@ public final class EmbeddedNode implements AutoCloseable {
             return this;
         }
 
+        /** Refuses an apply that would change anything outside the node's root, unless it is {@linkplain #allow allowed}. */
+        public Builder confined() {
+            confined = true;
+            return this;
+        }
+
+        /** Lets resources change what is in this folder of the real machine. */
+        public Builder allow(Path folder) {
+            allowed.add(folder.toAbsolutePath().normalize().toString());
+            return this;
+        }
+
+        /** Lets all resources of a type, such as {@code service} or one of your own, change the real machine. */
+        public Builder allowType(String type) {
+            allowed.add(type);
+            return this;
+        }
+
         /** Starts the node. */
         public EmbeddedNode start() throws IOException {
             return new EmbeddedNode(this);
@@ -110,7 +133,12 @@ public final class EmbeddedNode implements AutoCloseable {
         return new Builder();
     }
 
-    /** Starts a node with its own temporary folder. */
+    /** Starts a node with its own temporary folder. It refuses an apply that would change anything outside that. */
+    public static EmbeddedNode confined() throws IOException {
+        return builder().confined().start();
+    }
+
+    /** Like {@link #confined}, but only logs a warning, and then changes this machine. */
     public static EmbeddedNode start() throws IOException {
         return builder().start();
     }
@@ -192,13 +220,16 @@ public final class EmbeddedNode implements AutoCloseable {
         }
     }
 
-    private Map<String, String> environment(Map<String, String> given) {
+    private Map<String, String> environment(Builder builder) {
         Map<String, String> environment = new LinkedHashMap<>();
         environment.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
         environment.put("HOME", root.resolve("home").toString());
         environment.put("LANG", "C.UTF-8");
         environment.put("SUIL_NODE_STATE", root.resolve("var/lib/suil").toString());
-        environment.putAll(given);
+        List<String> allowed = new ArrayList<>(List.of(root.normalize().toString()));
+        allowed.addAll(builder.allowed);
+        environment.put(SimulatedHost.VARIABLE, new SimulatedHost(builder.confined, allowed).text());
+        environment.putAll(builder.environment);
         return environment;
     }
 }

@@ -78,7 +78,17 @@ class EmbeddedNodeTest extends ConnectorContract {
                             .lines())
                     .contains("COLOUR", "HOME")
                     // the last ones are set by shells themselves
-                    .isSubsetOf("COLOUR", "HOME", "LANG", "PATH", "SUIL_NODE_STATE", "PWD", "OLDPWD", "SHLVL", "_");
+                    .isSubsetOf(
+                            "COLOUR",
+                            "HOME",
+                            "LANG",
+                            "PATH",
+                            "SUIL_NODE_STATE",
+                            "SUIL_NODE_LIMITS",
+                            "PWD",
+                            "OLDPWD",
+                            "SHLVL",
+                            "_");
             assertThat(SshResult.run(connection, "echo $HOME $SUIL_NODE_STATE")
                             .ok()
                             .text())

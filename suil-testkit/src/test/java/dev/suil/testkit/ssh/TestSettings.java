@@ -144,6 +144,7 @@ final class TestSettings {
                 user,
                 credential(password),
                 key,
+                null,
                 credential(keyPassword),
                 knownHosts,
                 pin,

@@ -3,6 +3,8 @@ package dev.suil.internal.module.compile;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
@@ -12,31 +14,58 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The class path for compiling a module's sources: the application's own class path. */
-public record ClassPath(List<Path> entries) {
+public record ClassPath(List<Path> entries, ClassLoader loader) {
 
     public ClassPath {
         entries = List.copyOf(entries);
     }
 
-    /** The class path of this process, and the location of {@code type} if it is not already included. */
-    public static ClassPath ofProcess(Class<?> type) {
+    /** The class path of this process, suil itself, and what {@code loader} adds. */
+    public static ClassPath of(ClassLoader loader) {
         Set<Path> entries = new LinkedHashSet<>();
         for (String property : List.of("java.class.path", "jdk.module.path")) {
             for (String entry : System.getProperty(property, "").split(File.pathSeparator)) {
                 if (!entry.isEmpty()) {
-                    entries.add(Path.of(entry).toAbsolutePath());
+                    entries.addAll(
+                            property.equals("jdk.module.path")
+                                    ? modules(Path.of(entry).toAbsolutePath())
+                                    : List.of(Path.of(entry).toAbsolutePath()));
                 }
             }
         }
-        CodeSource source = type.getProtectionDomain().getCodeSource();
+        CodeSource source = ClassPath.class.getProtectionDomain().getCodeSource();
         if (source != null && source.getLocation() != null) {
-            try {
-                entries.add(Path.of(source.getLocation().toURI()).toAbsolutePath());
-            } catch (URISyntaxException | IllegalArgumentException | java.nio.file.FileSystemNotFoundException e) {
-                // not a file: use only the class path
+            add(source.getLocation(), entries);
+        }
+        for (ClassLoader one = loader; one != null; one = one.getParent()) {
+            if (one instanceof URLClassLoader jars) {
+                Stream.of(jars.getURLs()).forEach(url -> add(url, entries));
             }
         }
-        return new ClassPath(entries.stream().filter(Files::exists).toList());
+        return new ClassPath(entries.stream().filter(Files::exists).toList(), loader);
+    }
+
+    /** A module path can name a folder of jars. */
+    private static List<Path> modules(Path entry) {
+        try (Stream<Path> files = Files.list(entry)) {
+            return Stream.concat(
+                            Stream.of(entry),
+                            files.filter(file -> file.toString().endsWith(".jar"))
+                                    .sorted())
+                    .toList();
+        } catch (IOException e) {
+            return List.of(entry);
+        }
+    }
+
+    private static void add(URL url, Set<Path> entries) {
+        try {
+            if (url.getProtocol().equals("file")) {
+                entries.add(Path.of(url.toURI()).toAbsolutePath());
+            }
+        } catch (URISyntaxException | IllegalArgumentException e) {
+            // not a file: use only the class path
+        }
     }
 
     /**

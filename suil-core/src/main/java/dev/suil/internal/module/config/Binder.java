@@ -3,6 +3,7 @@ package dev.suil.internal.module.config;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.suil.TypeOf;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
@@ -93,11 +94,24 @@ public final class Binder {
     }
 
     /** Converts the value at {@code path} to a {@code type}; empty if it is empty or there are problems. */
-    @SuppressWarnings("unchecked") // the value for a primitive type has its wrapper type
     public <C> Optional<C> bind(Value value, KeyPath path, Class<C> type) {
+        return bound(value, path, type).map(Binder::cast);
+    }
+
+    public <C> Optional<C> bind(Value value, KeyPath path, TypeOf<C> type) {
+        return bound(value, path, type.type()).map(Binder::cast);
+    }
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"
+    }) // the value for a primitive type has its wrapper type
+    private static <C> C cast(Object bound) {
+        return (C) bound;
+    }
+
+    private Optional<Object> bound(Value value, KeyPath path, Type type) {
         int before = problems.list().size();
         Object bound = value(value, type, path, value.origin());
-        return problems.list().size() > before ? Optional.empty() : Optional.ofNullable((C) bound);
+        return problems.list().size() > before ? Optional.empty() : Optional.ofNullable(bound);
     }
 
     /** Converts a value. A null result can also mean that a problem was reported. */
@@ -121,7 +135,7 @@ public final class Binder {
             return PlainValues.of(value, reveal);
         } else if (raw.isRecord() && !scalars.takes(raw)) {
             return value instanceof Mapping mapping
-                    ? new RecordBinding(this, raw, mapping, path).bind()
+                    ? new RecordBinding(this, type, mapping, path).bind()
                     : wrong(value, path, raw, Messages.text("Kinds.mapping"));
         } else if (raw == Map.class) {
             return value instanceof Mapping mapping

@@ -1,5 +1,6 @@
 package dev.suil.internal.module.config;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -13,6 +14,7 @@ import dev.suil.problem.ProblemCode;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +22,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a mapping to a record. {@link JsonProperty} can give a component another key. */
-public record RecordBinding(Binder binder, Class<?> type, Mapping mapping, KeyPath path) {
+public record RecordBinding(Binder binder, Type generic, Mapping mapping, KeyPath path) {
+
+    private Class<?> type() {
+        return Binder.raw(generic);
+    }
 
     /** The keys that a record accepts; none if the type is not a record. */
     public static List<String> keys(Class<?> type) {
@@ -35,13 +41,13 @@ public record RecordBinding(Binder binder, Class<?> type, Mapping mapping, KeyPa
     @Nullable
     Object bind() {
         Map<String, RecordComponent> components = new LinkedHashMap<>();
-        for (RecordComponent component : type.getRecordComponents()) {
+        for (RecordComponent component : type().getRecordComponents()) {
             components.put(key(component), component);
         }
         int before = binder.found();
         Entries<Value> entries = mapping.entries();
         for (int i = 0; i < entries.size(); i++) {
-            if (!components.containsKey(entries.key(i))) {
+            if (!components.containsKey(entries.key(i)) && !isIgnored(entries.key(i))) {
                 unknown(entries.key(i), entries.keyOrigin(i), components);
             }
         }
@@ -51,11 +57,17 @@ public record RecordBinding(Binder binder, Class<?> type, Mapping mapping, KeyPa
             Value value = entries.get(component.getKey());
             values[position++] = binder.value(
                     value,
-                    component.getValue().getGenericType(),
+                    Generics.in(generic, component.getValue().getGenericType()),
                     path.child(component.getKey()),
                     value == null ? mapping.origin() : value.origin());
         }
         return binder.found() > before ? null : construct(values);
+    }
+
+    private boolean isIgnored(String key) {
+        JsonIgnoreProperties ignored = type().getAnnotation(JsonIgnoreProperties.class);
+        return ignored != null
+                && (ignored.ignoreUnknown() || List.of(ignored.value()).contains(key));
     }
 
     private static String key(RecordComponent component) {
@@ -71,13 +83,13 @@ public record RecordBinding(Binder binder, Class<?> type, Mapping mapping, KeyPa
 
     private @Nullable Object construct(@Nullable Object[] values) {
         try {
-            return constructor(type).newInstance(values);
+            return constructor(type()).newInstance(values);
         } catch (InvocationTargetException e) {
             refused(e.getCause());
             return null;
         } catch (ReflectiveOperationException | RuntimeException e) {
             binder.problem(
-                    mapping.origin(), path, Messages.text("RecordBinding.cannotConstruct", type.getSimpleName(), e));
+                    mapping.origin(), path, Messages.text("RecordBinding.cannotConstruct", type().getSimpleName(), e));
             return null;
         }
     }
@@ -98,7 +110,7 @@ public record RecordBinding(Binder binder, Class<?> type, Mapping mapping, KeyPa
      */
     private void refused(@Nullable Throwable cause) {
         String message = cause == null || cause.getMessage() == null || binder.confidential()
-                ? Messages.text("RecordBinding.invalidValues", type.getSimpleName())
+                ? Messages.text("RecordBinding.invalidValues", type().getSimpleName())
                 : cause.getMessage();
         binder.problem(mapping.origin(), path, message);
     }

@@ -7,6 +7,7 @@ import dev.suil.resource.Bytes;
 import dev.suil.resource.Mode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +41,7 @@ final class Scalars {
                 || FRACTIONS.contains(type)
                 || type == Bytes.class
                 || type == Mode.class
+                || type == Duration.class
                 || type.isEnum();
     }
 
@@ -57,6 +59,8 @@ final class Scalars {
             return Messages.text("Scalars.oneOf", String.join(", ", words(type)));
         } else if (type == Mode.class) {
             return Messages.text("Scalars.fileMode");
+        } else if (type == Duration.class) {
+            return Messages.text("Scalars.duration");
         }
         return Messages.text("Kinds.string");
     }
@@ -72,7 +76,7 @@ final class Scalars {
     boolean isOfKind(Scalar scalar, Class<?> type) {
         return switch (scalar.type()) {
             case INTEGER, FLOAT -> WHOLE.containsKey(type) || FRACTIONS.contains(type);
-            case TEXT -> type.isEnum();
+            case TEXT -> type.isEnum() || type == Duration.class;
             default -> false;
         };
     }
@@ -90,6 +94,8 @@ final class Scalars {
             return Bytes.of(scalar.text());
         } else if (type == Mode.class) {
             return Mode.parse(scalar.text()).orElse(null);
+        } else if (type == Duration.class) {
+            return DurationText.parse(scalar.text());
         }
         try {
             return number(scalar, type);

@@ -1,11 +1,13 @@
 package dev.suil.internal.module.config;
 
+import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.problem.Problems;
+import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -57,16 +59,30 @@ public final class TypeRecord {
 
     /** The built-in types, and those from other jars on suil's class path. */
     public static List<TypeRecord> installed() {
-        ClassLoader loader = ResourceType.class.getClassLoader();
-        Set<String> names = new LinkedHashSet<>();
+        return installed(ResourceType.class.getClassLoader(), List.of());
+    }
+
+    /**
+     * The built-in types, those that the jars of {@code loader} list, and {@code given}. The built-in ones have a list of
+     * their own, with relative names: a shaded jar keeps only one file of services, and may move the packages.
+     */
+    public static List<TypeRecord> installed(ClassLoader loader, List<Class<? extends ResourceType>> given) {
+        String types = SuilException.class.getPackageName() + ".internal.types.";
+        List<TypeRecord> all = new ArrayList<>();
+        for (String name : Bundled.text(TypeRecord.class, "/dev/suil/types.txt").split("\n", 0)) {
+            all.add(new TypeRecord(types + name, TypeRecord.class.getClassLoader()));
+        }
+        Set<String> listed = new LinkedHashSet<>();
         try {
             for (URL list : Collections.list(loader.getResources(SERVICE))) {
-                read(list.openStream(), names);
+                read(list.openStream(), listed);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return names.stream().map(name -> new TypeRecord(name, loader)).toList();
+        listed.forEach(name -> all.add(new TypeRecord(name, loader)));
+        given.forEach(type -> all.add(of(type)));
+        return all;
     }
 
     /** The types that {@code jars} list. */

@@ -8,25 +8,28 @@ import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.compile.ClassPath;
+import dev.suil.internal.module.compile.CompiledCache;
 import dev.suil.internal.module.compile.SourceCompiler;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.module.java.JavaModule.SourcePlaces;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.workspace.CacheFolder;
-import dev.suil.internal.workspace.FileTrees;
+import dev.suil.internal.workspace.Surroundings;
 import dev.suil.module.Module;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,11 +41,10 @@ import java.util.stream.Stream;
 /**
  * Loads a module written in Java.
  *
- * @param cache suil's cache folder
  * @param types the resource types that the module may declare by name
  */
 public record JavaModules(
-        Path cache,
+        Surroundings surroundings,
         Map<String, TypeRecord> types,
         ModuleFolder folder,
         String digest,
@@ -51,25 +53,30 @@ public record JavaModules(
 
     /** Loads a module from Java sources, compiling them unless their classes are cached. */
     public Optional<LoadedModule> ofSources(List<String> sources, Problems problems) throws IOException {
-        ClassPath classPath = ClassPath.ofProcess(Module.class);
+        ClassPath classPath = ClassPath.of(surroundings.loader());
         String key = new CodeDigest()
                 .files(folder, sources)
                 .text(SourceCompiler.RELEASE)
                 .text(classPath.stamp())
                 .hex();
-        SourceCompiler compiler = new SourceCompiler(folder.root(), folder.shown(), sources);
-        Optional<Path> compiled =
-                new CompiledCache(cache).get(key, target -> compiler.compile(target, classPath, problems));
+        Map<String, byte[]> texts = new LinkedHashMap<>();
+        for (String source : sources) {
+            texts.put(source, folder.read("", source).orElseThrow(() -> new NoSuchFileException(source)));
+        }
+        SourceCompiler compiler = new SourceCompiler(folder.shown(), texts);
+        Optional<Path> compiled = new CompiledCache(surroundings.cache())
+                .get(key, target -> compiler.compile(target, classPath, problems));
         if (compiled.isEmpty()) {
             return Optional.empty();
         }
-        ModuleClasses classes = ModuleClasses.in(List.of(compiled.get()), folder.place(sources.get(0)));
+        ModuleClasses classes =
+                ModuleClasses.in(List.of(compiled.get()), surroundings.loader(), folder.place(sources.get(0)));
         return classes.scan(compiled.get(), problems).map(module -> loaded(module, sources, classes.loader()));
     }
 
     /** Loads a module from jars. Returns empty if the jars only provide resource types, or if there are problems. */
     public Optional<LoadedModule> ofJars(List<String> jars, Problems problems) throws IOException {
-        ModuleClasses classes = ModuleClasses.in(folder, jars);
+        ModuleClasses classes = ModuleClasses.in(surroundings, folder, jars);
         return classes.hasTypesAlone()
                 ? Optional.empty()
                 : classes.service(problems).map(module -> loaded(module, List.of(), classes.loader()));
@@ -86,8 +93,9 @@ public record JavaModules(
     }
 
     /** The resource types listed in a module's jars. */
-    public static List<TypeRecord> types(ModuleFolder folder, List<String> jars, Problems problems) throws IOException {
-        return ModuleClasses.in(folder, jars).types(problems);
+    public static List<TypeRecord> types(
+            Surroundings surroundings, ModuleFolder folder, List<String> jars, Problems problems) throws IOException {
+        return ModuleClasses.in(surroundings, folder, jars).types(problems);
     }
 
     /**
@@ -98,17 +106,30 @@ public record JavaModules(
      */
     private record ModuleClasses(URLClassLoader loader, Origin place) {
 
-        static ModuleClasses in(ModuleFolder folder, List<String> jars) throws MalformedURLException {
-            return in(jars.stream().map(folder.root()::resolve).toList(), folder.place(jars.get(0)));
+        /** A class loader reads a jar bit by bit, so it gets a copy that no checkout replaces. */
+        static ModuleClasses in(Surroundings surroundings, ModuleFolder folder, List<String> jars) throws IOException {
+            Path copies = new CompiledCache(surroundings.cache())
+                    .get(new CodeDigest().files(folder, jars).hex(), target -> {
+                        for (String jar : jars) {
+                            try (InputStream in = folder.content("", jar)
+                                    .orElseThrow(() -> new NoSuchFileException(jar))
+                                    .open()) {
+                                Files.copy(in, target.resolve(jar));
+                            }
+                        }
+                        return true;
+                    })
+                    .orElseThrow();
+            return in(jars.stream().map(copies::resolve).toList(), surroundings.loader(), folder.place(jars.get(0)));
         }
 
         /** The classes in folders and jars. */
-        static ModuleClasses in(List<Path> paths, Origin place) throws MalformedURLException {
+        static ModuleClasses in(List<Path> paths, ClassLoader parent, Origin place) throws MalformedURLException {
             List<URL> urls = new ArrayList<>();
             for (Path path : paths) {
                 urls.add(path.toUri().toURL());
             }
-            return new ModuleClasses(new OwnFirst(urls.toArray(URL[]::new), Module.class.getClassLoader()), place);
+            return new ModuleClasses(new OwnFirst(urls.toArray(URL[]::new), parent), place);
         }
 
         /**
@@ -260,40 +281,6 @@ public record JavaModules(
         private Problem unloadable(Throwable e) {
             return Problem.of(ProblemCode.MODULE_CODE, place, Messages.text("JavaModules.cannotLoad", e))
                     .withHint(Messages.text("JavaModules.cannotLoadHint"));
-        }
-    }
-
-    /**
-     * A cache of compiled classes, keyed by a digest of the compiler's inputs. Entries are created atomically, so
-     * several processes can share a cache.
-     *
-     * @param cache suil's cache folder; it is created when it is needed, and only its owner can access it
-     */
-    private record CompiledCache(Path cache) {
-
-        /** Fills an entry. */
-        @FunctionalInterface
-        public interface Maker {
-            /** Fills {@code folder}. Returns whether that succeeded. */
-            boolean make(Path folder) throws IOException;
-        }
-
-        /** Returns the folder for {@code key}, creating it if needed. Returns empty if that fails. */
-        public Optional<Path> get(String key, Maker maker) throws IOException {
-            Path entry = cache.resolve("compiled").resolve(key);
-            if (Files.isDirectory(entry)) {
-                return Optional.of(entry);
-            }
-            Path made = Files.createTempDirectory(CacheFolder.make(cache, "compiled"), ".new-");
-            try {
-                if (!maker.make(made)) {
-                    return Optional.empty();
-                }
-                CacheFolder.putInPlace(made, entry);
-                return Optional.of(entry);
-            } finally {
-                FileTrees.delete(made);
-            }
         }
     }
 }

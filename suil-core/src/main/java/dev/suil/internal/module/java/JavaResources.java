@@ -105,6 +105,11 @@ final class JavaResources implements Resources {
     }
 
     @Override
+    public List<String> moduleFolders(String folder) {
+        return content.moduleFolders(folder);
+    }
+
+    @Override
     public Path location(String name) {
         return content.location(name);
     }

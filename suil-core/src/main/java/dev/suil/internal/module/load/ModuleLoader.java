@@ -17,6 +17,7 @@ import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.ModuleSource;
 import dev.suil.internal.workspace.ModulesFile;
@@ -27,12 +28,12 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.NodeContext;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,7 +42,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +54,6 @@ public final class ModuleLoader {
     private static final Set<String> YIELDING =
             Set.of("assert", "risk", "compose", "selinux_boolean", "selinux_fcontext", "selinux_port");
 
-    private final Path cache;
     private final Map<String, TypeRecord> types;
     private final ModuleHomes homes;
     private final ModulesFile modules;
@@ -66,12 +65,15 @@ public final class ModuleLoader {
 
     /** Loads modules with the installed resource types. */
     public ModuleLoader(ModuleHomes homes) {
-        this(homes, TypeRecord.installed());
+        this(
+                homes,
+                TypeRecord.installed(
+                        homes.surroundings().loader(), homes.surroundings().types()));
     }
 
     /** Loads modules with only these resource types. */
     public ModuleLoader(ModuleHomes homes, List<TypeRecord> types) {
-        this.cache = homes.cache();
+
         Map<String, TypeRecord> byName = new TreeMap<>();
         types.forEach(type -> byName.put(type.name(), type));
         this.types = Collections.unmodifiableMap(byName);
@@ -130,6 +132,7 @@ public final class ModuleLoader {
         problems.addAll(modules.problems());
         Map<String, ModuleFolder> folders = new LinkedHashMap<>();
         names.forEach(name -> folder(name, problems).ifPresent(folder -> folders.put(name, folder)));
+        problems.addAll(codeInSources(names));
         Map<String, TypeRecord> all = new TreeMap<>(types);
         List<ModuleFolder> withTypes = new ArrayList<>(folders.values());
         required(names).forEach(name -> folder(name, new Problems()).ifPresent(withTypes::add));
@@ -140,8 +143,13 @@ public final class ModuleLoader {
         Loading loading = new Loading(all, complete, java, problems);
         Map<String, LoadedModule> loaded = new LinkedHashMap<>();
         Set<String> broken = new LinkedHashSet<>();
-        Map<String, Alone> ready = folders.values().stream().filter(ModuleFolder::ready).toList().parallelStream()
-                .collect(Collectors.toMap(ModuleFolder::name, folder -> alone(folder, loading)));
+        Map<String, Alone> ready = new HashMap<>();
+        homes.surroundings()
+                .workers()
+                .map(
+                        folders.values().stream().filter(ModuleFolder::ready).toList(),
+                        folder -> Map.entry(folder.name(), alone(folder, loading)))
+                .forEach(one -> ready.put(one.getKey(), one.getValue()));
         folders.forEach((name, folder) -> {
             int before = problems.list().size();
             Alone done = ready.get(name);
@@ -172,6 +180,22 @@ public final class ModuleLoader {
         Optional<LoadedModule> module =
                 load(folder, new Loading(loading.types(), loading.complete(), loading.java(), own));
         return new Alone(module, own.list());
+    }
+
+    /** A source provides only data. Its module would be taken for one without code, and nothing would be applied. */
+    private List<Problem> codeInSources(Collection<String> names) {
+        if (homes.surroundings().sources().isEmpty()) {
+            return List.of();
+        }
+        WorkspaceFiles files = new WorkspaceFiles(homes, homes.surroundings().sources());
+        return names.stream()
+                .filter(name -> !homes.code().containsKey(name))
+                .map(name -> "modules/" + name + "/" + ModuleFolder.YAML)
+                .filter(path -> !files.isFile(path) && !files.isFile(YamlFiles.asYml(path)) && files.isInSource(path))
+                .map(path -> Problem.of(
+                                ProblemCode.MODULE_CODE, Origin.file(path), Messages.text("ModuleLoader.codeInSource"))
+                        .withHint(Messages.text("ModuleLoader.codeInSourceHint")))
+                .toList();
     }
 
     private static boolean hasJars(ModuleFolder folder) {
@@ -223,7 +247,7 @@ public final class ModuleLoader {
             if (jars.isEmpty() || !check(folder, jars, new Problems())) {
                 return;
             }
-            for (TypeRecord type : JavaModules.types(folder, jars, problems)) {
+            for (TypeRecord type : JavaModules.types(homes.surroundings(), folder, jars, problems)) {
                 TypeRecord other = all.putIfAbsent(type.name(), type);
                 if (other != null && other.equals(types.get(type.name())) && YIELDING.contains(type.name())) {
                     all.put(type.name(), type);
@@ -287,7 +311,7 @@ public final class ModuleLoader {
     /** Returns a problem for each link that points outside the module's folder, including links in data and tests. */
     public static List<Problem> leadingOut(ModuleHomes.Home home) throws IOException {
         ModuleFolder folder = ModuleFolder.of(home);
-        return leadingOut(folder, folder.names("."));
+        return leadingOut(folder, folder.names(""));
     }
 
     /** A link must not point outside the module, because its target would become part of the module. */
@@ -328,7 +352,7 @@ public final class ModuleLoader {
                 schema.<Configuration>map(known -> known::problems).orElse(Configuration.any());
         ModuleScope scope = new ModuleScope(ModuleScope.configurationKeys(folder, schema), schema.orElse(null));
         @Nullable Module<?> own = homes.code().get(folder.name());
-        JavaModules java = new JavaModules(cache, loading.types(), folder, digest, scope, configuration);
+        JavaModules java = new JavaModules(homes.surroundings(), loading.types(), folder, digest, scope, configuration);
         Optional<LoadedModule> module;
         if (own != null) {
             module = Optional.of(java.ofProgram(own));

@@ -1,6 +1,8 @@
 package dev.suil.internal.module.tests;
 
 import dev.suil.internal.plan.ContentDiff;
+import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.TextFiles;
 import java.io.IOException;
@@ -18,15 +20,15 @@ import java.util.Map;
  *
  * @param plans the plans by test case name
  */
-record Golden(Path file, Map<String, String> plans) {
+record Golden(FileTree module, String path, Map<String, String> plans) {
 
     private static final String SECTION = "== ";
 
-    static Golden read(Path file) throws IOException {
+    static Golden read(FileTree module, String path) throws IOException {
         Map<String, String> plans = new LinkedHashMap<>();
-        if (Files.isRegularFile(file)) {
+        if (module.isFile(path)) {
             String name = "";
-            for (String line : text(file).split("\n", -1)) {
+            for (String line : text(module, path).split("\n", -1)) {
                 if (line.startsWith(SECTION)) {
                     name = line.substring(SECTION.length());
                     plans.put(name, "");
@@ -36,17 +38,21 @@ record Golden(Path file, Map<String, String> plans) {
             }
             plans.replaceAll((key, text) -> text.stripTrailing() + "\n");
         }
-        return new Golden(file, plans);
+        return new Golden(module, path, plans);
+    }
+
+    private static String name(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
     }
 
     /** Keeps a CR that belongs to a plan, unless the file itself was saved with CRLF. */
-    private static String text(Path file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
+    private static String text(FileTree module, String path) throws IOException {
+        byte[] bytes = module.content(path, Revision.LARGE).orElseThrow().toArray();
         String plain;
         try {
             plain = TextFiles.decode(bytes);
         } catch (TextFiles.NotUtf8Exception e) {
-            throw new IOException(file.getFileName() + ": " + e.getMessage(), e);
+            throw new IOException(name(path) + ": " + e.getMessage(), e);
         }
         String text = TextFiles.withoutMark(new String(bytes, StandardCharsets.UTF_8));
         return text.startsWith("\r", plain.indexOf('\n')) ? plain : text;
@@ -55,19 +61,20 @@ record Golden(Path file, Map<String, String> plans) {
     List<String> failures(String name, String came) {
         String wanted = plans.get(name);
         if (wanted == null) {
-            return List.of(Messages.text("ModuleTests.noExpectation", file.getFileName()));
+            return List.of(Messages.text("ModuleTests.noExpectation", name(path)));
         }
         return wanted.equals(came.stripTrailing() + "\n")
                 ? List.of()
                 : List.of(Messages.text(
                         "ModuleTests.differsFromGolden",
-                        file.getFileName(),
+                        name(path),
                         ContentDiff.unified(
                                 wanted.getBytes(StandardCharsets.UTF_8), came.getBytes(StandardCharsets.UTF_8))));
     }
 
     /** Writes the current plans. If there are none, the file is deleted. */
     void write(Map<String, String> now) throws IOException {
+        Path file = module.location(path).orElseThrow();
         if (now.isEmpty()) {
             Files.deleteIfExists(file);
             return;

@@ -25,9 +25,10 @@ import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.PlanText;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.problem.Problems;
+import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.TemporaryFiles;
 import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.ModuleHomes;
@@ -37,12 +38,13 @@ import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -61,6 +63,8 @@ public final class ModuleTests {
     private final ModuleHomes.Home home;
     private final LoadedModule module;
     private final boolean update;
+    /** The golden files are written last, because a changed folder cannot be read any further. */
+    private final Map<Golden, Map<String, String>> written = new LinkedHashMap<>();
 
     private ModuleTests(ModuleHomes.Home home, LoadedModule module, boolean update) {
         this.home = home;
@@ -88,7 +92,7 @@ public final class ModuleTests {
             return List.of();
         }
         try {
-            List<Path> files = files(home.get().folder().resolve("tests"));
+            List<String> files = files(home.get().files(), "tests");
             Optional<LoadedModule> module = files.isEmpty() ? Optional.empty() : new ModuleLoader(homes).load(name);
             if (module.isEmpty()) {
                 return List.of();
@@ -96,8 +100,11 @@ public final class ModuleTests {
             boolean ours = !homes.elsewhere().containsKey(name);
             ModuleTests tests = new ModuleTests(home.get(), module.get(), update && ours);
             List<TestResult> results = new ArrayList<>();
-            for (Path file : files) {
+            for (String file : files) {
                 results.addAll(tests.file(file, problems));
+            }
+            for (Map.Entry<Golden, Map<String, String>> golden : tests.written.entrySet()) {
+                golden.getKey().write(golden.getValue());
             }
             SuilException.throwIfAny(problems.list());
             return results;
@@ -109,29 +116,29 @@ public final class ModuleTests {
         }
     }
 
-    private static List<Path> files(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.map(file -> String.valueOf(file.getFileName()))
-                    .filter(name -> YamlFiles.isYaml(name) && !TemporaryFiles.matches(name))
-                    .map(YamlFiles::asYaml)
-                    .distinct()
-                    .sorted()
-                    .map(name -> folder.resolve(YamlFiles.stored(folder, name)))
-                    .toList();
-        }
+    private static List<String> files(FileTree module, String folder) throws IOException {
+        return module.names(folder).stream()
+                .filter(YamlFiles::isYaml)
+                .map(YamlFiles::asYaml)
+                .distinct()
+                .sorted()
+                .map(name -> module.stored(folder + "/" + name))
+                .toList();
     }
 
-    private List<TestResult> file(Path file, Problems problems) throws IOException {
-        ReadFile read = YamlReader.readLayer(Files.readAllBytes(file), home.shown() + "/tests/" + file.getFileName());
+    private ReadFile read(String path) throws IOException {
+        Bytes content = home.files().content(path, Revision.LARGE).orElseThrow(() -> new NoSuchFileException(path));
+        return YamlReader.readLayer(content.toArray(), home.shown() + "/" + path);
+    }
+
+    private List<TestResult> file(String file, Problems problems) throws IOException {
+        ReadFile read = read(file);
         problems.addAll(read.problems());
         Entries<? extends Written> cases = Contents.entries(read.root());
         if (cases == null) {
             return List.of();
         }
-        Golden golden = Golden.read(Path.of(file.toString().replaceFirst("\\.ya?ml$", ".golden")));
+        Golden golden = Golden.read(home.files(), file.replaceFirst("\\.ya?ml$", ".golden"));
         Map<String, String> plans = new LinkedHashMap<>();
         List<TestResult> results = new ArrayList<>();
         for (int i = 0; i < cases.size(); i++) {
@@ -155,7 +162,7 @@ public final class ModuleTests {
             results.add(new TestResult(module.name(), test.name(), test.place(), outcome.text(), failures));
         }
         if (update && problems.isEmpty()) {
-            golden.write(plans);
+            written.put(golden, plans);
         }
         return results;
     }
@@ -234,14 +241,14 @@ public final class ModuleTests {
     /** Merges the module's own data, its OS data and the test case's {@code config}, in that order. */
     private Mapping configuration(TestCase test, Problems found) throws IOException {
         Merged merged = Merged.nothing();
-        for (Path file : files(home.folder().resolve("data"))) {
-            merged = merged.over(layer(file, "data/" + file.getFileName()));
+        for (String file : files(home.files(), "data")) {
+            merged = merged.over(layer(file));
         }
         OsFacts os = test.node().os();
         for (String release : List.of(os.release(), os.major())) {
-            String path = YamlFiles.stored(home.folder(), "data/os/" + os.family() + "/" + release + YamlFiles.YAML);
-            if (Files.isRegularFile(home.folder().resolve(path))) {
-                merged = merged.over(layer(home.folder().resolve(path), path));
+            String path = home.files().stored("data/os/" + os.family() + "/" + release + YamlFiles.YAML);
+            if (home.files().isFile(path)) {
+                merged = merged.over(layer(path));
                 break;
             }
         }
@@ -267,8 +274,8 @@ public final class ModuleTests {
                 : new Mapping(Entries.empty(), test.place());
     }
 
-    private Layer layer(Path file, String path) throws IOException {
-        ReadFile read = YamlReader.readLayer(Files.readAllBytes(file), home.shown() + "/" + path);
+    private Layer layer(String path) throws IOException {
+        ReadFile read = read(path);
         Entries.Builder<Written> data = new Entries.Builder<>();
         Entries<? extends Written> entries = Contents.entries(read.root());
         for (int i = 0; entries != null && i < entries.size(); i++) {

@@ -1,6 +1,7 @@
 package dev.suil.internal.secret.files;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.revision.DiskFolder;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Secrets;
@@ -119,7 +120,9 @@ public record SecretFiles(List<SecretFile> files, List<Problem> problems, List<S
             int depth = relative.getNameCount();
             return relative.startsWith("modules")
                     && depth > 2
-                    && FileTrees.isNixTree(workspace.resolve(relative.subpath(0, 2)), relative.subpath(2, depth));
+                    && FileTrees.isNixTree(
+                            new DiskFolder(workspace.resolve(relative.subpath(0, 2))),
+                            relative.subpath(2, depth).toString());
         }
 
         @Override

@@ -1,7 +1,6 @@
 package dev.suil.internal.types.file;
 
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.TemporaryFiles;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileState;
@@ -12,10 +11,6 @@ import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType;
-import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 @Description("A directory. Missing parent directories are created. Anything else at the path is never replaced.")
 record DirectoryType(
@@ -89,26 +83,10 @@ record DirectoryType(
             }
             copied.put(path + "/" + file, copied(path + "/" + file, source + "/" + file, file, files));
         }
-        for (String folder : folders(files.location("").resolve("files").resolve(source))) {
+        for (String folder : files.moduleFolders(source)) {
             copied.computeIfAbsent(path + "/" + folder, at -> DirectoryResource.of(at, owner.attributes(mode)));
         }
         return List.copyOf(copied.values());
-    }
-
-    /** The folders below {@code source}, including empty ones, each before its own folders. */
-    private static List<String> folders(Path source) {
-        if (!Files.isDirectory(source)) {
-            return List.of();
-        }
-        try (Stream<Path> all = Files.find(source, Integer.MAX_VALUE, (entry, is) -> is.isDirectory())) {
-            return all.filter(folder -> !folder.equals(source))
-                    .map(folder -> source.relativize(folder).toString().replace(File.separatorChar, '/'))
-                    .filter(folder -> Stream.of(folder.split("/")).noneMatch(TemporaryFiles::matches))
-                    .sorted()
-                    .toList();
-        } catch (IOException | UncheckedIOException e) {
-            throw new BadResource(Messages.text("ModuleContent.unreadableFiles"));
-        }
     }
 
     private Resource copied(String to, String from, String name, ModuleFiles files) {

@@ -1,6 +1,7 @@
 package dev.suil.internal.types.nixos;
 
 import dev.suil.internal.prepared.PreparedType;
+import dev.suil.internal.revision.DiskFolder;
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
@@ -61,6 +62,9 @@ public record NixosType(
     @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
         Path source = files.location(flake.isPresent() ? "" : file);
+        if (!DiskFolder.isReal(source)) {
+            throw new BadResource(Messages.text("NixosType.needsFolder"));
+        }
         return List.of(new NixosResource(this, source, goal.orElse(Goal.AUTO), BuiltSystem.UNKNOWN, false));
     }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,8 +21,8 @@ class SourceCompilerTest {
 
     private boolean compile(String source, String target, Path... classPath) throws IOException {
         Path classes = Files.createDirectories(folder.resolve(target));
-        return new SourceCompiler(folder, "modules/m", List.of(source))
-                .compile(classes, new ClassPath(List.of(classPath)), problems);
+        return new SourceCompiler("modules/m", Map.of(source, Files.readAllBytes(folder.resolve(source))))
+                .compile(classes, new ClassPath(List.of(classPath), ClassLoader.getPlatformClassLoader()), problems);
     }
 
     private void write(String path, String text) throws IOException {
@@ -94,7 +95,7 @@ class SourceCompilerTest {
     @Test
     void classPathStampChangesWhenItsFilesChange() throws IOException {
         write("lib/A.txt", "1");
-        ClassPath classPath = new ClassPath(List.of(folder.resolve("lib")));
+        ClassPath classPath = new ClassPath(List.of(folder.resolve("lib")), ClassLoader.getPlatformClassLoader());
         String before = classPath.stamp();
 
         assertThat(classPath.stamp()).isEqualTo(before);

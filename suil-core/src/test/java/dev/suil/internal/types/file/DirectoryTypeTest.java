@@ -7,8 +7,6 @@ import dev.suil.OsFacts;
 import dev.suil.internal.types.base.OwnerFields;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +26,7 @@ class DirectoryTypeTest {
     }
 
     @Test
-    void emptyFoldersAreCopiedToo(@TempDir Path module) throws IOException {
-        Files.createDirectories(module.resolve("files/www/cache/empty"));
-        Files.writeString(module.resolve("files/www/index"), "x");
+    void emptyFoldersAreCopiedToo(@TempDir Path module) {
         OwnerFields owner = new OwnerFields(Optional.empty(), Optional.empty());
         DirectoryType type = new DirectoryType(
                 "/srv", owner, Optional.empty(), Optional.of("www"), Optional.empty(), false, false, false, false);
@@ -61,6 +57,11 @@ class DirectoryTypeTest {
         @Override
         public List<String> moduleFiles(String folder) {
             return List.of("index");
+        }
+
+        @Override
+        public List<String> moduleFolders(String folder) {
+            return List.of("cache", "cache/empty");
         }
 
         @Override

@@ -1,10 +1,12 @@
 package dev.suil.ssh.internal.git;
 
+import dev.suil.internal.revision.Revision;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +36,24 @@ final class CheckoutHistory {
         this.git = new GitProgram(environment);
     }
 
-    /** Empty if there is no commit yet. */
-    Optional<WorkspaceCommit> head() throws GitException {
+    /** The commit of what {@code revision} has read, also if the checkout has moved on; empty if there is none yet. */
+    Optional<WorkspaceCommit> of(Revision revision) throws GitException {
+        Optional<WorkspaceCommit> now = head();
+        boolean sameCommit = revision.commit().isEmpty() || revision.commit().equals(now.map(WorkspaceCommit::id));
+        if (now.isEmpty() || sameCommit && revision.isCurrent()) {
+            return now;
+        }
+        // A workspace that is opened at the end of a checkout has the new files, and Git still has the old commit.
+        String opened = revision.commit().orElse(now.get().id());
+        for (String commit : new LinkedHashSet<>(List.of(opened, now.get().id()))) {
+            if (new CommitTree(onInput("ls-tree", "-r", "-t", "-z", commit)).has(revision)) {
+                return Optional.of(new WorkspaceCommit(commit, false));
+            }
+        }
+        return Optional.of(new WorkspaceCommit(opened, true));
+    }
+
+    private Optional<WorkspaceCommit> head() throws GitException {
         return WorkspaceCommit.parse(
                 onInput("--no-optional-locks", "status", "--porcelain=v2", "--branch", "--no-ahead-behind"));
     }

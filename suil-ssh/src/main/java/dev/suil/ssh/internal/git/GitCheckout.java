@@ -1,6 +1,8 @@
 package dev.suil.ssh.internal.git;
 
 import dev.suil.internal.prune.Revisions;
+import dev.suil.internal.revision.DiskFolder;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.io.IOException;
@@ -28,6 +30,7 @@ public final class GitCheckout implements Revisions {
     /** In the revision that was applied last, this precedes one that it replaced without having it. */
     private static final String INSTEAD = "~";
 
+    private final Revision revision;
     private final Path workspace;
     private final CheckoutHistory history;
 
@@ -49,13 +52,18 @@ public final class GitCheckout implements Revisions {
             @Nullable String error) {}
 
     /** @param machine the name of this machine */
-    public GitCheckout(Path workspace, String machine) {
-        this.workspace = workspace.toAbsolutePath().normalize();
+    public GitCheckout(Revision revision, String machine) {
+        this.revision = revision;
+        this.workspace = revision.root().toAbsolutePath().normalize();
         this.history = new CheckoutHistory(workspace);
         this.place = CheckoutHistory.digest(machine + " " + this.workspace);
     }
 
-    /** Empty if the workspace has no commit, or Git fails. */
+    public Revision revision() {
+        return revision;
+    }
+
+    /** The commit of what the workspace has read; empty if it has none, or Git fails. */
     public synchronized Optional<WorkspaceCommit> commit() {
         return Optional.ofNullable(head().commit());
     }
@@ -69,7 +77,7 @@ public final class GitCheckout implements Revisions {
 
     private Head read() {
         try {
-            WorkspaceCommit commit = isInRepository() ? history.head().orElse(null) : null;
+            WorkspaceCommit commit = isInRepository() ? history.of(revision).orElse(null) : null;
             return commit == null
                     ? new Head(null, "", null)
                     : new Head(
@@ -84,8 +92,9 @@ public final class GitCheckout implements Revisions {
     /** Saves starting Git. */
     private boolean isInRepository() {
         try {
-            return Stream.iterate(workspace.toRealPath(), Objects::nonNull, Path::getParent)
-                    .anyMatch(folder -> Files.exists(folder.resolve(".git")));
+            return DiskFolder.isReal(workspace)
+                    && Stream.iterate(workspace.toRealPath(), Objects::nonNull, Path::getParent)
+                            .anyMatch(folder -> Files.exists(folder.resolve(".git")));
         } catch (IOException e) {
             return true;
         }

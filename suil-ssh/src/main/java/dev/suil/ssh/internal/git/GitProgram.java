@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.git;
 
+import dev.suil.internal.revision.DiskFolder;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;
@@ -72,6 +73,9 @@ record GitProgram(Map<String, String> environment) {
     }
 
     private String runOver(String protocols, Path folder, String input, String... arguments) throws GitException {
+        if (!DiskFolder.isReal(folder)) {
+            throw new GitException(Messages.text("GitProgram.needsFolder", folder.toUri()));
+        }
         ProcessBuilder builder = new ProcessBuilder(words(arguments)).directory(folder.toFile());
         builder.environment().clear();
         builder.environment().putAll(quiet());

@@ -3,11 +3,13 @@ package dev.suil.ssh.internal.git;
 import dev.suil.SuilException;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.problem.Problems;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.ModuleSource;
 import dev.suil.internal.workspace.ModulesFile;
 import dev.suil.internal.workspace.ModulesFileEdit;
+import dev.suil.internal.workspace.Surroundings;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.GitModules.InstallResult;
@@ -40,7 +42,11 @@ public final class Installation {
         if (pin) {
             ModulesFileEdit.move(workspace, pins(read(workspace), workspace, cache, git));
         }
-        return new Installing(new ModuleHomes(workspace, cache, read(workspace)), git).all();
+        ModulesFile file = read(workspace);
+        return new Installing(
+                        new ModuleHomes(new Revision(workspace), Surroundings.of(workspace, cache), file, Map.of()),
+                        git)
+                .all();
     }
 
     private static ModulesFile read(Path workspace) {

@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.git;
 
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,9 +18,9 @@ public record WorkspaceCommit(String id, boolean dirty) {
     private static final int SHORT = 7;
 
     /** Runs {@code git} to find the commit; empty if git is not installed or the workspace has no commit. */
-    public static Optional<WorkspaceCommit> of(Path workspace) {
+    public static Optional<WorkspaceCommit> of(Revision revision) {
         try {
-            return new CheckoutHistory(workspace).head();
+            return new CheckoutHistory(revision.root()).of(revision);
         } catch (GitException e) {
             return Optional.empty();
         }

@@ -56,6 +56,7 @@ public final class NixosDelivery implements PreparedBuild {
             context.interruption()
                     .compute(() -> systems.build(nix, whole.get(), later))
                     .forEach((node, system) -> built.put(node, new NixosDelivery(system)));
+            context.source().checkout().revision().requireCurrentModules(); // Nix has read the folder itself
             prepared.builds().putAll(built);
             if (context.applies()) {
                 prepared.copy(

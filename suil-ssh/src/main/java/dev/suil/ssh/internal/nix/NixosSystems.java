@@ -160,8 +160,8 @@ public final class NixosSystems {
         if (!workspace.nodeNames().isEmpty() && loaded.values().stream().anyMatch(NixosSystems::hasSystem)) {
             SuilException.throwIfAny(directory.problems());
         }
-        NixosSystems systems =
-                new NixosSystems(directory, new Declarer(loaded, modules), new FactsFolder(workspace.root()), progress);
+        NixosSystems systems = new NixosSystems(
+                directory, new Declarer(loaded, modules), new FactsFolder(workspace.state()), progress);
         SuilException.throwIfAny(systems.undeclared.list());
         if (systems.isEmpty()) {
             return List.of();

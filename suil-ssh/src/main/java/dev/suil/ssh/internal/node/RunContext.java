@@ -36,7 +36,7 @@ public record RunContext(
 
     /** The workspace's cache of facts. */
     public FactsFolder facts() {
-        return new FactsFolder(source.workspace());
+        return new FactsFolder(source.state());
     }
 
     /** Whether the run changes nodes. */

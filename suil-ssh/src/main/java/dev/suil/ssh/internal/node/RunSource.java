@@ -7,6 +7,7 @@ import java.nio.file.Path;
 /**
  * Where a run comes from, as its locks and records state it.
  *
+ * @param state the folder for facts and records
  * @param operator the user who started the run
  */
-public record RunSource(Path workspace, Run run, Operator operator, GitCheckout checkout) {}
+public record RunSource(Path state, Run run, Operator operator, GitCheckout checkout) {}

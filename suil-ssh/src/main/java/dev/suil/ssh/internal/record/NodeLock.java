@@ -45,7 +45,7 @@ public final class NodeLock implements AutoCloseable {
         FileChannel channel = FileChannel.open(
                 file,
                 Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-                PrivateFiles.permissions("rw-------"));
+                PrivateFiles.permissions(file, "rw-------"));
         boolean taken = false;
         try {
             @Nullable FileLock lock = tryLock(channel);

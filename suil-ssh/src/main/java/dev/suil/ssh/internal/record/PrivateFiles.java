@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,7 +20,7 @@ final class PrivateFiles {
     static void write(Path file, String text) throws IOException {
         Path folder = parent(file);
         folders(folder);
-        Path temporary = Files.createTempFile(folder, "." + file.getFileName(), ".new", permissions("rw-------"));
+        Path temporary = Files.createTempFile(folder, "." + file.getFileName(), ".new", permissions(file, "rw-------"));
         try {
             Files.writeString(temporary, text, StandardCharsets.UTF_8);
             move(temporary, file);
@@ -32,13 +31,13 @@ final class PrivateFiles {
 
     /** Creates {@code folder} and its parents. */
     static void folders(Path folder) throws IOException {
-        Files.createDirectories(folder, permissions("rwx------"));
+        Files.createDirectories(folder, permissions(folder, "rwx------"));
     }
 
     /** Creates {@code folder}, which must not exist. */
     static void newFolder(Path folder) throws IOException {
         folders(parent(folder));
-        Files.createDirectory(folder, permissions("rwx------"));
+        Files.createDirectory(folder, permissions(folder, "rwx------"));
     }
 
     /** Creates {@code folder}, adding a suffix if the name is taken. */
@@ -71,8 +70,8 @@ final class PrivateFiles {
         }
     }
 
-    static FileAttribute<?>[] permissions(String mode) {
-        return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
+    static FileAttribute<?>[] permissions(Path file, String mode) {
+        return file.getFileSystem().supportedFileAttributeViews().contains("posix")
                 ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))}
                 : new FileAttribute<?>[0];
     }

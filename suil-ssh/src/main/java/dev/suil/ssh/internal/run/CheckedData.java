@@ -14,6 +14,7 @@ import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Secrets;
+import dev.suil.internal.threads.Workers;
 import dev.suil.internal.types.base.HostFacts;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -37,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 /** Resolves the nodes of a run, and runs all checks that need no connection. */
 final class CheckedData {
 
-    private final Path workspace;
+    private final Path state;
+    private final Workers workers;
     private final RunInputs inputs;
     private final Run run;
     private final RunSettings settings;
@@ -47,9 +49,9 @@ final class CheckedData {
     private final Declarer declarer;
     private final ProblemCollector found = new ProblemCollector();
 
-    CheckedData(
-            Path workspace, RunInputs inputs, Run run, RunSettings settings, Identities identities, boolean factsOnly) {
-        this.workspace = workspace;
+    CheckedData(RunInputs inputs, Run run, RunSettings settings, Identities identities, boolean factsOnly) {
+        this.state = inputs.surroundings().state();
+        this.workers = inputs.surroundings().workers();
         this.inputs = inputs;
         this.run = run;
         this.settings = settings;
@@ -82,7 +84,11 @@ final class CheckedData {
      * @throws SuilException if the data is invalid; it lists all errors
      */
     Directory beforeConnecting(Consumer<Directory> resolved) {
-        return factsOnly ? forFacts() : forApply(resolved);
+        Directory directory = factsOnly ? forFacts() : forApply(resolved);
+        if (!factsOnly && !settings.dryRun()) {
+            inputs.secure();
+        }
+        return directory;
     }
 
     /**
@@ -122,7 +128,7 @@ final class CheckedData {
         } catch (SuilException e) {
             throw together(e);
         }
-        SuilException.throwIfAny(new Narrowed(directory, declarer).problems(() -> new LastLookups(workspace)::of));
+        SuilException.throwIfAny(new Narrowed(directory, declarer).problems(() -> new LastLookups(state)::of));
         return inParallel(RunChecks.forApply(directory, declarer));
     }
 
@@ -197,7 +203,7 @@ final class CheckedData {
 
     /** Runs all checks that need no connection, across all nodes. */
     private void check(Directory directory, Map<String, Map<String, Object>> hosts) {
-        FactsFolder facts = new FactsFolder(workspace);
+        FactsFolder facts = new FactsFolder(state);
         ProblemCollector problems = new ProblemCollector();
         problems.addAll(inputs.problems(settings, directory));
         List<Secrets.Use> uses = new ArrayList<>();
@@ -207,12 +213,9 @@ final class CheckedData {
                 uses.addAll(declarer.secrets(node));
             }
         }
-        problems.addAll(Secrets.check(uses, identities));
+        problems.addAll(Secrets.check(uses, identities, workers));
         if (!factsOnly) {
-            directory.nodes().parallelStream()
-                    .map(node -> problems(node, facts, hosts))
-                    .toList()
-                    .forEach(problems::addAll);
+            workers.map(directory.nodes(), node -> problems(node, facts, hosts)).forEach(problems::addAll);
             problems.addAll(commandProblems(directory));
         }
         SuilException.throwIfAny(problems.list());
@@ -237,7 +240,8 @@ final class CheckedData {
                 on.values().stream()
                         .flatMap(node -> ConnectionSecrets.of(inputs.deployment(node)).stream())
                         .toList(),
-                identities));
+                identities,
+                workers));
         return problems;
     }
 

@@ -29,6 +29,7 @@ final class ConnectionSecrets {
     private static void add(Deployment deployment, KeyPath path, List<Secrets.Use> uses) {
         if (deployment.connector().isSsh()) {
             add(deployment, path.child("ssh_password"), deployment.password(), uses);
+            add(deployment, path.child("ssh_key"), deployment.secretKey(), uses);
             add(deployment, path.child("ssh_key_password"), deployment.keyPassword(), uses);
         }
         if (deployment.sudo() != Sudo.NEVER) {

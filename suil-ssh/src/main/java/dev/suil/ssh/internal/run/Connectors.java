@@ -5,6 +5,7 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Connector;
 import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
@@ -24,17 +25,20 @@ final class Connectors implements Transport {
     /** The caller's connector; null for none. */
     private final @Nullable Connector own;
 
-    private final Transport ssh = new MinaConnector();
+    private final SshCredentials credentials;
+    private final Transport ssh;
     private final Transport local = new LocalConnector();
     private @Nullable Transport openSsh;
     private boolean closed;
 
-    private Connectors(@Nullable Connector own) {
+    private Connectors(@Nullable Connector own, SshCredentials credentials) {
         this.own = own;
+        this.credentials = credentials;
+        this.ssh = new MinaConnector(credentials);
     }
 
     static Transport of(RunSettings settings) {
-        return new Connectors(settings.connector());
+        return new Connectors(settings.connector(), settings.ssh());
     }
 
     @Override
@@ -75,7 +79,7 @@ final class Connectors implements Transport {
     @Override
     public void prepare(Deployment deployment) {
         if (usesSsh(deployment)) {
-            ssh(deployment).prepare(deployment);
+            client(deployment).prepare(deployment);
         }
     }
 
@@ -83,7 +87,22 @@ final class Connectors implements Transport {
         return own == null && deployment.connector().isSsh();
     }
 
-    private synchronized Transport ssh(Deployment deployment) {
+    /** The ssh program takes keys only from files and the agent, and would use the user's own without a word. */
+    private Transport ssh(Deployment deployment) throws TransportException {
+        boolean ofUser = credentials.isOfUser()
+                && credentials.keys().isEmpty()
+                && credentials.knownHosts().isEmpty();
+        if (deployment.connector() == Deployment.Connector.OPENSSH && (!ofUser || deployment.secretKey() != null)) {
+            throw new TransportException(
+                    TransportException.Kind.KEY,
+                    Messages.text("Connectors.keysInMemory", deployment.node()),
+                    Messages.text("Connectors.keysInMemoryHint"),
+                    null);
+        }
+        return client(deployment);
+    }
+
+    private synchronized Transport client(Deployment deployment) {
         if (deployment.connector() != Deployment.Connector.OPENSSH) {
             return ssh;
         } else if (openSsh == null) {

@@ -186,12 +186,13 @@ public final class EachHost {
 
     private RunResult visit(Visit visit) {
         SuilException.throwIfAny(inputs.problems(settings, directory));
-        Identities identities = Identities.of(settings.ageKeys());
+        Identities identities = inputs.identities(settings);
         List<Problem> problems = Secrets.check(
                 directory.nodes().stream()
                         .flatMap(node -> ConnectionSecrets.of(inputs.deployment(node)).stream())
                         .toList(),
-                identities);
+                identities,
+                inputs.surroundings().workers());
         SuilException.throwIfAny(problems);
         long start = System.nanoTime();
         listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
@@ -213,7 +214,7 @@ public final class EachHost {
     }
 
     private RunResult result() {
-        return new RunResult(directory.run(), results, interruption.asked(), List.of());
+        return new RunResult(directory.run(), results, interruption.asked(), List.of(), listener.failures());
     }
 
     private void one(Node node, Visit visit, NodeLinks links) {

@@ -164,9 +164,9 @@ final class NodeRun {
     private NodeResult lockedInWorkspace() throws NodeFailure, TransportException, ApplyRefusedException, IOException {
         RunSource source = context.source();
         NodeLock lock = NodeLock.take(
-                        source.workspace(), node.name(), source.operator().holder())
+                        source.state(), node.name(), source.operator().holder())
                 .orElseThrow(() -> new NodeFailure(
-                        Messages.text("ApplyChannel.locked", NodeLock.holder(source.workspace(), node.name())),
+                        Messages.text("ApplyChannel.locked", NodeLock.holder(source.state(), node.name())),
                         Messages.text("ApplyChannel.lockedHint")));
         try (lock) {
             return stages();

@@ -3,8 +3,11 @@ package dev.suil.ssh.internal.run;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
+import dev.suil.ssh.RunResult;
 import dev.suil.ssh.internal.node.Interruption;
 import java.lang.System.Logger.Level;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * Passes events from all threads to the caller's listener, one at a time. An exception from the listener does not
@@ -14,6 +17,7 @@ final class Reports implements RunListener {
 
     private final RunListener listener;
     private final Interruption interruption;
+    private final Map<String, RunResult.Failure> failures = new ConcurrentSkipListMap<>();
     private boolean failed;
 
     Reports(RunListener listener, Interruption interruption) {
@@ -23,7 +27,15 @@ final class Reports implements RunListener {
 
     @Override
     public void on(RunEvent event) {
+        if (event instanceof RunEvent.NodeEnded ended && ended.message() != null) {
+            failures.put(ended.node(), new RunResult.Failure(ended.message(), ended.hint()));
+        }
         report(() -> listener.on(event));
+    }
+
+    /** The failures that were reported, by node. */
+    Map<String, RunResult.Failure> failures() {
+        return failures;
     }
 
     /** Runs a caller-supplied callback. */

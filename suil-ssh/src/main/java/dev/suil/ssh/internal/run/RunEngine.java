@@ -29,6 +29,7 @@ import dev.suil.ssh.internal.record.RunFolder;
 import dev.suil.ssh.internal.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.nio.file.ReadOnlyFileSystemException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -40,11 +41,11 @@ import org.jspecify.annotations.Nullable;
 /** Runs a workspace's nodes, starting with all checks that need no connection. Use each instance only once. */
 public final class RunEngine {
 
-    private final Path workspace;
+    private final Path state;
     private final RunInputs inputs;
     private final Run run;
     private final RunSettings settings;
-    private final RunListener listener;
+    private final Reports listener;
     private final Interruption interruption;
     private final boolean factsOnly;
     private final Instant started = Instant.now();
@@ -54,15 +55,14 @@ public final class RunEngine {
     private final GitCheckout checkout;
 
     public RunEngine(
-            Path workspace,
             RunInputs inputs,
             Run run,
             RunSettings settings,
             RunListener listener,
             Interruption interruption,
             boolean factsOnly) {
-        this.workspace = workspace;
-        this.checkout = new GitCheckout(workspace, operator.machine());
+        this.state = inputs.surroundings().state();
+        this.checkout = new GitCheckout(inputs.revision(), operator.machine());
         this.inputs = inputs;
         this.run = run;
         this.settings = settings;
@@ -89,8 +89,8 @@ public final class RunEngine {
     }
 
     private RunResult checkedAndRun(List<Preparer> preparers) {
-        Identities identities = Identities.of(settings.ageKeys());
-        CheckedData data = new CheckedData(workspace, inputs, run, settings, identities, factsOnly);
+        Identities identities = inputs.identities(settings);
+        CheckedData data = new CheckedData(inputs, run, settings, identities, factsOnly);
         Transport transport = Connectors.of(settings);
         Directory directory;
         try {
@@ -104,7 +104,7 @@ public final class RunEngine {
         listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
         try (transport) {
             RunContext context = new RunContext(
-                    new RunSource(workspace, data.touching(directory), operator, checkout),
+                    new RunSource(state, data.touching(directory), operator, checkout),
                     settings,
                     factsOnly,
                     directory,
@@ -118,10 +118,10 @@ public final class RunEngine {
             data.report(e.problems());
             throw e;
         } finally {
-            RunResult result = log.result(interruption.asked(), data.found());
+            RunResult result = log.result(interruption.asked(), data.found(), listener.failures());
             listener.on(new RunEvent.RunEnded(result, log.path(), Duration.ofNanos(System.nanoTime() - start)));
         }
-        return log.result(interruption.asked(), data.found());
+        return log.result(interruption.asked(), data.found(), listener.failures());
     }
 
     private void connected(RunContext unprobed, CheckedData data, RunLog log, List<Preparer> preparers) {
@@ -236,7 +236,7 @@ public final class RunEngine {
         }
         if (settings.keep() > 0 && !factsOnly && !settings.dryRun()) {
             try {
-                Pruning.prune(workspace, settings.keep());
+                Pruning.prune(state, settings.keep());
             } catch (IOException e) {
                 listener.on(new RunEvent.Notice(null, Messages.text("RunEngine.cannotPrune", e.getMessage())));
             }
@@ -245,8 +245,8 @@ public final class RunEngine {
 
     private RunFolder folder() {
         try {
-            return RunFolder.create(workspace, started, run.shard(), operator.holder());
-        } catch (IOException e) {
+            return RunFolder.create(state, started, run.shard(), operator.holder());
+        } catch (IOException | ReadOnlyFileSystemException e) {
             throw unrecorded(e);
         }
     }
@@ -259,11 +259,12 @@ public final class RunEngine {
         }
     }
 
-    private static SuilException unrecorded(IOException cause) {
+    private static SuilException unrecorded(Exception cause) {
         return new SuilException(List.of(Problem.of(
                         ProblemCode.WORKSPACE_UNREADABLE,
                         Origin.file(".runs"),
-                        Messages.text("RunEngine.cannotRecord", cause.getMessage()))
+                        Messages.text(
+                                "RunEngine.cannotRecord", cause.getMessage() == null ? cause : cause.getMessage()))
                 .withHint(Messages.text("RunEngine.cannotRecordHint"))));
     }
 }

@@ -14,9 +14,12 @@ import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.revision.Revision;
+import dev.suil.internal.secret.Identities;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.internal.workspace.Surroundings;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.RunSettings;
@@ -35,6 +38,20 @@ public interface RunInputs {
     /** Returns inputs computed from {@code workspace}. */
     static RunInputs of(OpenWorkspace workspace) {
         return new WorkspaceInputs(workspace);
+    }
+
+    /** The folders, threads and secrets of the workspace. */
+    Surroundings surroundings();
+
+    /** The files that the run is computed from. */
+    Revision revision();
+
+    /** Reads all that the run may need later, so that an edit cannot stop it halfway. */
+    void secure();
+
+    /** The age keys of {@code settings}, and the secrets that the program holds. */
+    default Identities identities(RunSettings settings) {
+        return Identities.of(settings.ageKeys()).with(surroundings().secrets());
     }
 
     /**
@@ -79,6 +96,21 @@ public interface RunInputs {
     Map<String, LoadedModule> loadCorrect(Collection<String> modules);
 
     record WorkspaceInputs(OpenWorkspace opened) implements RunInputs {
+
+        @Override
+        public Surroundings surroundings() {
+            return WorkspaceFacade.layered(opened).surroundings();
+        }
+
+        @Override
+        public Revision revision() {
+            return WorkspaceFacade.layered(opened).data().revision();
+        }
+
+        @Override
+        public void secure() {
+            WorkspaceFacade.layered(opened).secure();
+        }
 
         @Override
         public Directory resolve(Run run, Map<String, OsFacts> probed) {
@@ -165,7 +197,7 @@ public interface RunInputs {
 
         @Override
         public Deployment deployment(Node node) {
-            return DeploymentReader.read(node.name(), node.deployment());
+            return DeploymentReader.read(node.name(), node.deployment(), opened.root());
         }
 
         @Override

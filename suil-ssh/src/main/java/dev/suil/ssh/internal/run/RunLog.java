@@ -76,8 +76,9 @@ final class RunLog {
         return folder == null ? null : folder.path();
     }
 
-    synchronized RunResult result(boolean interrupted, List<Problem> problems) {
-        return new RunResult(run, results, interrupted, problems);
+    synchronized RunResult result(
+            boolean interrupted, List<Problem> problems, Map<String, RunResult.Failure> failures) {
+        return new RunResult(run, results, interrupted, problems, failures);
     }
 
     private void write(@Nullable Instant ended, boolean interrupted, @Nullable WorkspaceCommit commit)

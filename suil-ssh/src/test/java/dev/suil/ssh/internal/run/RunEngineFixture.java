@@ -60,8 +60,7 @@ abstract class RunEngineFixture {
 
     RunEngine engine(boolean factsOnly) {
         return new RunEngine(
-                workspace,
-                inputs,
+                inputs.in(workspace),
                 Run.all(),
                 settings,
                 event -> {

@@ -56,8 +56,7 @@ class RunEngineOnceTest extends RunEngineFixture {
     }
 
     private Map<String, NodeResult> apply(Run run, RunListener listener) {
-        return new RunEngine(
-                        workspace, RunInputs.of(Suil.open(workspace)), run, settings, listener, interruption, false)
+        return new RunEngine(RunInputs.of(Suil.open(workspace)), run, settings, listener, interruption, false)
                 .run()
                 .nodes();
     }

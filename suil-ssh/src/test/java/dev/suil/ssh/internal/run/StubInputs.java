@@ -13,10 +13,13 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.revision.Revision;
 import dev.suil.internal.workspace.Deployment;
+import dev.suil.internal.workspace.Surroundings;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,6 +44,26 @@ final class StubInputs implements RunInputs {
     private final List<Directory.Phase> phases = new ArrayList<>();
     Supplier<Integer> parallel = () -> 1;
     Duration confirm = Duration.ZERO;
+
+    Path workspace = Path.of("");
+
+    StubInputs in(Path folder) {
+        workspace = folder;
+        return this;
+    }
+
+    @Override
+    public Surroundings surroundings() {
+        return Surroundings.of(workspace, workspace);
+    }
+
+    @Override
+    public Revision revision() {
+        return new Revision(workspace);
+    }
+
+    @Override
+    public void secure() {}
 
     /** Adds a node. Its OS is known after a run has read it. */
     StubInputs node(String name, @Nullable OsFacts os) {
@@ -169,6 +192,7 @@ final class StubInputs implements RunInputs {
                 Deployment.Connector.LOCAL,
                 node.name(),
                 false,
+                null,
                 null,
                 null,
                 null,

@@ -129,6 +129,18 @@ public final class OperationRunner implements AutoCloseable {
         }
     }
 
+    /** For a removal of which only a part was taken back: the host goes on tracking its things. */
+    public void keepTracking(JournalEntry entry) {
+        LedgerChange was = entry.ledger();
+        LedgerChange now = new LedgerChange(was.added(), Set.of(), was.before(), was.after());
+        journal.set(entry.id(), entry.status(), now);
+        try {
+            channel.journal(HostJournal.corrected(entry.number(), now));
+        } catch (TransportException e) {
+            // The next request reports a lost connection.
+        }
+    }
+
     void reboot(String module, PlannedHandler handler) throws TransportException, ApplyRefusedException, NodeFailure {
         channel = rebooter.reboot(channel, handler.handler(), module, journal);
         confirmation.protect(channel);

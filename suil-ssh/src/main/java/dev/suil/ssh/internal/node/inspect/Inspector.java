@@ -108,8 +108,7 @@ public final class Inspector {
         Set<Fact<?, ?>> expected = asked(declarer.assuming(context.facts().named(name))
                 .declare(node, host, null, context.settings().force()));
         expected.addAll(declarer.probes(node, host));
-        expected.addAll(
-                new LeftoverCache(context.source().workspace(), name).read().reads(host));
+        expected.addAll(new LeftoverCache(context.source().state(), name).read().reads(host));
         return expected;
     }
 
@@ -128,7 +127,7 @@ public final class Inspector {
     private Probe accepted(Node node, Probe read) throws NodeFailure {
         session.link().notice().ifPresent(session::notice);
         Probe probe = read.format() == Probe.NO_STATE
-                ? read.withRecorded(RecordedMemory.of(context.source().workspace(), node.name()))
+                ? read.withRecorded(RecordedMemory.of(context.source().state(), node.name()))
                 : read;
         if (probe.damage() != null) {
             session.notice(probe.damage());

@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.SuilException;
 import dev.suil.internal.check.UpgradeWarnings;
+import dev.suil.internal.host.SimulatedHost;
 import dev.suil.internal.planning.NodePlanner;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.text.Messages;
@@ -19,6 +20,7 @@ import dev.suil.ssh.internal.node.inspect.HostObstacles;
 import dev.suil.ssh.internal.node.inspect.Inspection;
 import dev.suil.ssh.internal.node.once.NodeSteps;
 import dev.suil.ssh.internal.record.LeftoverCache;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -38,7 +40,7 @@ public final class Planning {
     public CheckedPlan plan(Inspection found) throws NodeFailure, TransportException {
         NodePlanner planner = new NodePlanner(found.scope(), found.declared());
         NodePlanner.Result planned = session.timeline().step(Step.QUEUE, () -> ask(planner, found));
-        new LeftoverCache(context.source().workspace(), session.name())
+        new LeftoverCache(context.source().state(), session.name())
                 .write(new LeftoverCache.Expected(planned.leftovers().expected(), planned.dependencies()));
         NodePlan work = !context.settings().handlersLater()
                 ? planned.plan()
@@ -106,7 +108,18 @@ public final class Planning {
         if (!work.isEmpty()) {
             SuilException.throwIfAny(planned.narrowed());
         }
-        List<Problem> problems = work.problems();
+        List<Problem> problems = new ArrayList<>(work.problems());
+        SimulatedHost simulated = found.probe().machine().simulated();
+        if (simulated != null && context.applies()) {
+            for (Problem outside : simulated.outside(work)) {
+                if (simulated.refuses()) {
+                    problems.add(outside);
+                } else {
+                    System.getLogger(SimulatedHost.class.getName())
+                            .log(System.Logger.Level.WARNING, session.safe().of(outside.toString()));
+                }
+            }
+        }
         if (!problems.isEmpty()) {
             problems.forEach(problem ->
                     session.report(new RunEvent.ResourceFails(session.name(), problem.place(), problem.message())));

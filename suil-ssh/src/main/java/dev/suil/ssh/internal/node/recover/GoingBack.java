@@ -141,6 +141,10 @@ record GoingBack(NodeSession session, CheckedPlan plan, OperationRunner runner, 
                 .filter(entry -> journal.entry(entry.id()).status() == ChangeStatus.RESTORED)
                 .map(entry -> entry.id().name())
                 .toList());
+        pruned.stream()
+                .map(entry -> journal.entry(entry.id()))
+                .filter(JournalEntry::isDone)
+                .forEach(runner::keepTracking);
         markRestored(journal.restorable().stream()
                 .filter(entry -> HandlerUnits.units(entry.footprint()).anyMatch(report::isStopped))
                 .toList());

@@ -27,7 +27,9 @@ public final class SshConfigReader {
     /** Long enough for the programs that {@code Match exec} runs. */
     private static final int SECONDS = 20;
 
-    private final String program;
+    /** Null to use nothing of this user or machine. */
+    private final @Nullable String program;
+
     private final Map<String, String> environment;
 
     /** Uses {@code ssh} from the {@code PATH} and this process's environment. */
@@ -35,9 +37,14 @@ public final class SshConfigReader {
         this("ssh", System.getenv());
     }
 
-    public SshConfigReader(String program, Map<String, String> environment) {
+    public SshConfigReader(@Nullable String program, Map<String, String> environment) {
         this.program = program;
         this.environment = Map.copyOf(environment);
+    }
+
+    /** Reads only a file that the node's data names, and adds no keys, known hosts or agent. */
+    public static SshConfigReader withoutUser() {
+        return new SshConfigReader(null, Map.of());
     }
 
     /** Reads the configuration for a node or one of its jump hosts, from the file that the node's data names. */
@@ -65,7 +72,7 @@ public final class SshConfigReader {
      */
     public SshConfig read(String name, @Nullable String user, @Nullable Integer port, @Nullable Path file)
             throws IOException {
-        List<String> command = new ArrayList<>(List.of(program, "-G"));
+        List<String> command = new ArrayList<>(List.of(String.valueOf(program), "-G"));
         if (file != null) {
             command.addAll(List.of("-F", file.toString()));
         }
@@ -77,7 +84,7 @@ public final class SshConfigReader {
         }
         // a host name that begins with a dash must not become an option
         command.addAll(List.of("--", name));
-        Map<String, List<String>> options = ask(command);
+        Map<String, List<String>> options = program == null ? null : ask(command);
         boolean fromClient = options != null;
         if (options == null) {
             options = withoutClient(name, file);
@@ -140,17 +147,19 @@ public final class SshConfigReader {
         return options;
     }
 
-    private static Map<String, List<String>> withoutClient(String name, @Nullable Path file) throws IOException {
+    private Map<String, List<String>> withoutClient(String name, @Nullable Path file) throws IOException {
         Map<String, List<String>> options = new LinkedHashMap<>();
         Path config = file == null ? Path.of(System.getProperty("user.home"), ".ssh", "config") : file;
-        if (file != null || Files.exists(config)) {
+        if (file != null || program != null && Files.exists(config)) {
             options.putAll(ConfigFile.read(config, name));
         }
         options.computeIfPresent(
                 "hostname",
                 (key, host) -> List.of(
                         host.get(0).replace("%h", name).replace("%%", "%").toLowerCase(Locale.ROOT)));
-        ConfigFile.defaults().forEach(options::putIfAbsent);
+        if (program != null) {
+            ConfigFile.defaults().forEach(options::putIfAbsent);
+        }
         return options;
     }
 }

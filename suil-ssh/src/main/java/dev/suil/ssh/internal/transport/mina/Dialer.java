@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Deployment;
+import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.SameHost;
@@ -37,21 +38,39 @@ final class Dialer {
     private static final Duration MIN_AUTHENTICATION = Duration.ofSeconds(30);
 
     private final Supplier<SshClient> client;
-    private final SshConfigReader configs = new SshConfigReader();
+    private final SshCredentials credentials;
+    private final SshConfigReader configs;
     private final Map<String, ConnectionLimiter> limiters = new ConcurrentHashMap<>();
 
     /** @param client called as late as possible, because it may still be starting */
-    Dialer(Supplier<SshClient> client) {
+    Dialer(Supplier<SshClient> client, SshCredentials credentials) {
         this.client = client;
+        this.credentials = credentials;
+        this.configs = credentials.isOfUser() ? new SshConfigReader() : SshConfigReader.withoutUser();
+    }
+
+    /**
+     * The secrets of a node's data.
+     *
+     * @param key the text of its private key; null if the data has none
+     */
+    record Login(
+            LazyPassword password,
+            LazyPassword passphrase,
+            @Nullable String key) {
+
+        @Override
+        public String toString() {
+            return "***";
+        }
     }
 
     /** Connects and authenticates. When the session is closed, its proxies are closed too. */
-    ClientSession dial(Deployment deployment, @Nullable SameHost same, LazyPassword password, LazyPassword passphrase)
-            throws TransportException {
+    ClientSession dial(Deployment deployment, @Nullable SameHost same, Login login) throws TransportException {
         Target target = target(deployment, same);
         SshConfig config = target.config();
         String jumps = deployment.proxyJump() != null ? deployment.proxyJump() : config.proxyJump();
-        return open(target, SshAddress.jumps(jumps), password, passphrase, 0);
+        return open(target, SshAddress.jumps(jumps), login, 0);
     }
 
     /** The node of {@code deployment}, with its ssh configuration. */
@@ -60,6 +79,7 @@ final class Dialer {
         return new Target(
                 deployment.node(),
                 deployment,
+                credentials,
                 configs.read(deployment, new SshAddress(deployment.user(), name, deployment.port())),
                 false,
                 same instanceof SameHost.AsIn in ? target(in.ordinary(), null) : null,
@@ -68,17 +88,16 @@ final class Dialer {
                         : null);
     }
 
-    private ClientSession open(
-            Target target, List<SshAddress> jumps, LazyPassword password, LazyPassword passphrase, int depth)
+    private ClientSession open(Target target, List<SshAddress> jumps, Login login, int depth)
             throws TransportException {
         SshAddress.checkJumps(depth);
         target.requireSupport();
-        Proxy proxy = jumps.isEmpty() ? command(target) : jump(target, jumps, password, passphrase, depth);
+        Proxy proxy = jumps.isEmpty() ? command(target) : jump(target, jumps, login, depth);
         try {
             // a ProxyCommand accepts one connection only, so there is no second attempt
             ClientSession session = proxy instanceof ProxyCommand
-                    ? session(target, proxy, password, passphrase)
-                    : limiter(target.config()).connect(() -> session(target, proxy, password, passphrase));
+                    ? session(target, proxy, login)
+                    : limiter(target.config()).connect(() -> session(target, proxy, login));
             if (proxy != null) {
                 session.addCloseFutureListener(closed -> proxy.close());
             }
@@ -107,8 +126,7 @@ final class Dialer {
         }
     }
 
-    private Proxy jump(Target target, List<SshAddress> jumps, LazyPassword password, LazyPassword passphrase, int depth)
-            throws TransportException {
+    private Proxy jump(Target target, List<SshAddress> jumps, Login login, int depth) throws TransportException {
         Deployment deployment = target.deployment();
         SshAddress last = jumps.get(jumps.size() - 1);
         SshConfig config = configs.read(deployment, last);
@@ -117,15 +135,15 @@ final class Dialer {
             before = SshAddress.jumps(config.proxyJump());
         }
         String label = Messages.text("Dialer.jumpHost", last.host(), deployment.node());
-        Target host = new Target(label, deployment, config, true, null, null);
-        return new ProxyJump(label, open(host, before, password, passphrase, depth + 1));
+        Target host = new Target(label, deployment, credentials, config, true, null, null);
+        return new ProxyJump(label, open(host, before, login, depth + 1));
     }
 
-    private ClientSession session(Target target, @Nullable Proxy proxy, LazyPassword password, LazyPassword passphrase)
-            throws TransportException {
+    private ClientSession session(Target target, @Nullable Proxy proxy, Login login) throws TransportException {
         // start the client before reading any key, because MINA supports JDK keys only after startup
         SshClient started = client.get();
-        try (OfferedKeys keys = new OfferedKeys(target, passphrase)) {
+        try (OfferedKeys keys = new OfferedKeys(target, login.passphrase(), login.key())) {
+            LazyPassword password = login.password();
             boolean withPassword = password.isSet() && !target.jump();
             Attempt attempt = new Attempt(target, new HostKeyCheck(target), keys, withPassword);
             ClientSession session = connect(started, attempt, proxy);

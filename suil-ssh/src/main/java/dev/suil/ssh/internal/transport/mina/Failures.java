@@ -160,7 +160,9 @@ public final class Failures {
         String hint = farewell != null && tried.size() > 1
                 ? Messages.text("Failures.tooManyKeysHint")
                 : Messages.text("Failures.loginRejectedHint");
-        if (attempt.keys.agentIsEmpty()) {
+        if (!attempt.target.credentials().isOfUser()) {
+            return new TransportException(Kind.AUTHENTICATION, message, Messages.text("Failures.givenKeysHint"), cause);
+        } else if (attempt.keys.agentIsEmpty()) {
             hint = Messages.text("Failures.emptyAgentHint", hint);
         }
         return new TransportException(Kind.AUTHENTICATION, message, Messages.text("Failures.orOpenSsh", hint), cause);

@@ -49,7 +49,12 @@ final class HostKeyCheck {
 
     private KnownHosts read(String host, @Nullable String alias) throws TransportException {
         try {
-            return KnownHosts.read(files, host, target.config().port(), alias);
+            return KnownHosts.read(
+                    files,
+                    target.credentials().knownHosts(),
+                    host,
+                    target.config().port(),
+                    alias);
         } catch (IOException e) {
             throw new TransportException(
                     Kind.HOST_KEY_UNKNOWN,
@@ -237,7 +242,9 @@ final class HostKeyCheck {
                             target.label(),
                             describe(key),
                             known.hasAuthority() ? Messages.text("HostKeyCheck.noValidCertificate", known.name()) : ""),
-                    Messages.text("HostKeyCheck.unknownHint", known.name(), key, file),
+                    files.isEmpty() && !target.credentials().isOfUser()
+                            ? Messages.text("HostKeyCheck.notGivenHint", known.name(), key)
+                            : Messages.text("HostKeyCheck.unknownHint", known.name(), key, file),
                     null);
         }
         try {
@@ -257,7 +264,9 @@ final class HostKeyCheck {
                 Kind.HOST_KEY_CHANGED,
                 Messages.text(
                         "HostKeyCheck.changed", target.label(), describe(key), other.place(), describe(other.key())),
-                Messages.text("HostKeyCheck.changedHint", other.number(), other.file(), name(other)),
+                other.file().equals(KnownHosts.GIVEN)
+                        ? Messages.text("HostKeyCheck.givenChangedHint", other.number())
+                        : Messages.text("HostKeyCheck.changedHint", other.number(), other.file(), name(other)),
                 null);
     }
 

@@ -11,8 +11,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * line numbers, reads one file only, and does not apply {@code *} to ports other than 22.
  */
 final class KnownHosts {
+
+    /** Stands for the file of the lines that a program has given. */
+    static final Path GIVEN = Path.of("withKnownHosts");
 
     private static final String AUTHORITY = "cert-authority";
     private static final String REVOKED = "revoked";
@@ -100,15 +105,25 @@ final class KnownHosts {
      * @throws IOException if a file exists but cannot be read
      */
     static KnownHosts read(List<Path> files, String host, int port, @Nullable String alias) throws IOException {
+        return read(files, "", host, port, alias);
+    }
+
+    /** @param given more lines, from the program */
+    static KnownHosts read(List<Path> files, String given, String host, int port, @Nullable String alias)
+            throws IOException {
+        Map<Path, String> texts = new LinkedHashMap<>(Map.of(GIVEN, given));
+        for (Path file : files) {
+            if (Files.exists(file)) {
+                texts.put(file, KeyFiles.read(file));
+            }
+        }
         String name = alias != null ? alias : KnownHostHashValue.createHostPattern(host, port);
         List<Line> lines = new ArrayList<>();
         List<Line> withoutPort = new ArrayList<>();
         List<Line> otherPorts = new ArrayList<>();
-        for (Path file : files) {
-            if (!Files.exists(file)) {
-                continue;
-            }
-            List<String> all = KeyFiles.read(file).lines().toList();
+        for (Map.Entry<Path, String> text : texts.entrySet()) {
+            Path file = text.getKey();
+            List<String> all = text.getValue().lines().toList();
             for (int i = 0; i < all.size(); i++) {
                 Optional<KnownHostEntry> entry = parse(all.get(i));
                 if (entry.isPresent() && isAbout(entry.get(), name)) {

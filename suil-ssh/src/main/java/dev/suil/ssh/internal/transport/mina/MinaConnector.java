@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
+import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.SameHost;
@@ -38,8 +39,16 @@ public final class MinaConnector implements Transport {
 
     private final Object lock = new Object();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Dialer dialer = new Dialer(this::client);
+    private final Dialer dialer;
     private @Nullable CompletableFuture<SshClient> client;
+
+    public MinaConnector() {
+        this(SshCredentials.ofUser());
+    }
+
+    public MinaConnector(SshCredentials credentials) {
+        this.dialer = new Dialer(this::client, credentials);
+    }
 
     /** Starts MINA in the background, so that the first connection need not wait for it. */
     @Override
@@ -71,9 +80,12 @@ public final class MinaConnector implements Transport {
         prepare(deployment);
         LazyPassword password = new LazyPassword(deployment.password(), reveal);
         LazyPassword passphrase = new LazyPassword(deployment.keyPassword(), reveal);
+        Deployment.Credential secretKey = deployment.secretKey();
+        String key = secretKey == null ? null : reveal.apply(secretKey);
         for (int failed = 0; ; failed++) {
             try {
-                return new MinaConnection(deployment.node(), dialer.dial(deployment, same, password, passphrase));
+                return new MinaConnection(
+                        deployment.node(), dialer.dial(deployment, same, new Dialer.Login(password, passphrase, key)));
             } catch (TransportException e) {
                 password.check();
                 passphrase.check();

@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.io.IOException;
@@ -52,6 +53,8 @@ final class OfferedKeys implements AutoCloseable {
     private final Map<String, KeyAgentIdentity> agentKeys = new LinkedHashMap<>();
     /** The key named by {@code ssh_key}; null if it is not set, or if the agent has the key. */
     private final @Nullable KeyPair named;
+    /** The keys from memory, by their name in messages. */
+    private final Map<String, KeyPair> given = new LinkedHashMap<>();
 
     private final List<String> tried = new CopyOnWriteArrayList<>();
     private final List<String> skipped = new CopyOnWriteArrayList<>();
@@ -61,7 +64,17 @@ final class OfferedKeys implements AutoCloseable {
      *
      * @throws TransportException if that key cannot be used
      */
-    OfferedKeys(Target target, Supplier<@Nullable String> passphrase) throws TransportException {
+    OfferedKeys(Target target, Supplier<@Nullable String> passphrase, @Nullable String ofNode)
+            throws TransportException {
+        if (ofNode != null) {
+            String name = Messages.text("OfferedKeys.ofData");
+            given.put(name, PrivateKeys.of(name, ofNode, passphrase));
+        }
+        List<SshCredentials.PrivateKey> keys = target.credentials().keys();
+        for (int i = 0; i < keys.size(); i++) {
+            String name = Messages.text("OfferedKeys.ofProgram", i + 1);
+            given.put(name, PrivateKeys.of(name, keys.get(i).text(), keys.get(i)::passphrase));
+        }
         this.target = target;
         this.passphrase = passphrase;
         this.agent = connectToAgent();
@@ -170,7 +183,9 @@ final class OfferedKeys implements AutoCloseable {
         Stream<Offer> ofAgent = target.config().identitiesOnly()
                 ? Stream.empty()
                 : agentKeys.values().stream().map(OfferedKeys::fromAgent);
-        Iterator<Offer> offers = Stream.concat(ofFiles, ofAgent)
+        Stream<Offer> ofMemory = given.entrySet().stream()
+                .map(key -> new Offer(key.getKey(), new KeyPairIdentity(session, session, key.getValue())));
+        Iterator<Offer> offers = Stream.concat(Stream.concat(ofMemory, ofFiles), ofAgent)
                 .filter(offer -> seen.add(fingerprint(offer.shown())) && isUsable(offer, allowed, option))
                 .iterator();
         return new Iterator<>() {

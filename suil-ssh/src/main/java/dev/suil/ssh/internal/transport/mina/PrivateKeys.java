@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.TextFiles;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import java.io.ByteArrayInputStream;
@@ -14,6 +15,7 @@ import java.util.Base64;
 import java.util.Iterator;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javax.crypto.Cipher;
 import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
@@ -60,6 +62,25 @@ final class PrivateKeys {
                     Messages.text("SecretFiles.checkPermissions"),
                     e);
         }
+        return parse(file.toString(), text, passphrase);
+    }
+
+    /** Like {@link #read}, for a key in memory. A failure has no cause, because that could quote the key. */
+    static KeyPair of(String name, String text, Supplier<@Nullable String> passphrase) throws TransportException {
+        try {
+            return parse(
+                    name,
+                    TextFiles.plain(text).lines().map(String::strip).collect(Collectors.joining("\n", "", "\n")),
+                    passphrase);
+        } catch (TransportException e) {
+            throw bad(String.valueOf(e.getMessage()), Messages.text("PrivateKeys.inMemoryHint"), null);
+        } catch (IllegalArgumentException e) {
+            throw bad(Messages.text("PrivateKeys.invalid", name), Messages.text("PrivateKeys.inMemoryHint"), null);
+        }
+    }
+
+    private static KeyPair parse(String file, String text, Supplier<@Nullable String> passphrase)
+            throws TransportException {
         if (isFido(text)) {
             throw bad(Messages.text("PrivateKeys.fido", file), Messages.text("PrivateKeys.fidoHint", file), null);
         }
@@ -73,7 +94,7 @@ final class PrivateKeys {
         };
         Exception failure = null;
         try {
-            KeyPair pair = parse(file, text, asked);
+            KeyPair pair = decode(file, text, asked);
             if (pair != null) {
                 return pair;
             }
@@ -112,7 +133,7 @@ final class PrivateKeys {
         }
     }
 
-    private static @Nullable KeyPair parse(Path file, String text, Supplier<@Nullable String> passphrase)
+    private static @Nullable KeyPair decode(String file, String text, Supplier<@Nullable String> passphrase)
             throws IOException, GeneralSecurityException {
         int begin = text.indexOf(BEGIN);
         if (begin >= 0) {
@@ -122,7 +143,7 @@ final class PrivateKeys {
         FilePasswordProvider provider = (session, resource, retry) -> retry == 0 ? passphrase.get() : null;
         Iterable<KeyPair> pairs = SecurityUtils.loadKeyPairIdentities(
                 null,
-                NamedResource.ofName(file.toString()),
+                NamedResource.ofName(file),
                 new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1)),
                 provider);
         if (pairs == null) {

@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.workspace.Deployment;
+import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.config.ConfigFile;
 import dev.suil.ssh.internal.transport.config.SshConfig;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 record Target(
         String label,
         Deployment deployment,
+        SshCredentials credentials,
         SshConfig config,
         boolean jump,
         @Nullable Target ordinary,

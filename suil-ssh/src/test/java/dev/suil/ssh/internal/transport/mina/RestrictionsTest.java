@@ -9,6 +9,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.config.SshConfigReader;
 import java.io.IOException;
@@ -75,6 +76,7 @@ class RestrictionsTest {
         return new Target(
                 "web",
                 DeploymentReader.read("web", new Mapping(new Entries.Builder<Value>().build(), Origin.file("data"))),
+                SshCredentials.ofUser(),
                 new SshConfigReader("/does/not/exist/ssh", Map.of()).read("web", null, null, file),
                 false,
                 null,

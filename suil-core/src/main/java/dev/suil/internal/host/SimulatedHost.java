@@ -1,0 +1,110 @@
+package dev.suil.internal.host;
+
+import dev.suil.data.Origin;
+import dev.suil.internal.plan.BuiltInHandlers;
+import dev.suil.internal.text.Messages;
+import dev.suil.plan.ModulePlan;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedHandler;
+import dev.suil.plan.PlannedResource;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Backup;
+import dev.suil.resource.Claim;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A host of the testkit, which runs its commands on the machine of the test. It says in {@link #VARIABLE} what belongs
+ * to it.
+ *
+ * @param refuses whether a change to anything else is refused, or only warned about
+ * @param allowed absolute folders, and names of resource types
+ */
+public record SimulatedHost(boolean refuses, List<String> allowed) {
+
+    public static final String VARIABLE = "SUIL_NODE_LIMITS";
+
+    private static final String REFUSE = "refuse";
+    private static final String WARN = "warn";
+
+    /** The types that only run what the test's author has written, or change nothing. */
+    private static final Set<String> OWN = Set.of("command", "wait_for", "http", "assert", "risk", "run_handlers");
+
+    /** These claims name a part of a path that the same resource claims too. */
+    private static final Set<String> PARTS = Set.of("line", "block", "replace", "rotation");
+
+    /** Null for a real host. */
+    static @Nullable SimulatedHost parse(String text) {
+        if (!text.matches("(refuse|warn)(,([\\w.*+-]|%[0-9A-F]{2})++)++")) {
+            return null;
+        }
+        List<String> words = Stream.of(text.split(",", -1))
+                .map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8))
+                .toList();
+        return new SimulatedHost(words.get(0).equals(REFUSE), words.subList(1, words.size()));
+    }
+
+    /** The value of {@link #VARIABLE}. */
+    public String text() {
+        return (refuses ? REFUSE : WARN)
+                + allowed.stream()
+                        .map(word -> "," + URLEncoder.encode(word, StandardCharsets.UTF_8))
+                        .collect(Collectors.joining());
+    }
+
+    /** One problem for each change in {@code plan} that would reach the machine of the test. */
+    public List<Problem> outside(NodePlan plan) {
+        List<Problem> problems = new ArrayList<>();
+        for (ModulePlan module : plan.modules()) {
+            for (PlannedResource resource : module.resources()) {
+                String type = resource.id().type();
+                if (!allowed.contains(type)
+                        && !OWN.contains(type)
+                        && !isInside(resource.declared().resource().footprint().claims())) {
+                    problems.add(problem(resource.id(), resource.place(), type));
+                }
+            }
+            for (PlannedHandler handler : module.handlers()) {
+                if (BuiltInHandlers.service(handler.handler().name()) != null && !allowed.contains("service")) {
+                    problems.add(problem(handler.handler(), null, "service"));
+                }
+            }
+        }
+        return problems;
+    }
+
+    private boolean isInside(List<Claim> claims) {
+        List<Claim> changed = claims.stream().filter(claim -> !onlyUses(claim)).toList();
+        return !changed.isEmpty()
+                && changed.stream().allMatch(claim -> PARTS.contains(claim.kind()) || isAllowedPath(claim));
+    }
+
+    private static boolean onlyUses(Claim claim) {
+        return claim.kind().equals(Claim.PATH)
+                && claim.share() == Claim.Share.SHARED
+                && claim.backup() == Backup.Copy.NOTHING;
+    }
+
+    private boolean isAllowedPath(Claim claim) {
+        return (claim.kind().equals(Claim.PATH) || claim.kind().equals(Claim.ENTRIES))
+                && allowed.stream()
+                        .anyMatch(folder -> folder.equals("/")
+                                || folder.startsWith("/") && (claim.name() + "/").startsWith(folder + "/"));
+    }
+
+    private Problem problem(Object what, @Nullable Origin place, String type) {
+        return Problem.of(
+                        ProblemCode.MODULE_RESOURCE,
+                        place,
+                        Messages.text("SimulatedHost.outside", what, allowed.get(0)))
+                .withHint(Messages.text("SimulatedHost.outsideHint", type));
+    }
+}

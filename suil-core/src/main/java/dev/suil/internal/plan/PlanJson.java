@@ -1,0 +1,92 @@
+package dev.suil.internal.plan;
+
+import dev.suil.internal.json.JsonTrees;
+import dev.suil.internal.json.ProblemsJson;
+import dev.suil.plan.HandlerRef;
+import dev.suil.plan.ModulePlan;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedChange;
+import dev.suil.plan.PlannedHandler;
+import dev.suil.plan.PlannedResource;
+import dev.suil.resource.Change;
+import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.Operation;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A plan as plain maps and lists, with the names of a dry run's events. It has no scripts, inputs or secrets. */
+public final class PlanJson {
+
+    private PlanJson() {}
+
+    public static Map<String, @Nullable Object> of(NodePlan plan) {
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        json.put("changes", !plan.isEmpty());
+        json.put("modules", plan.modules().stream().map(PlanJson::of).toList());
+        json.put("leftovers", plan.leftovers());
+        json.put("forgotten", sorted(plan.forgotten()));
+        json.put("notes", plan.notes());
+        json.putAll(JsonTrees.object(out -> {
+            ProblemsJson.write("problems", plan.problems(), out);
+            ProblemsJson.write("warnings", plan.warnings(), out);
+        }));
+        return json;
+    }
+
+    public static Map<String, @Nullable Object> of(ModulePlan module) {
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        json.put("module", module.module());
+        json.put("resources", module.resources().stream().map(PlanJson::of).toList());
+        json.put("handlers", module.handlers().stream().map(PlanJson::of).toList());
+        return json;
+    }
+
+    public static Map<String, @Nullable Object> of(PlannedResource resource) {
+        Map<String, @Nullable Object> json = of(resource.declared());
+        json.put("changes", resource.changes().stream().map(PlanJson::of).toList());
+        json.put(
+                "operations",
+                resource.operations().stream().map(Operation::summary).toList());
+        json.put(
+                "notifies",
+                resource.notifies().stream().map(HandlerRef::toString).toList());
+        json.put("undecided", resource.undecided());
+        json.put("risks", resource.risks());
+        return json;
+    }
+
+    public static Map<String, @Nullable Object> of(DeclaredResource declared) {
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        json.put("resource", declared.resource().id().toString());
+        json.put("place", Objects.toString(declared.place(), null));
+        return json;
+    }
+
+    public static Map<String, @Nullable Object> of(PlannedHandler handler) {
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        json.put("handler", handler.handler().toString());
+        json.put("operation", handler.operation().summary());
+        json.put("notified_by", sorted(handler.notifiedBy()));
+        json.put("pending", handler.pending());
+        return json;
+    }
+
+    public static Map<String, @Nullable Object> of(PlannedChange planned) {
+        Change shown = planned.secret() ? null : planned.change();
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        json.put("what", planned.change().what());
+        json.put("from", shown instanceof Change.Attribute attribute ? attribute.from() : null);
+        json.put("to", shown instanceof Change.Attribute attribute ? attribute.to() : null);
+        json.put("diff", shown instanceof Change.Content content ? ContentDiff.whole(content) : null);
+        json.put("secret", planned.secret());
+        return json;
+    }
+
+    private static List<String> sorted(Collection<?> items) {
+        return items.stream().map(String::valueOf).sorted().toList();
+    }
+}

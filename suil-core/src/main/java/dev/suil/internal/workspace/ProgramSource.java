@@ -1,0 +1,28 @@
+package dev.suil.internal.workspace;
+
+import dev.suil.LayerSource;
+import dev.suil.internal.template.Text;
+import dev.suil.internal.threads.CallerThread;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** A source that the program has given. During a run, it is called on the thread that waits for the run. */
+record ProgramSource(LayerSource source) implements LayerSource {
+
+    @Override
+    public Set<String> names(String folder) throws IOException {
+        return CallerThread.call(() -> source.names(folder));
+    }
+
+    @Override
+    public Optional<Text> read(String path) throws IOException {
+        return CallerThread.call(() -> source.read(path));
+    }
+
+    @Override
+    public Optional<Map<String, Text>> readAll(String folder) throws IOException {
+        return CallerThread.call(() -> source.readAll(folder));
+    }
+}

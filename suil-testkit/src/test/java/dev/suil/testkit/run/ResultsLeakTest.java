@@ -1,0 +1,247 @@
+package dev.suil.testkit.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.CancelledException;
+import dev.suil.Directory;
+import dev.suil.Node;
+import dev.suil.OpenWorkspace;
+import dev.suil.Run;
+import dev.suil.Suil;
+import dev.suil.SuilException;
+import dev.suil.WorkspaceJson;
+import dev.suil.WorkspaceOptions;
+import dev.suil.WorkspaceSecrets;
+import dev.suil.data.KeyPath;
+import dev.suil.data.Secret;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.PlannedChange;
+import dev.suil.resource.Operation;
+import dev.suil.ssh.PastRun;
+import dev.suil.ssh.PastRuns;
+import dev.suil.ssh.PlanRecorder;
+import dev.suil.ssh.PlannedLeftover;
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunResult;
+import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.RunsDiff;
+import dev.suil.ssh.SshCredentials;
+import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.TransportException;
+import dev.suil.testkit.ssh.EmbeddedNode;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Everything that a program can reach from a result, an event or an exception is safe to log and to give to Jackson. */
+class ResultsLeakTest {
+
+    private static final String ENCRYPTED = "hunter2-encrypted";
+    private static final String SUPPLIED = "hunter2-from-vault";
+    private static final String SUDO = "hunter2-for-sudo";
+
+    /** These return what the program has given, or what it must send to the host. */
+    private static final Set<String> DELIBERATE = Set.of(
+            "Operation.input",
+            "Operation.batch",
+            "RunSettings.ageKeys",
+            "RunSettings.sudoPassword",
+            "PrivateKey.text",
+            "Key.identity",
+            "Bytes.toArray",
+            "Bytes.head");
+
+    private final ObjectMapper jackson = new ObjectMapper();
+    private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Class<?>> types = new HashSet<>();
+    private final Set<String> faults = new TreeSet<>();
+    private final List<String> forbidden = new ArrayList<>();
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void nothingShowsASecret() throws IOException {
+        try (EmbeddedNode host = EmbeddedNode.confined()) {
+            WorkspaceSecrets.Key age = WorkspaceSecrets.keygen();
+            String encrypted = WorkspaceSecrets.of(folder)
+                    .withRecipients(List.of(age.recipient()))
+                    .encrypt(ENCRYPTED.getBytes(StandardCharsets.UTF_8));
+            Files.writeString(host.root().resolve("near"), "password=" + SUPPLIED + "\n");
+            SimulatedSite.of(host, "ssh_key")
+                    .data("m", "m:", "  a: " + encrypted)
+                    .module("m", "module.yaml", """
+                    resources:
+                      - {file: '{{ root }}/a', content: 'a={{ a }} b={{ b }}', notify: tell}
+                      - {file: '{{ root }}/open', content: plain}
+                      - {line: '{{ root }}/near', text: next}
+                      - {command: 'echo "$B"; test -e {{ root }}/fine', name: show, environment: {B: '{{ b }}'}, unless: 'test -e {{ root }}/fine'}
+                    handlers:
+                      tell: {command: 'echo "$A"', environment: {A: '{{ a }}'}}
+                    """)
+                    .writeTo(folder);
+            String key = Files.readString(host.key());
+            Stream.of(
+                            ENCRYPTED,
+                            SUPPLIED,
+                            SUDO,
+                            age.identity(),
+                            key.lines().skip(3).findFirst().orElseThrow())
+                    .forEach(this::forbid);
+            WorkspaceOptions options = WorkspaceOptions.defaults()
+                    .withCache(folder.resolve("cache"))
+                    .withSecret("m.b", SUPPLIED);
+            OpenWorkspace opened = Suil.open(folder, options);
+            RunSettings settings = RunSettings.defaults()
+                    .withAgeKeys(List.of(age.identity()))
+                    .withSudoPassword(SUDO)
+                    .withSsh(SshCredentials.none().withKey(key));
+            List<Object> results =
+                    Collections.synchronizedList(new ArrayList<>(List.of(age, options.toString(), settings)));
+
+            results.add(opened.resolve(Run.all().where(node -> true)));
+            results.add(opened.check());
+            results.add(opened.nodes());
+            results.add(opened.modules());
+            results.add(opened.explain(Run.all(), KeyPath.of("m")));
+            NodePlan plan = opened.plan(SimulatedSite.NODE, SimulatedSite.shell(host), List.of(age.identity()));
+            results.add(plan);
+            PlanRecorder recorder = new PlanRecorder(folder, settings, results::add);
+            results.add(SuilRun.of(opened, Run.all(), settings.withDryRun(true)).apply(recorder));
+            results.add(recorder.plan());
+            RunResult failed = SuilRun.of(opened, Run.all(), settings).apply(results::add);
+            results.add(failed);
+            Files.createFile(host.root().resolve("fine"));
+            results.add(SuilRun.of(opened, Run.all(), settings).apply(results::add));
+            results.add(SuilRun.of(opened, Run.all(), settings)
+                    .history(Instant.EPOCH, (node, log) -> results.add(log), results::add));
+            results.add(SuilRun.of(opened, Run.all(), settings).exec("true", null, results::add));
+            List<PastRun> past = PastRuns.of(folder).list();
+            results.addAll(List.of(
+                    past, past.get(1).node(SimulatedSite.NODE).orElseThrow(), RunsDiff.of(past.get(1), past.get(0))));
+            results.add(catchThrowable(() -> opened.plan(SimulatedSite.NODE, SimulatedSite.shell(host))));
+            results.add(catchThrowable(
+                    () -> opened.resolve(Run.all().set("deployment.ssh_key=" + jackson.writeValueAsString(key)))));
+            results.add(catchThrowable(() -> opened.resolve(Run.all().set("deployment.ssh_key=" + key))));
+            results.add(new TransportException(TransportException.Kind.KEY, "message", "hint", null));
+            results.add(new CancelledException());
+            results.addAll(eventsOfOtherRuns(opened));
+            visit(results, "results");
+            try (Stream<Path> files = Files.walk(folder)) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    look(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1), file.toString());
+                }
+            }
+
+            assertThat(faults).isEmpty();
+            assertThat(failed.failures()).hasSize(1);
+            assertThat(types)
+                    .as("%s", failed)
+                    .contains(RunEvent.class.getPermittedSubclasses())
+                    .contains(PlannedChange.class, Operation.class, Secret.class, SuilException.class);
+            assertThat(host.root().resolve("a")).hasContent("a=" + ENCRYPTED + " b=" + SUPPLIED);
+            assertThat(failed.failures().get(SimulatedSite.NODE).message()).contains("show");
+            assertThat(jackson.valueToTree(plan)
+                            .at("/modules/0/resources/1/changes")
+                            .toString())
+                    .contains("+plain");
+            ByteArrayOutputStream written = new ByteArrayOutputStream();
+            WorkspaceJson.plan(plan, written);
+            assertThat(jackson.readTree(written.toByteArray()))
+                    .isEqualTo(jackson.readTree(jackson.writeValueAsString(plan)));
+            assertThat(jackson.valueToTree(opened.resolve(Run.all()).nodes().get(0))
+                            .at("/config/m/root")
+                            .asText())
+                    .isEqualTo(host.root().toString());
+        }
+    }
+
+    /** The events that need a larger run. They must be writable too. */
+    private static List<RunEvent> eventsOfOtherRuns(OpenWorkspace opened) {
+        return List.of(
+                new RunEvent.RunResolved(opened.resolve(Run.all())),
+                new RunEvent.ModuleUnchanged("n", "m", false),
+                new RunEvent.RiskPlanned("n", "m", "risk"),
+                new RunEvent.LeftoverFound("n", new PlannedLeftover("m", "file /a", false, "kept", null, false)),
+                new RunEvent.ResourceFails("n", null, "message"),
+                new RunEvent.CommandPlanned("n", "before", List.of("lb"), "true"),
+                new RunEvent.TransferProgressed("n", "m", "file /a", "write", 1, 2));
+    }
+
+    private void forbid(String secret) {
+        forbidden.add(secret);
+        for (int offset = 0; offset < 3; offset++) {
+            String base64 =
+                    Base64.getEncoder().encodeToString(secret.substring(offset).getBytes(StandardCharsets.UTF_8));
+            forbidden.add(base64.substring(0, 16));
+        }
+    }
+
+    private void look(String text, String where) {
+        forbidden.stream().filter(text::contains).forEach(secret -> faults.add(where + " shows " + secret));
+    }
+
+    private void visit(Object value, String where) {
+        if (value == null || !visited.add(value)) {
+            return;
+        } else if (value instanceof Collection<?> items) {
+            items.forEach(item -> visit(item, where));
+        } else if (value instanceof Map<?, ?> map) {
+            visit(map.keySet(), where);
+            visit(map.values(), where);
+        } else if (value instanceof byte[] bytes) {
+            look(new String(bytes, StandardCharsets.ISO_8859_1), where);
+        }
+        look(value.toString(), where);
+        Class<?> type = value.getClass();
+        boolean api = value instanceof Node
+                || value instanceof Directory
+                || !type.getName().contains(".internal.");
+        if (!type.getName().startsWith("dev.suil.") || type.isSynthetic() || !api) {
+            return;
+        }
+        types.add(type);
+        try {
+            look(jackson.writeValueAsString(value), where + " as JSON");
+        } catch (IOException e) {
+            faults.add(where + " has no JSON: "
+                    + e.getMessage().lines().findFirst().orElse(""));
+        }
+        for (Method method : type.getDeclaredMethods()) {
+            String name = type.getSimpleName() + "." + method.getName();
+            boolean part = type.isRecord()
+                    ? Stream.of(type.getRecordComponents())
+                            .anyMatch(component -> component.getAccessor().equals(method))
+                    : method.getParameterCount() == 0
+                            && method.getReturnType() != type
+                            && !Modifier.isStatic(method.getModifiers());
+            if (part && Modifier.isPublic(method.getModifiers()) && !DELIBERATE.contains(name)) {
+                try {
+                    visit(method.invoke(value), name);
+                } catch (ReflectiveOperationException e) {
+                    faults.add(name + " throws " + e.getCause());
+                }
+            }
+        }
+    }
+}
