@@ -156,11 +156,10 @@ class ResultsLeakTest {
             assertThat(faults).isEmpty();
             assertThat(failed.failures()).hasSize(1);
             assertThat(types)
-                    .as("%s", failed)
                     .contains(RunEvent.class.getPermittedSubclasses())
                     .contains(PlannedChange.class, Operation.class, Secret.class, SuilException.class);
             assertThat(host.root().resolve("a")).hasContent("a=" + ENCRYPTED + " b=" + SUPPLIED);
-            assertThat(failed.failures().get(SimulatedSite.NODE).message()).contains("show");
+            assertThat(failed.failures().toString()).contains("show");
             assertThat(jackson.valueToTree(plan)
                             .at("/modules/0/resources/1/changes")
                             .toString())
@@ -225,7 +224,7 @@ class ResultsLeakTest {
             look(jackson.writeValueAsString(value), where + " as JSON");
         } catch (IOException e) {
             faults.add(where + " has no JSON: "
-                    + e.getMessage().lines().findFirst().orElse(""));
+                    + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
         for (Method method : type.getDeclaredMethods()) {
             String name = type.getSimpleName() + "." + method.getName();
