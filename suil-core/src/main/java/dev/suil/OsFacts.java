@@ -1,9 +1,11 @@
 package dev.suil;
 
 import dev.suil.internal.workspace.Names;
+import dev.suil.internal.workspace.OsRelease;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,5 +61,33 @@ public record OsFacts(
         if (value != null) {
             map.put(name, value);
         }
+    }
+
+    /**
+     * The OS with a name such as {@code debian/13}, {@code ubuntu/24.04} or {@code rocky/9}, on x86_64. Empty if the name
+     * has another form.
+     */
+    public static Optional<OsFacts> named(String name) {
+        if (!name.matches("[a-z][a-z-]*/[0-9][0-9.]*")) {
+            return Optional.empty();
+        }
+        String[] parts = name.split("/", 2);
+        String codename = Map.of(
+                        "debian/11",
+                        "bullseye",
+                        "debian/12",
+                        "bookworm",
+                        "debian/13",
+                        "trixie",
+                        "ubuntu/22.04",
+                        "jammy",
+                        "ubuntu/24.04",
+                        "noble")
+                .getOrDefault(name, "");
+        String like = Map.of("ubuntu", "debian", "rocky", "rhel", "almalinux", "rhel", "redhat", "rhel")
+                .getOrDefault(parts[0], "");
+        return Optional.of(OsRelease.facts(
+                "ID=%s\nID_LIKE=%s\nVERSION_ID=%s\nVERSION_CODENAME=%s\n".formatted(parts[0], like, parts[1], codename),
+                "x86_64"));
     }
 }

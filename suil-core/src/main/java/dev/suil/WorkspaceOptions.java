@@ -99,6 +99,10 @@ public final class WorkspaceOptions {
             throw new IllegalArgumentException(
                     Messages.text("TypeRecord.notResourceType", type.getName(), ResourceType.class.getName()));
         }
+        if (!type.getDeclaredConstructors()[0].trySetAccessible()) {
+            throw new IllegalArgumentException(
+                    Messages.text("WorkspaceOptions.closedType", type.getName(), type.getPackageName()));
+        }
         return with(copy -> copy.types = plus(types, type));
     }
 
@@ -131,7 +135,7 @@ public final class WorkspaceOptions {
         KeyPath parsed = KeyPath.parse(path)
                 .filter(keys -> keys.segments().size() > 1)
                 .orElseThrow(() -> new IllegalArgumentException(Messages.text("WorkspaceOptions.secretPath")));
-        if (Objects.requireNonNull(value, "value").isEmpty()) {
+        if (value == null || value.isEmpty()) { // as when a variable is not set
             throw new IllegalArgumentException(Messages.text("WorkspaceOptions.emptySecret", path));
         }
         SuppliedSecret secret = new SuppliedSecret(parsed, value, Objects.requireNonNull(version, "version"));

@@ -95,6 +95,17 @@ class RevisionTest {
     @Test
     void anOlderFolderThatTakesThePlaceIsRefused() throws IOException {
         Path other = layOut(scratch.resolve("other"));
+        Path root = workspace(false);
+        OpenWorkspace opened = Suil.open(root);
+        Files.move(root, scratch.resolve("away"));
+        Files.move(other, root);
+
+        assertRefused(opened, "b");
+    }
+
+    @Test
+    void aSwappedLinkCountsOnlyAfterARefresh() throws IOException {
+        Path other = layOut(scratch.resolve("other"));
         write(other, "data/roles/db.yaml", "modules: [m]\nm: {v: B}");
         Path current = Files.createSymbolicLink(scratch.resolve("current"), workspace(false));
         OpenWorkspace opened = Suil.open(current);
@@ -103,7 +114,7 @@ class RevisionTest {
         Files.delete(current);
         Files.createSymbolicLink(current, other);
 
-        assertRefused(opened, "b");
+        assertThat(value(opened, "b")).isEqualTo("A");
         assertThat(value(opened.refresh(), "b")).isEqualTo("B");
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.suil.internal.template.Text;
+import dev.suil.module.Resources;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
@@ -135,6 +136,29 @@ class WorkspaceOptionsTest {
         assertThat(open(options -> options).check().problems()).isNotEmpty();
         assertThat(open(options -> options.withType(Banner.class)).check().problems())
                 .isEmpty();
+    }
+
+    @Test
+    void aModuleOfTheProgramNeedsNoFolder() throws IOException {
+        write("data/nodes/a.yaml", "role: web\nm: {port: 1}");
+        write("facts/a/suil.yaml", "{family: debian, release: '12'}");
+        List<Site> declared = new ArrayList<>();
+        OpenWorkspace.Checked checked = open(options -> options)
+                .with("m", new dev.suil.module.Module<Site>() {
+                    @Override
+                    public Class<Site> configuration() {
+                        return Site.class;
+                    }
+
+                    @Override
+                    public void declare(Site site, Resources resources) {
+                        declared.add(site);
+                    }
+                })
+                .check();
+
+        assertThat(checked.problems()).isEmpty();
+        assertThat(declared).contains(new Site(1));
     }
 
     @Test

@@ -12,9 +12,9 @@ import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Diffs;
-import dev.suil.cli.render.PlanMarkdown;
+import dev.suil.cli.render.PlanReport;
+import dev.suil.cli.render.ReportFormat;
 import dev.suil.cli.render.RunText;
-import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.PlanRecorder;
@@ -27,7 +27,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -46,7 +45,6 @@ final class ApplyCommand implements Subcommand {
     private static final String HANDLERS = "--handlers";
     private static final String KEEP = "--keep";
     private static final String KEEP_GOING = "--keep-going";
-    private static final String DIFF = "--diff";
 
     @Override
     public Definition definition() {
@@ -56,7 +54,7 @@ final class ApplyCommand implements Subcommand {
                         Option.flag(CONFIRM, Messages.text("ApplyCommand.confirmOption")),
                         Option.flag(DRY_RUN, Messages.text("ApplyCommand.dryRunOption")),
                         Option.flag(DETAILED_EXIT_CODE, Messages.text("ApplyCommand.exitCodeOption")),
-                        Option.value(DIFF, Diffs.WORDS, Messages.text("ApplyCommand.diffOption")),
+                        ReportOptions.DIFF,
                         Option.flag(FORCE, Messages.text("ApplyCommand.forceOption")),
                         Option.flag(PRUNE, Messages.text("ApplyCommand.pruneOption")),
                         Option.values(PRUNE_ANYWAY, "LEFTOVER", Messages.text("ApplyCommand.pruneAnywayOption")),
@@ -96,37 +94,45 @@ final class ApplyCommand implements Subcommand {
         Set<String> modules = Set.copyOf(invocation.options(MODULE));
         RunSettings settings =
                 plan.map(saved -> saved.settings(given)).orElse(modules.isEmpty() ? given : given.withModules(modules));
-        Diffs diffs = diffs(invocation);
-        boolean markdown = PlanOptions.markdown(invocation, dryRun || plan.isPresent());
+        Diffs diffs = ReportOptions.diffs(invocation);
+        Optional<ReportFormat> document = PlanOptions.document(invocation, dryRun || plan.isPresent());
         Optional<Path> out = PlanOptions.out(invocation, dryRun);
         if (!dryRun && !invocation.has(CONFIRM)) {
-            return plan.isPresent() ? PlanOptions.show(invocation, plan.get(), diffs) : show(run, settings, invocation);
+            return plan.isPresent() ? PlanOptions.show(invocation, plan.get()) : show(run, settings, invocation);
         }
         if (invocation.has(TESTS)) {
             test(run, settings.modules(), invocation);
         }
-        RunResult result = dryRun && (markdown || out.isPresent())
-                ? planned(invocation, run, settings, diffs, markdown, out)
+        RunResult result = dryRun && (document.isPresent() || out.isPresent())
+                ? planned(invocation, run, settings, diffs, document, out)
                 : HostCommands.run(invocation, run, settings, false, diffs);
         int exitCode = HostCommands.exitCode(result);
         boolean wouldChange = dryRun && invocation.has(DETAILED_EXIT_CODE) && result.changes();
         return exitCode == ExitCode.OK && wouldChange ? ExitCode.WOULD_CHANGE : exitCode;
     }
 
-    /** Runs a dry run and saves its plan, or prints the plan as Markdown instead of the usual text. */
+    /** Runs a dry run and saves its plan, or prints the plan as a document instead of the usual text. */
     private static RunResult planned(
-            Invocation invocation, Run run, RunSettings settings, Diffs diffs, boolean markdown, Optional<Path> out) {
-        PrintStream results = markdown ? new PrintStream(OutputStream.nullOutputStream()) : invocation.out();
+            Invocation invocation,
+            Run run,
+            RunSettings settings,
+            Diffs diffs,
+            Optional<ReportFormat> document,
+            Optional<Path> out) {
+        PrintStream results =
+                document.isPresent() ? new PrintStream(OutputStream.nullOutputStream()) : invocation.out();
         RunListener text = HostCommands.text(invocation, results, false, diffs);
         PlanRecorder recorder = new PlanRecorder(
-                invocation.workspace(), settings, markdown ? text : HostCommands.listener(invocation, text));
+                invocation.workspace(),
+                settings,
+                document.isPresent() ? text : HostCommands.listener(invocation, text));
         RunResult result = HostCommands.runWithListener(invocation, run, settings, recorder, SuilRun::apply);
         if (result.interrupted()) {
             throw new CommandException(ExitCode.INTERRUPTED, Messages.text("ApplyCommand.interrupted"), null);
         }
-        if (markdown) {
-            invocation.out().print(PlanMarkdown.of(recorder.preview(), diffs));
-        }
+        document.ifPresent(format -> invocation
+                .out()
+                .print(ReportOptions.text(invocation, format, layout -> PlanReport.of(recorder.preview(), layout))));
         out.ifPresent(file -> PlanOptions.save(recorder.plan(), file));
         return result;
     }
@@ -140,14 +146,6 @@ final class ApplyCommand implements Subcommand {
             modules.retainAll(only);
         }
         TestCommand.before(invocation, run, modules);
-    }
-
-    private static Diffs diffs(Invocation invocation) {
-        String word = invocation.option(DIFF).orElse("short");
-        return Diffs.named(word)
-                .orElseThrow(() -> CommandException.usage(
-                        Messages.text("ApplyCommand.invalidDiff", DIFF, word),
-                        Suggest.hint(word, List.of(Diffs.WORDS.split("\\|")))));
     }
 
     private static boolean handlersLater(Invocation invocation) {

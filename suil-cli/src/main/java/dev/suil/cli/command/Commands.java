@@ -11,6 +11,7 @@ public final class Commands {
     /** The command names, in the order shown in the help. */
     public static final List<String> NAMES = List.of(
             "apply",
+            "diff",
             "config",
             "explain",
             "facts",
@@ -47,6 +48,7 @@ public final class Commands {
         return Optional.ofNullable(
                 switch (name) {
                     case "apply" -> new ApplyCommand();
+                    case "diff" -> new DiffCommand();
                     case "config" -> new ConfigCommand();
                     case "exec" -> new ExecCommand();
                     case "runs" -> new RunsCommand();

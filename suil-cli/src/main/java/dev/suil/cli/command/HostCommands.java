@@ -95,7 +95,7 @@ final class HostCommands {
         ProgressText text = new ProgressText(
                 new ProgressText.Target(new WrappingStream(out, invocation::width), invocation.colours()),
                 new ProgressText.Target(invocation.err(), invocation.errColours()),
-                new Layout(invocation.width(), diffs),
+                Layout.of(invocation.workspace(), invocation.width(), diffs),
                 invocation.verbosity(),
                 readingOnly);
         return invocation.live() ? text.withoutStarts() : text;

@@ -3,8 +3,8 @@ package dev.suil.cli.command;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.cli.render.Diffs;
-import dev.suil.cli.render.PlanMarkdown;
+import dev.suil.cli.render.PlanReport;
+import dev.suil.cli.render.ReportFormat;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.SavedPlan;
 import java.io.ByteArrayOutputStream;
@@ -21,12 +21,11 @@ final class PlanOptions {
 
     private static final String OUT = "--out";
     private static final String PLAN = "--plan";
-    private static final String FORMAT = "--format";
 
     static final List<Option> ALL = List.of(
             Option.value(OUT, "FILE", Messages.text("PlanOptions.outOption")),
             Option.value(PLAN, "FILE", Messages.text("PlanOptions.planOption")),
-            Option.value(FORMAT, "text|markdown", Messages.text("PlanOptions.formatOption")));
+            ReportOptions.FORMAT);
 
     private PlanOptions() {}
 
@@ -55,22 +54,19 @@ final class PlanOptions {
         });
     }
 
-    /** Whether to print plans as Markdown. */
-    static boolean markdown(Invocation invocation, boolean hasPlan) {
-        String format = invocation.option(FORMAT).orElse("text");
-        if (!format.equals("text") && !format.equals("markdown")) {
-            throw CommandException.usage(Messages.text("PlanOptions.invalidFormat", FORMAT, format), null);
-        }
-        boolean markdown = format.equals("markdown");
-        if (markdown && !hasPlan) {
+    /** The form in which the whole plan is printed at the end; empty for the usual text of a run. */
+    static Optional<ReportFormat> document(Invocation invocation, boolean hasPlan) {
+        Optional<ReportFormat> format = ReportOptions.format(invocation).filter(given -> given != ReportFormat.TEXT);
+        if (format.isPresent() && !hasPlan) {
+            String option = ReportOptions.FORMAT.name();
             throw CommandException.usage(
-                    Messages.text("PlanOptions.markdownNeedsPlan", FORMAT),
+                    Messages.text(
+                            "PlanOptions.markdownNeedsPlan",
+                            option,
+                            invocation.option(option).orElse("")),
                     Messages.text("PlanOptions.needsPlanHint", PLAN));
-        } else if (markdown && invocation.json()) {
-            throw CommandException.usage(
-                    Messages.text("PlanOptions.conflictsWithMarkdown", FORMAT, Options.JSON), null);
         }
-        return markdown;
+        return format;
     }
 
     /** The file to save the plan in. */
@@ -102,11 +98,14 @@ final class PlanOptions {
     }
 
     /** Prints a plan without connecting to anything. */
-    static int show(Invocation invocation, SavedPlan plan, Diffs diffs) {
+    static int show(Invocation invocation, SavedPlan plan) {
         if (invocation.json()) {
             invocation.print(plan::write);
         } else {
-            invocation.pageData(PlanMarkdown.of(plan, diffs));
+            invocation.pageData(ReportOptions.text(
+                    invocation,
+                    ReportOptions.format(invocation).orElse(ReportFormat.MARKDOWN),
+                    layout -> PlanReport.of(plan, layout)));
             invocation.out().flush();
             invocation.err().println(Messages.text("PlanOptions.previewOnly"));
         }

@@ -20,6 +20,8 @@ final class RunOptions {
     private static final String FAILED_OF = "--failed-of";
     private static final String SHARD = "--shard";
 
+    static final Option SCOPE = Option.value("--scope", "workspace|run", Messages.text("RunOptions.scopeOption"));
+
     static final List<Option> ALL = List.of(
             Option.value("--role", "ROLE", Messages.text("RunOptions.roleOption")),
             Option.value("--node", "NODE", Messages.text("RunOptions.nodeOption")),
@@ -28,7 +30,7 @@ final class RunOptions {
             Option.value(FAILED_OF, "last", Messages.text("RunOptions.failedOfOption")),
             Option.value("--phase", "PHASE", Messages.text("RunOptions.phaseOption")),
             Option.value(SHARD, "I/N", Messages.text("RunOptions.shardOption")),
-            Option.value("--scope", "workspace|run", Messages.text("RunOptions.scopeOption")),
+            SCOPE,
             Option.values("--set", "PATH=VALUE", Messages.text("RunOptions.setOption")));
 
     /** The first options of {@link #ALL}, which only select hosts. */
@@ -41,7 +43,7 @@ final class RunOptions {
      */
     static Run orAll(Invocation invocation) {
         boolean selects = Stream.of("--role", "--node", "--all").anyMatch(invocation::has);
-        return selects ? of(invocation) : limited(Run.all(), invocation);
+        return selects ? of(invocation) : scoped(limited(Run.all(), invocation), invocation);
     }
 
     /** The run that the options describe. */
@@ -81,16 +83,20 @@ final class RunOptions {
                     .orElseThrow(() -> CommandException.usage(
                             Messages.text("RunOptions.invalidShard", SHARD, shard.get()), null)));
         }
-        Optional<String> scope = invocation.option("--scope");
-        if (scope.isPresent()) {
-            run = run.scope(Run.Scope.parse(scope.get())
-                    .orElseThrow(
-                            () -> CommandException.usage(Messages.text("RunOptions.invalidScope", scope.get()), null)));
-        }
+        run = scoped(run, invocation);
         for (String assignment : invocation.options("--set")) {
             run = run.set(assignment);
         }
         return run;
+    }
+
+    private static Run scoped(Run run, Invocation invocation) {
+        return invocation
+                .option(SCOPE.name())
+                .map(word -> run.scope(Run.Scope.parse(word)
+                        .orElseThrow(
+                                () -> CommandException.usage(Messages.text("RunOptions.invalidScope", word), null))))
+                .orElse(run);
     }
 
     private static Run limited(Run run, Invocation invocation) {

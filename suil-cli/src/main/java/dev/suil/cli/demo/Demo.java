@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The steps of the demo. They run real commands on the example workspace and print each one. */
@@ -17,6 +18,9 @@ public final class Demo {
 
     private static final String NODE = "demo.example.com";
     private static final Path NODE_FILE = Path.of("data", "nodes", NODE + ".yaml");
+    private static final Path WEB_FILE = NODE_FILE.resolveSibling("web-01.example.com.yaml");
+    private static final String ADDRESS = "192.0.2.12";
+    private static final String OTHER_ADDRESS = "192.0.2.99";
     private static final String WRITTEN_ROOT = "/tmp/suil-demo";
     private static final String ROLE = "role: demo\n";
     private static final String LOCAL = "deployment: {connector: local}\n";
@@ -52,13 +56,13 @@ public final class Demo {
         if (System.getenv(STATE) == null) {
             throw new IllegalStateException("without " + STATE + ", the demo would change this machine");
         }
-        replaceInNodeFile(WRITTEN_ROOT, Files.createDirectory(root).toString());
-        replaceInNodeFile(ROLE, ROLE + LOCAL);
+        replace(NODE_FILE, WRITTEN_ROOT, Files.createDirectory(root).toString());
+        replace(NODE_FILE, ROLE, ROLE + LOCAL);
         try {
             return allSteps();
         } finally {
             // An apply in a workspace that was kept must not write this machine's own state.
-            replaceInNodeFile(LOCAL, "");
+            replace(NODE_FILE, LOCAL, "");
         }
     }
 
@@ -73,6 +77,9 @@ public final class Demo {
                         "lb-01.example.com"),
                 new Step(Messages.text("Demo.configStep"), "config", "--node", NODE),
                 new Step(Messages.text("Demo.explainStep"), "explain", "--node", NODE, "site.upload_limit"));
+        if (exitCode == ExitCode.OK) {
+            exitCode = diffStep();
+        }
         if (exitCode == ExitCode.OK && LinuxTools.canRead()) {
             exitCode = steps(new Step(Messages.text("Demo.dryRunStep"), "apply", "--node", NODE, "--dry-run"));
         }
@@ -85,6 +92,38 @@ public final class Demo {
         return ExitCode.OK;
     }
 
+    private int diffStep() throws IOException {
+        if (!(git("init")
+                && git("add", "-A")
+                && git("-c", "user.name=demo", "-c", "user.email=demo@example.com", "commit", "-m", "Example"))) {
+            out.print("\n" + Messages.text("Demo.needsGit") + "\n");
+            return ExitCode.OK;
+        }
+        replace(WEB_FILE, ADDRESS, OTHER_ADDRESS);
+        try {
+            return steps(new Step(Messages.text("Demo.diffStep", WEB_FILE), "diff"));
+        } finally {
+            replace(WEB_FILE, OTHER_ADDRESS, ADDRESS);
+        }
+    }
+
+    private boolean git(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("git", "-C", workspace.toString()));
+        command.addAll(List.of(arguments));
+        try {
+            return new ProcessBuilder(command)
+                            .redirectErrorStream(true)
+                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                            .start()
+                            .onExit()
+                            .join()
+                            .exitValue()
+                    == 0;
+        } catch (IOException notInstalled) {
+            return false;
+        }
+    }
+
     private int applySteps() throws IOException {
         int exitCode = steps(
                 new Step(Messages.text("Demo.applyStep"), "apply", "--node", NODE, "--confirm", "--diff", "none"),
@@ -92,7 +131,7 @@ public final class Demo {
         if (exitCode != ExitCode.OK) {
             return exitCode;
         }
-        replaceInNodeFile(NOTICE, OTHER_NOTICE);
+        replace(NODE_FILE, NOTICE, OTHER_NOTICE);
         out.print("\n" + Messages.text("Demo.noticeChanged", NODE_FILE, OTHER_NOTICE) + "\n");
         return steps(
                 new Step(Messages.text("Demo.secondDryRunStep"), "apply", "--node", NODE, "--dry-run"),
@@ -118,11 +157,11 @@ public final class Demo {
         return ExitCode.OK;
     }
 
-    private void replaceInNodeFile(String text, String other) throws IOException {
-        Path file = workspace.resolve(NODE_FILE);
+    private void replace(Path nodeFile, String text, String other) throws IOException {
+        Path file = workspace.resolve(nodeFile);
         String before = Files.readString(file);
         if (!before.contains(text)) {
-            throw new IOException(Messages.text("Demo.missingText", NODE_FILE, text));
+            throw new IOException(Messages.text("Demo.missingText", nodeFile, text));
         }
         Files.writeString(file, before.replace(text, other));
     }

@@ -34,6 +34,8 @@ public final class DemoProcess {
         env.putAll(context.env());
         // The user's own settings must not affect the demo.
         env.keySet().removeIf(name -> name.startsWith("SUIL_") && !name.equals("SUIL_LOG_COLOR"));
+        env.keySet().removeIf(name -> name.startsWith("GIT_") || name.equals("XDG_CONFIG_HOME"));
+        env.put("GIT_CONFIG_NOSYSTEM", "1");
         env.put("SUIL_CACHE_DIR", scratch.resolve("cache").toString());
         env.put(Demo.STATE, scratch.resolve("host/var/lib/suil").toString());
         env.put("HOME", scratch.toString());

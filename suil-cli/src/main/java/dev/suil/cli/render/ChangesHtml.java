@@ -3,7 +3,7 @@ package dev.suil.cli.render;
 import dev.suil.ssh.NodeRecord;
 import java.util.List;
 
-/** A node's changes on a run's HTML page. Each resource has a box with its diff. */
+/** Changes on an HTML page. Each resource has a box with its diff. */
 final class ChangesHtml {
 
     private ChangesHtml() {}
@@ -11,18 +11,29 @@ final class ChangesHtml {
     static String of(List<NodeRecord.Planned> planned) {
         StringBuilder html = new StringBuilder();
         for (NodeRecord.Planned resource : planned) {
-            html.append("<div class=\"change\"><b>")
-                    .append(RunsHtml.escaped(resource.resource()))
-                    .append("</b> <span class=\"dim\">")
-                    .append(RunsHtml.escaped(resource.place() == null ? resource.module() : resource.place()))
-                    .append("</span>\n<p>")
-                    .append(RunsHtml.escaped(PlanTable.changes(resource.changes()))
-                            .replace("\n", "<br>"))
-                    .append("</p>\n");
-            Diffs.among(resource.changes()).forEach(diff -> html.append(box(diff)));
-            html.append("</div>\n");
+            html.append(box(
+                    resource.resource(),
+                    resource.place() == null ? resource.module() : resource.place(),
+                    ChangeTexts.changes(resource.changes()),
+                    Diffs.among(resource.changes()),
+                    List.of()));
         }
         return html.toString();
+    }
+
+    /** One change. */
+    static String box(String subject, String where, String text, List<String> diffs, List<String> notes) {
+        StringBuilder html = new StringBuilder("<div class=\"change\"><b>")
+                .append(RunsHtml.escaped(subject))
+                .append("</b> <span class=\"dim\">")
+                .append(RunsHtml.escaped(where))
+                .append("</span>\n<p>")
+                .append(RunsHtml.escaped(text).replace("\n", "<br>"))
+                .append("</p>\n");
+        diffs.forEach(diff -> html.append(box(diff)));
+        notes.forEach(note ->
+                html.append("<p class=\"dim\">").append(RunsHtml.escaped(note)).append("</p>\n"));
+        return html.append("</div>\n").toString();
     }
 
     /** A heading with its lines; nothing if there are none. */

@@ -22,6 +22,8 @@ public enum Diffs {
 
     static final int SHORT_LINES = 24;
 
+    private static final int SAMPLE_LINES = 5;
+
     /** The constant for {@code word}; empty if the word is not valid. */
     public static Optional<Diffs> named(String word) {
         return List.of(WORDS.split("\\|")).contains(word)
@@ -53,6 +55,24 @@ public enum Diffs {
                     .append('\n');
         }
         return text.toString();
+    }
+
+    /** Whether a diff is too long to be read in passing: a file that is written anew, or many joined settings. */
+    static boolean isBulk(String diff) {
+        return diff.lines().count() > (diff.startsWith("@@\n") ? SAMPLE_LINES + 2 : 2 * SHORT_LINES);
+    }
+
+    /** Like {@link #of}, but shows only the first changed lines that are no comments. */
+    String sample(String diff, int indent, int width, Colours colours) {
+        List<String> shown = diff.lines()
+                .filter(line -> line.matches("[-+]\\s*[^#\\s].*"))
+                .limit(SAMPLE_LINES)
+                .toList();
+        String more = Messages.text("Diffs.moreLines", diff.lines().count() - shown.size());
+        return this == NONE
+                ? ""
+                : of(String.join("\n", shown), indent, width, colours) + " ".repeat(indent) + colours.faint(more)
+                        + "\n";
     }
 
     /** The diffs of {@code changes} that contain lines. For some contents, the diff is only a note about the size. */

@@ -26,7 +26,7 @@ public final class ProgressText implements RunListener {
 
     private final Target out;
     private final Target err;
-    private final Layout layout;
+    private final PlanStream plans;
     private final int verbosity;
     private final boolean readingOnly;
     private final SummaryText summary;
@@ -50,7 +50,7 @@ public final class ProgressText implements RunListener {
     public ProgressText(Target out, Target err, Layout layout, int verbosity, boolean readingOnly) {
         this.out = out;
         this.err = err;
-        this.layout = layout;
+        this.plans = new PlanStream(layout, out.colours(), verbosity > 0);
         this.verbosity = verbosity;
         this.readingOnly = readingOnly;
         this.summary = new SummaryText(layout.width(), out.colours(), readingOnly);
@@ -135,7 +135,7 @@ public final class ProgressText implements RunListener {
         staying.remove(node);
         List<RunEvent> events = planned.remove(node);
         if (events != null) {
-            result(0, new PlanTable(layout, out.colours(), dryRun, verbosity > 0).of(node, events));
+            result(0, plans.of(node, events, dryRun));
         }
     }
 

@@ -42,14 +42,8 @@ public final class RunsHtml {
 
     private void write(Times times) {
         RunRecord record = run.record();
-        page.append("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n")
-                .append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n")
-                .append("<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src"
-                        + " 'unsafe-inline'\">\n<title>suil: ")
-                .append(escaped(run.name()))
-                .append("</title>\n<style>\n")
-                .append(style())
-                .append("</style>\n</head>\n<body>\n<header>\n<h1>")
+        page.append(head(run.name()))
+                .append("<header>\n<h1>")
                 .append(escaped(RunsText.what(record)))
                 .append("</h1>\n<p>")
                 .append(escaped(RunsText.counts(record)));
@@ -249,8 +243,21 @@ public final class RunsHtml {
         }
     }
 
-    private static String style() {
-        return Bundled.text(RunsHtml.class, "run.css");
+    /** The start of a page, up to its body. */
+    static String head(String title) {
+        return """
+                <!DOCTYPE html>
+                <html lang="en">
+                <head>
+                <meta charset="utf-8">
+                <meta name="viewport" content="width=device-width, initial-scale=1">
+                <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+                <title>suil: %s</title>
+                <style>
+                %s</style>
+                </head>
+                <body>
+                """.formatted(escaped(title), Bundled.text(RunsHtml.class, "run.css"));
     }
 
     static String escaped(String text) {

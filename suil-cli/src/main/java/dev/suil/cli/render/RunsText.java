@@ -108,7 +108,7 @@ public final class RunsText {
 
     private static void planned(NodeRecord.Planned resource, Colours colours, StringBuilder text) {
         text.append("  differed: ").append(resource.resource()).append('\n');
-        PlanTable.changes(resource.changes())
+        ChangeTexts.changes(resource.changes())
                 .lines()
                 .forEach(line -> text.append("    ").append(line).append('\n'));
         Diffs.among(resource.changes())

@@ -44,7 +44,9 @@ final class DocumentsTest {
         String reference = Pages.text(Pages.DOCS.resolve("reference/data.md"));
         for (DeploymentKey key : DeploymentKey.values()) {
             assertThat(reference)
-                    .contains("| `" + key.key() + "` | " + key.takes().words() + " |");
+                    .contains("| `" + key.key() + "` | "
+                            + (key == DeploymentKey.SSH_KEY ? DeploymentKey.Takes.CREDENTIAL : key.takes()).words()
+                            + " |");
         }
     }
 }

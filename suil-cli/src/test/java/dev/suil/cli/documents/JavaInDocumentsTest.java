@@ -38,6 +38,8 @@ final class JavaInDocumentsTest {
     private static final String CLASS = """
             import dev.suil.*;
             import dev.suil.data.*;
+            import dev.suil.diff.*;
+            import dev.suil.ssh.*;
             import dev.suil.testkit.*;
             import java.io.*;
             import java.nio.file.Path;
@@ -94,6 +96,9 @@ final class JavaInDocumentsTest {
         int compiled = ToolProvider.getSystemJavaCompiler()
                 .run(null, output, output, "-cp", System.getProperty("java.class.path"), source.toString());
         assertThat(compiled).as(output.toString(StandardCharsets.UTF_8)).isZero();
+        if (piece.contains("SuilRun") || piece.contains("getenv") || piece.contains("GitDiff")) {
+            return; // it needs hosts, secrets or a repository
+        }
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {scratch.toUri().toURL()})) {
             loader.loadClass("Piece")

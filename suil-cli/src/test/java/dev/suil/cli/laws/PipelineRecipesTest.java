@@ -67,6 +67,20 @@ final class PipelineRecipesTest {
     }
 
     @Test
+    void theJobsOfAMergeRequestShowADeletedPersonWithoutAHost() throws IOException {
+        Checkout mine = team.checkout().add("bob").commit("Add");
+        mine.git("push -q");
+        mine.git("checkout -q -b leaver");
+        mine.delete("bob").commit("Delete").git("push -q origin leaver");
+        team.close();
+        Job github = githubJob(recipe("In GitHub").at("/jobs/diff"));
+        Job gitlab = gitlabJob(recipe("In GitLab"), "diff");
+
+        assertThat(run(github, leaver(github)).resolve("plan.md")).content().contains("bob/authorized_keys");
+        assertThat(run(gitlab, leaver(gitlab)).resolve("diff.html")).content().contains("bob/authorized_keys");
+    }
+
+    @Test
     void gitlabRemovesADeletedPerson() throws IOException {
         JsonNode file = recipe("In GitLab");
 
@@ -87,7 +101,7 @@ final class PipelineRecipesTest {
         int depth = file.at("/variables/GIT_DEPTH").asInt(GITLAB_DEPTH);
         return new Job(
                 file.path(name).at("/variables/GIT_DEPTH").asInt(depth),
-                Map.of("GITLAB_CI", "true"),
+                Map.of("GITLAB_CI", "true", "CI_MERGE_REQUEST_DIFF_BASE_SHA", "origin/main"),
                 texts(file.path(name).path("script")));
     }
 
@@ -112,6 +126,12 @@ final class PipelineRecipesTest {
 
         assertThat(team.admitted()).containsExactly("ann");
         checkout(plan).plan().exits(0);
+    }
+
+    private Checkout leaver(Job job) throws IOException {
+        Checkout checkout = checkout(job);
+        checkout.git("checkout -q --detach origin/leaver");
+        return checkout;
     }
 
     /** Both services fetch into an empty repository, and check out a commit. */

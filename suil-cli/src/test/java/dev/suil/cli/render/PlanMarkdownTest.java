@@ -20,19 +20,19 @@ final class PlanMarkdownTest {
         String text = markdown(List.of(node(1, "/a", "ü".repeat(600_000)), node(2, "/b", "small")));
 
         assertThat(text)
-                .startsWith("### Plan for all nodes: 2 nodes would change\n\n**This plan is too long")
+                .startsWith("### Plan for all nodes: 2 nodes would change\n\n**This report is too long")
                 .contains("Not shown: 1 diff.", "`file /a: +1 line` (diff not shown)", "+small\n```");
     }
 
     @Test
     void manyDiffsFillThePageAndEveryNodeKeepsItsTable() {
-        String text = markdown(IntStream.range(0, 1000)
+        String text = markdown(IntStream.range(0, 100)
                 .mapToObj(i -> node(i, "/a", i + "x".repeat(2000)))
                 .toList());
 
         long shown = text.lines().filter("```diff"::equals).count();
-        assertThat(shown).isGreaterThan(400);
-        assertThat(text).contains("Not shown: " + (1000 - shown) + " diffs.", "**web-999**");
+        assertThat(shown).isGreaterThan(20);
+        assertThat(text).contains("Not shown: " + (100 - shown) + " diffs.", "**web-99**");
     }
 
     @Test
@@ -42,7 +42,7 @@ final class PlanMarkdownTest {
                 .toList());
 
         long shown = text.lines().filter(line -> line.startsWith("| web |")).count();
-        assertThat(shown).isGreaterThan(300);
+        assertThat(shown).isGreaterThan(15);
         assertThat(text)
                 .contains("1000 nodes would change", "missing for " + (1000 - shown) + " nodes: web-" + shown + ", ")
                 .doesNotContain("\uFFFD")
@@ -51,14 +51,14 @@ final class PlanMarkdownTest {
 
     @Test
     void planThatFitsIsWhole() {
-        assertThat(markdown(List.of(node(1, "/a", "x".repeat(990_000))))).doesNotContain("too long", "not shown");
+        assertThat(markdown(List.of(node(1, "/a", "x".repeat(59_000))))).doesNotContain("too long", "not shown");
     }
 
     private static String markdown(List<PlannedNode> nodes) {
         SavedPlan plan = new SavedPlan(
                 RunJson.of(Run.all()), null, false, List.of(), false, "now", nodes, List.of(), 1, null, false);
-        String text = PlanMarkdown.of(plan, Diffs.FULL);
-        assertThat(text.getBytes(StandardCharsets.UTF_8).length).isLessThan(1 << 20);
+        String text = ReportMarkdown.of(PlanReport.of(plan, new Layout(80, Diffs.FULL)), Diffs.FULL);
+        assertThat(text.getBytes(StandardCharsets.UTF_8).length).isLessThan(65_536);
         return text;
     }
 

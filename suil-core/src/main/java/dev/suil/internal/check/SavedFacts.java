@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param host what templates read as {@code host}
  * @param named what they read as {@code facts}, by module
  */
-record SavedFacts(Map<String, Object> host, Map<String, Map<String, @Nullable Object>> named) {
+public record SavedFacts(Map<String, Object> host, Map<String, Map<String, @Nullable Object>> named) {
 
-    static final SavedFacts NONE = new SavedFacts(Map.of(), Map.of());
+    public static final SavedFacts NONE = new SavedFacts(Map.of(), Map.of());
 
-    static SavedFacts read(Path workspace, String node) {
+    public static SavedFacts read(Path workspace, String node) {
         Path folder = workspace.resolve("facts");
         Map<String, Map<String, @Nullable Object>> named = new LinkedHashMap<>();
         file(folder, node + "/facts.yaml").forEach((module, facts) -> {
@@ -39,13 +39,11 @@ record SavedFacts(Map<String, Object> host, Map<String, Map<String, @Nullable Ob
             }
         });
         Map<String, Object> host = new LinkedHashMap<>();
-        if (!named.isEmpty()) {
-            file(folder, node + "/host.yaml").forEach((name, value) -> {
-                if (value != null) {
-                    host.put(name, value);
-                }
-            });
-        }
+        file(folder, node + "/host.yaml").forEach((name, value) -> {
+            if (value != null) {
+                host.put(name, value);
+            }
+        });
         return new SavedFacts(host, named);
     }
 
@@ -61,12 +59,12 @@ record SavedFacts(Map<String, Object> host, Map<String, Map<String, @Nullable Ob
         }
     }
 
-    Map<String, @Nullable Object> of(LoadedModule module) {
+    public Map<String, @Nullable Object> of(LoadedModule module) {
         return named.getOrDefault(module.name(), Map.of());
     }
 
     /** Whether every fact of {@code module} is saved. Those of a Java module have no names, so they never are. */
-    boolean answers(LoadedModule module, Mapping configuration, NodeContext node) {
+    public boolean answers(LoadedModule module, Mapping configuration, NodeContext node) {
         Set<String> names = of(module).isEmpty()
                 ? Set.of()
                 : module.assuming(Map.of()).facts(configuration, node).keySet();
@@ -74,7 +72,7 @@ record SavedFacts(Map<String, Object> host, Map<String, Map<String, @Nullable Ob
     }
 
     /** {@code node} with the saved host facts, if there are any. */
-    NodeContext on(NodeContext node) {
+    public NodeContext on(NodeContext node) {
         return host.isEmpty()
                 ? node
                 : new NodeContext(node.name(), node.role(), node.os(), host).labelled(node.labels());

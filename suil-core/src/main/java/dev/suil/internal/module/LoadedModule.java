@@ -117,6 +117,15 @@ public interface LoadedModule {
     }
 
     /**
+     * Values for the module's named facts, of the kinds that a host could give; none for a module in Java.
+     *
+     * @param present whether the host has everything that is asked for, or nothing
+     */
+    default Map<String, @Nullable Object> standIns(boolean present) {
+        return Map.of();
+    }
+
+    /**
      * The resources that the module declares for a node. Called once with secrets replaced by digests. An apply calls
      * it again with the decrypted secrets.
      *

@@ -134,6 +134,21 @@ public final class LayeredWorkspace {
                 .directory();
     }
 
+    /** Resolves the nodes that have no problems, each with the given OS. */
+    public Directory resolveLeniently(Run run, Map<String, OsFacts> systems) {
+        return resolve(run, systems, Tolerance.NONE).directory();
+    }
+
+    /** The OS that the last run has saved for a node, or that a source has. */
+    public Optional<OsFacts> savedOs(String node) {
+        return Names.isNode(node) ? data.layers().os(node).value() : Optional.empty();
+    }
+
+    /** The layers for any OS, of the site and of the modules. */
+    public List<Layer> osLayers() {
+        return data.osLayers().all();
+    }
+
     /** A resolved run, with the layers and lookups that it was resolved from. */
     private record Resolved(ResolvedRun directory, Selection.Nodes nodes, List<Layer> overrides) {}
 

@@ -85,6 +85,7 @@ final class ModuleSet {
                         name,
                         shown(name, source),
                         (folder, other) -> source instanceof ModuleSource.Git ? other : folder));
+        homes.code().keySet().forEach(name -> sources.putIfAbsent(name, "modules/" + name));
         names = Collections.unmodifiableSet(new TreeSet<>(sources.keySet()));
     }
 

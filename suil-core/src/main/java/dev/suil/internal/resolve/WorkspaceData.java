@@ -335,6 +335,10 @@ public final class WorkspaceData {
             return referredTo.get();
         }
 
+        List<Layer> all() {
+            return layers.get();
+        }
+
         private boolean isReferredTo(LayerFiles files, Set<String> modules) {
             Stream<Layer> ofModules = modules.stream()
                     .flatMap(module -> files.moduleData(module).stream())

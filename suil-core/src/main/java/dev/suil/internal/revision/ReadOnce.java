@@ -60,7 +60,7 @@ final class ReadOnce implements FileTree {
         FileEntry known = entries.get(path);
         boolean asKnown = known != null && known.key() != null && known.isSameThing(now) && !isNew(path, now);
         if (!asKnown && (!isAsAtBaseline(path, now) || known != null && !known.isLike(now))) {
-            throw Revision.changed(path);
+            throw Revision.changed(now.exists() || known != null ? path : FileTree.parent(path));
         }
         return Objects.requireNonNullElse(entries.putIfAbsent(path, now), now);
     }

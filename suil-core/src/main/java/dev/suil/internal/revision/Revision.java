@@ -34,6 +34,7 @@ public final class Revision {
     private static final int MANY = 500;
 
     private final Path root;
+    private final Path folder;
     private final DiskFolder disk;
     private final ReadOnce files;
     private final Map<Path, ReadOnce> checkouts = new ConcurrentHashMap<>();
@@ -41,11 +42,20 @@ public final class Revision {
 
     public Revision(Path root) {
         this.root = root;
-        this.disk = new DiskFolder(root);
-        this.baseline = new Baseline(root);
+        this.folder = followed(root);
+        this.disk = new DiskFolder(folder);
+        this.baseline = new Baseline(folder);
         this.files = new ReadOnce(disk);
         if (!root.getFileSystem().isReadOnly()) {
             start(files.refuseAfter(baseline));
+        }
+    }
+
+    private static Path followed(Path root) {
+        try {
+            return root.toRealPath();
+        } catch (IOException e) {
+            return root; // reading the workspace reports it
         }
     }
 
@@ -93,6 +103,11 @@ public final class Revision {
 
     public Path root() {
         return root;
+    }
+
+    /** Where {@link #root} led at the start. A link that is swapped later changes nothing. */
+    public Path folder() {
+        return folder;
     }
 
     /** The files that this revision {@link #covers}. */

@@ -1,8 +1,5 @@
 package dev.suil.internal.template;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
@@ -10,8 +7,6 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.data.WrittenNumber;
 import dev.suil.internal.template.python.Python;
-import dev.suil.internal.text.Messages;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -57,51 +52,6 @@ public final class PlainValues {
         return Collections.unmodifiableMap(map);
     }
 
-    /**
-     * The value of a JSON document.
-     *
-     * @throws IllegalArgumentException if {@code text} is not one JSON document
-     */
-    public static @Nullable Object ofJson(String text) {
-        try (JsonParser json = new JsonFactory().createParser(text)) {
-            json.nextToken();
-            @Nullable Object value = of(json);
-            if (json.nextToken() == null) {
-                return value;
-            }
-        } catch (IOException e) {
-            throw new IllegalArgumentException(Messages.text("PlainValues.notJson"), e);
-        }
-        throw new IllegalArgumentException(Messages.text("PlainValues.severalDocuments"));
-    }
-
-    private static @Nullable Object of(JsonParser json) throws IOException {
-        @Nullable JsonToken token = json.currentToken();
-        if (token == JsonToken.START_OBJECT) {
-            Map<String, @Nullable Object> map = new LinkedHashMap<>();
-            for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-                json.nextToken();
-                map.put(name, of(json));
-            }
-            return map;
-        } else if (token == JsonToken.START_ARRAY) {
-            List<@Nullable Object> list = new ArrayList<>();
-            while (json.nextToken() != JsonToken.END_ARRAY) {
-                list.add(of(json));
-            }
-            return list;
-        } else if (token == null) {
-            throw new IllegalArgumentException(Messages.text("PlainValues.noJson"));
-        }
-        return switch (token) {
-            case VALUE_NULL -> null;
-            case VALUE_TRUE -> true;
-            case VALUE_FALSE -> false;
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(json.getText());
-            default -> json.getText();
-        };
-    }
-
     /** A scalar as it is printed; empty for null. */
     public static String text(@Nullable Object value) {
         return Printed.text(value);
@@ -122,7 +72,7 @@ public final class PlainValues {
     }
 
     /** A {@link Long} if that prints the same text, otherwise a number that keeps its text. */
-    private static Object number(String text) {
+    static Object number(String text) {
         try {
             long plain = Long.parseLong(text);
             if (Long.toString(plain).equals(text)) {

@@ -94,6 +94,8 @@ public record ModuleHomes(
         }
         if (source instanceof ModuleSource.Builtin builtin) {
             return ready(name, builtin, problems);
+        } else if (this.code.containsKey(name)) { // the program has its code, so it needs no folder
+            return Optional.of(new Home(name, revision.files().below(folder), folder, false));
         }
         if (modules.present() && modules.problems().isEmpty()) {
             Origin place = source == null ? Origin.file(revision.files().stored(ModulesFile.FILE)) : source.place();

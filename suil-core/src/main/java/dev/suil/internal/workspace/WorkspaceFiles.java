@@ -232,9 +232,15 @@ public final class WorkspaceFiles {
         Set<Path> read = new TreeSet<>(Comparator.comparing(Path::toString));
         read.addAll(revision.ofModules());
         Stream.concat(inputs.paths().stream(), fromYml.stream().map(YamlFiles::asYml))
-                .map(this::locate)
-                .forEach(at -> at.tree().location(at.path()).ifPresent(read::add));
+                .forEach(path -> location(path).ifPresent(read::add));
         return new LinkedHashSet<>(read);
+    }
+
+    private Optional<Path> location(String path) {
+        Located at = locate(path);
+        return home(path) == null && Revision.covers(path)
+                ? Optional.of(root().resolve(path))
+                : at.tree().location(at.path());
     }
 
     /** The paths in the workspace whose content is different in {@code now}. */

@@ -138,7 +138,7 @@ class SameAsJinjaTest {
 
     private static String suil(String source) {
         Map<String, @Nullable Object> data = new HashMap<>();
-        ((Map<?, ?>) Objects.requireNonNull(PlainValues.ofJson(DATA)))
+        ((Map<?, ?>) Objects.requireNonNull(JsonValues.ofJson(DATA)))
                 .forEach((key, value) -> data.put(key.toString(), value));
         return new Templates("templates", file -> Optional.of(source), true)
                 .file("t")

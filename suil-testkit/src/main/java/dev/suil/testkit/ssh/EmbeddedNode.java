@@ -212,6 +212,9 @@ public final class EmbeddedNode implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        if (server.isClosed()) {
+            return;
+        }
         drop();
         server.stop(true);
         FileTrees.delete(keys);

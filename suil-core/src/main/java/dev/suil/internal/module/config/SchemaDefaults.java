@@ -1,8 +1,8 @@
 package dev.suil.internal.module.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.suil.internal.template.JsonValues;
 import dev.suil.internal.template.KnownKeys;
-import dev.suil.internal.template.PlainValues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ record SchemaDefaults(Subschemas parts) {
             schema.path("properties").properties().forEach(property -> {
                 JsonNode value = property.getValue().path("default");
                 if (!value.isMissingNode()) {
-                    defaults.put(property.getKey(), PlainValues.ofJson(value.toString()));
+                    defaults.put(property.getKey(), JsonValues.ofJson(value.toString()));
                 } else if (!defaults.containsKey(property.getKey())) {
                     defaults.put(property.getKey(), null);
                 }

@@ -63,9 +63,19 @@ public record JavaModules(
         for (String source : sources) {
             texts.put(source, folder.read("", source).orElseThrow(() -> new NoSuchFileException(source)));
         }
-        SourceCompiler compiler = new SourceCompiler(folder.shown(), texts);
-        Optional<Path> compiled = new CompiledCache(surroundings.cache())
-                .get(key, target -> compiler.compile(target, classPath, problems));
+
+        Optional<Path> compiled = new CompiledCache(surroundings.cache()).get(key, target -> {
+            // Without this module of the JDK, not even the class that asks for a compiler can be loaded.
+            if (ModuleLayer.boot().findModule("java.compiler").isEmpty()) {
+                problems.add(Problem.of(
+                                ProblemCode.MODULE_CODE,
+                                folder.place(sources.get(0)),
+                                Messages.text("SourceCompiler.javaSourcesNeedJdk"))
+                        .withHint(Messages.text("SourceCompiler.jdkHint")));
+                return false;
+            }
+            return new SourceCompiler(folder.shown(), texts).compile(target, classPath, problems);
+        });
         if (compiled.isEmpty()) {
             return Optional.empty();
         }

@@ -5,7 +5,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.template.Expression;
-import dev.suil.internal.template.PlainValues;
+import dev.suil.internal.template.JsonValues;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Variables;
 import dev.suil.internal.text.Messages;
@@ -108,7 +108,7 @@ record NamedFact(
                 return switch (output) {
                     case TEXT -> text;
                     case LINES -> text.lines().toList();
-                    case JSON -> PlainValues.ofJson(text);
+                    case JSON -> JsonValues.ofJson(text);
                 };
             }
             return answer;
@@ -120,6 +120,28 @@ record NamedFact(
                     .withHint(Messages.text("NamedFact.notJsonHint")));
         }
         return null;
+    }
+
+    /** What a host could answer that has the thing, or lacks it. */
+    @Nullable
+    Object standIn(boolean present) {
+        return switch (kind) {
+            case PATH ->
+                present ? Map.of("type", "file", "mode", "0644", "owner", "root", "group", "root", "size", 1L) : null;
+            case PACKAGE -> present ? "1" : null;
+            case SERVICE -> present ? Map.of("running", true, "enabled", true) : null;
+            case USERS ->
+                present
+                        ? List.of(
+                                Map.of("name", "a", "uid", 1L, "gid", 1L, "home", "/a", "shell", "/a", "password", "a"))
+                        : List.of();
+            case COMMAND ->
+                switch (output) {
+                    case TEXT -> present ? "1" : "0";
+                    case LINES -> present ? List.of("1") : List.of();
+                    case JSON -> present ? Map.of() : null;
+                };
+        };
     }
 
     private static Map<String, Variables.Found> fields(Map<?, ?> user) {

@@ -183,6 +183,13 @@ record YamlModule(
     }
 
     @Override
+    public Map<String, @Nullable Object> standIns(boolean present) {
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        definitions.facts().forEach(fact -> values.put(fact.name(), fact.standIn(present)));
+        return values;
+    }
+
+    @Override
     public LoadedModule assuming(Map<String, @Nullable Object> facts) {
         return new YamlModule(
                 digest,

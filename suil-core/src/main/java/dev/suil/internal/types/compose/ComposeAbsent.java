@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** An application that must not run. Its data stays, and so do its secrets as long as there is data. */
-record ComposeAbsent(ComposeProject project) implements BuiltInResource {
+public record ComposeAbsent(ComposeProject project) implements BuiltInResource {
 
     @Override
     public ResourceId id() {

@@ -15,6 +15,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -56,7 +57,7 @@ final class CommitTree {
         Item item = items.get(path);
         String link = entry.link();
         if (item == null) {
-            return !entry.exists();
+            return !entry.exists() || entry.kind() == FileEntry.Kind.FOLDER && link == null; // Git has no empty folders
         } else if (link != null) {
             return item.mode().equals(LINK) && is(item, Bytes.of(link));
         }
@@ -64,8 +65,16 @@ final class CommitTree {
                 && entry.executable() == item.mode().equals(EXECUTABLE)
                 && revision.known(path).map(content -> is(item, content)).orElse(true)
                 && revision.listed(path)
-                        .map(names -> Set.copyOf(names).equals(folders.get(path)))
+                        .map(names -> hasNames(revision, path, names))
                         .orElse(true);
+    }
+
+    private boolean hasNames(Revision revision, String folder, List<String> names) {
+        Set<String> committed = folders.getOrDefault(folder, Set.of());
+        return Set.copyOf(names).containsAll(committed)
+                && names.stream()
+                        .allMatch(name -> committed.contains(name)
+                                || revision.listed(folder + "/" + name).isPresent());
     }
 
     private static boolean is(Item item, Bytes content) {

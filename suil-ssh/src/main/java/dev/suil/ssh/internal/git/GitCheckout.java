@@ -54,9 +54,10 @@ public final class GitCheckout implements Revisions {
     /** @param machine the name of this machine */
     public GitCheckout(Revision revision, String machine) {
         this.revision = revision;
-        this.workspace = revision.root().toAbsolutePath().normalize();
-        this.history = new CheckoutHistory(workspace);
-        this.place = CheckoutHistory.digest(machine + " " + this.workspace);
+        this.workspace = revision.folder();
+        this.history = new CheckoutHistory(revision.folder());
+        this.place = CheckoutHistory.digest(
+                machine + " " + revision.root().toAbsolutePath().normalize());
     }
 
     public Revision revision() {

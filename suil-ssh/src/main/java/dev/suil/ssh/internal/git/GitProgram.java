@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Runs the local {@code git} program with the user's configuration and credentials. It cannot ask for input, run hooks,
@@ -72,14 +73,38 @@ record GitProgram(Map<String, String> environment) {
         runOver(PROTOCOLS, folder, "", "submodule", "--quiet", "update", "--init", "--recursive");
     }
 
+    /** Like {@link #ask}, with an index of its own, so that the checkout stays as it is. */
+    String withIndex(Path index, Path folder, String input, String... arguments) throws GitException {
+        Map<String, String> variables = Map.of(
+                "GIT_INDEX_FILE",
+                index.toString(),
+                "GIT_LFS_SKIP_SMUDGE",
+                "0",
+                "GIT_ALLOW_PROTOCOL",
+                PROTOCOLS + ":file");
+        return runWith(
+                variables,
+                folder,
+                input,
+                Stream.concat(
+                                Stream.of("-c", "core.splitIndex=false", "-c", "core.fsmonitor=false"),
+                                Stream.of(arguments))
+                        .toArray(String[]::new));
+    }
+
     private String runOver(String protocols, Path folder, String input, String... arguments) throws GitException {
+        return runWith(Map.of("GIT_ALLOW_PROTOCOL", protocols), folder, input, arguments);
+    }
+
+    private String runWith(Map<String, String> variables, Path folder, String input, String... arguments)
+            throws GitException {
         if (!DiskFolder.isReal(folder)) {
             throw new GitException(Messages.text("GitProgram.needsFolder", folder.toUri()));
         }
         ProcessBuilder builder = new ProcessBuilder(words(arguments)).directory(folder.toFile());
         builder.environment().clear();
         builder.environment().putAll(quiet());
-        builder.environment().put("GIT_ALLOW_PROTOCOL", protocols);
+        builder.environment().putAll(variables);
         Process process;
         try {
             process = builder.start();

@@ -20,7 +20,7 @@ public record WorkspaceCommit(String id, boolean dirty) {
     /** Runs {@code git} to find the commit; empty if git is not installed or the workspace has no commit. */
     public static Optional<WorkspaceCommit> of(Revision revision) {
         try {
-            return new CheckoutHistory(revision.root()).of(revision);
+            return new CheckoutHistory(revision.folder()).of(revision);
         } catch (GitException e) {
             return Optional.empty();
         }

@@ -20,6 +20,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Resolves, checks, plans and applies one workspace from a read-only folder, from a ZIP file and from memory. */
@@ -57,15 +58,19 @@ public final class Scenario {
         Value ready = opened.resolve(Run.role("proxy")).nodes().get(0).get("nginx.ports.http", Value.class);
         OpenWorkspace.Checked checked = opened.check();
         NodePlan plan = opened.plan(run, "web-01", script -> shell(script, host), ageKeys);
-        RunResult result = SuilRun.of(
-                        opened, run, RunSettings.defaults().withAgeKeys(ageKeys).withSsh(ssh))
-                .apply(event -> {});
+        // The ready module is planned, but would change this machine.
+        RunSettings settings =
+                RunSettings.defaults().withAgeKeys(ageKeys).withSsh(ssh).withModules(Set.of("site", "greeter"));
+        RunResult result = SuilRun.of(opened, run, settings).apply(event -> {});
         System.out.printf(
-                "%s: %s %s %s %s%s%n",
+                "%s: %s %s %s %s %s%s%n",
                 name,
                 ready.origin().file(),
                 checked.problems(),
-                plan.resources().size(),
+                plan.resources().stream()
+                        .filter(resource -> resource.id().name().startsWith(host.toString()))
+                        .count(),
+                plan.modules().stream().anyMatch(module -> module.module().equals("logs")),
                 result.nodes(),
                 result.failures());
     }

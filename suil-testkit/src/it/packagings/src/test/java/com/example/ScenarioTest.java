@@ -83,7 +83,7 @@ class ScenarioTest {
 
             assertEquals(
                     PLACES.stream()
-                            .map(place -> place + ": builtin:nginx/data/main.yaml [] 4 {web-01=CHANGED}{}\n")
+                            .map(place -> place + ": builtin:nginx/data/main.yaml [] 4 true {web-01=CHANGED}{}\n")
                             .collect(Collectors.joining()),
                     output);
             for (String place : PLACES) {
@@ -108,8 +108,8 @@ class ScenarioTest {
         return TestWorkspace.empty()
                 .file(
                         "modules.yaml",
-                        "modules: {app: {builtin: true}, nginx: {builtin: true}, site: {}, greeter: {}}")
-                .role("web", "modules: [app, site, greeter]", "greeter: {to: /srv}", "site:", "  to: /srv")
+                        "modules: {logs: {builtin: true}, nginx: {builtin: true}, site: {}, greeter: {}}")
+                .role("web", "modules: [logs, site, greeter]", "greeter: {to: /srv}", "site:", "  to: /srv")
                 .data("site", "site:", "  password: " + encrypted)
                 .role("proxy", "modules: [nginx]")
                 .node("proxy-01", "role: proxy")

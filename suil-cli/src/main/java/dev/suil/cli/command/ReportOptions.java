@@ -1,0 +1,50 @@
+package dev.suil.cli.command;
+
+import dev.suil.cli.arguments.Option;
+import dev.suil.cli.process.CommandException;
+import dev.suil.cli.render.ChangeReport;
+import dev.suil.cli.render.Diffs;
+import dev.suil.cli.render.Layout;
+import dev.suil.cli.render.ReportFormat;
+import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.text.Messages;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The options that say how changes are shown, for {@code apply} and {@code diff}. */
+final class ReportOptions {
+
+    static final Option DIFF = Option.value("--diff", Diffs.WORDS, Messages.text("ApplyCommand.diffOption"));
+    static final Option FORMAT =
+            Option.value("--format", ReportFormat.WORDS, Messages.text("PlanOptions.formatOption"));
+
+    private ReportOptions() {}
+
+    static Diffs diffs(Invocation invocation) {
+        String word = invocation.option(DIFF.name()).orElse("short");
+        return Diffs.named(word)
+                .orElseThrow(() -> CommandException.usage(
+                        Messages.text("ApplyCommand.invalidDiff", DIFF.name(), word),
+                        Suggest.hint(word, List.of(Diffs.WORDS.split("\\|")))));
+    }
+
+    /** Empty if the option is not given. */
+    static Optional<ReportFormat> format(Invocation invocation) {
+        return invocation.option(FORMAT.name()).map(word -> {
+            ReportFormat format = ReportFormat.named(word)
+                    .orElseThrow(() -> CommandException.usage(
+                            Messages.text("PlanOptions.invalidFormat", FORMAT.name(), word), null));
+            if (format != ReportFormat.TEXT && invocation.json()) {
+                throw CommandException.usage(
+                        Messages.text("PlanOptions.conflictsWithMarkdown", FORMAT.name(), word, Options.JSON), null);
+            }
+            return format;
+        });
+    }
+
+    static String text(Invocation invocation, ReportFormat format, Function<Layout, ChangeReport> report) {
+        Layout layout = Layout.of(invocation.workspace(), invocation.width(), diffs(invocation));
+        return format.of(report.apply(layout), layout, invocation.colours());
+    }
+}

@@ -1,0 +1,32 @@
+package dev.suil.cli.render;
+
+import java.util.List;
+
+/**
+ * One line of what changes, in a dry run, a saved plan or a diff.
+ *
+ * @param subject such as {@code file /etc/motd}
+ * @param text what happens to it, a line for each part
+ * @param diffs unified diffs
+ * @param notes lines that follow the diffs
+ * @param place where it is declared; empty if that is not shown
+ */
+record ChangeRow(String module, String subject, String text, List<String> diffs, List<String> notes, String place) {
+
+    static ChangeRow of(String module, String subject, String text) {
+        return new ChangeRow(module, subject, text, List.of(), List.of(), "");
+    }
+
+    /** The same change of another node can be declared elsewhere. */
+    ChangeRow anywhere() {
+        return new ChangeRow(module, subject, text, diffs, notes, "");
+    }
+
+    String type() {
+        return subject.split(" ", 2)[0];
+    }
+
+    String name() {
+        return subject.substring(subject.indexOf(' ') + 1);
+    }
+}

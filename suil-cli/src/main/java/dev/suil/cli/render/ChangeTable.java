@@ -1,0 +1,48 @@
+package dev.suil.cli.render;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Rows of changes as a table for a terminal, each with its diffs below. */
+record ChangeTable(Layout layout, Colours colours) {
+
+    private static final int INDENT = 2;
+
+    /** @param alwaysPlaces whether to show where each is declared even if the table must wrap */
+    String of(List<ChangeRow> rows, boolean alwaysPlaces) {
+        Table withPlaces = table(rows, true);
+        return (alwaysPlaces || withPlaces.fits() ? withPlaces : table(rows, false)).toString();
+    }
+
+    private Table table(List<ChangeRow> rows, boolean places) {
+        Table table = new Table(layout.width(), INDENT)
+                .column(colours::faint)
+                .wrapping(colours::heading)
+                .wrapping(text -> text);
+        if (places) {
+            table.wrapping(colours::faint);
+        }
+        String module = "";
+        for (ChangeRow row : rows) {
+            List<String> cells = new ArrayList<>(
+                    List.of(row.module().equals(module) ? "" : row.module(), row.subject(), row.text()));
+            if (places && !row.place().isEmpty()) {
+                cells.add(row.place());
+            }
+            module = row.module();
+            table.row(cells.toArray(String[]::new));
+            StringBuilder below = new StringBuilder();
+            for (String diff : row.diffs()) {
+                below.append(
+                        layout.isBrief(row.module()) && Diffs.isBulk(diff)
+                                ? layout.diffs().sample(diff, 2 * INDENT, layout.width(), colours)
+                                : layout.diffs().of(diff, 2 * INDENT, layout.width(), colours));
+            }
+            row.notes()
+                    .forEach(note ->
+                            below.append(" ".repeat(2 * INDENT)).append(note).append('\n'));
+            table.below(below.toString());
+        }
+        return table;
+    }
+}

@@ -1,0 +1,64 @@
+package dev.suil.cli.render;
+
+import dev.suil.internal.problem.Harmless;
+import dev.suil.internal.text.Messages;
+import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.RunEvent.ShownChange;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The rows for what an apply would do on one node. */
+final class PlanRows {
+
+    private PlanRows() {}
+
+    /** @param verbose whether to show each resource alone, with its operations */
+    static List<ChangeRow> of(PlannedNode node, Layout layout, boolean dryRun, boolean verbose) {
+        String undecided = Messages.text("PlanTable.undecided");
+        Map<String, List<ChangeRow>> modules = new LinkedHashMap<>();
+        List<ChangeRow> rows = new ArrayList<>(commands(node, "before"));
+        List<ChangeRow> own = new ArrayList<>();
+        for (PlannedNode.Resource resource : node.resources()) {
+            boolean brief = layout.isBrief(resource.module()) && !verbose;
+            List<ShownChange> changes = brief ? ChangeTexts.withoutNewContent(resource.changes()) : resource.changes();
+            own.add(new ChangeRow(
+                    resource.module(),
+                    resource.resource(),
+                    resource.undecided() ? undecided : ChangeTexts.changes(changes),
+                    Diffs.among(changes),
+                    verbose
+                            ? resource.operations().stream()
+                                    .map(line -> "> " + Harmless.inLine(line))
+                                    .toList()
+                            : List.of(),
+                    Objects.requireNonNullElse(resource.place(), "").replaceFirst("(:\\d+):\\d+$", "$1")));
+        }
+        for (PlannedNode.Handler handler : node.handlers()) {
+            String text = handler.undecided()
+                    ? undecided
+                    : dryRun ? Messages.text("PlanTable.wouldRun") : Messages.text("PlanTable.toRun");
+            modules.computeIfAbsent(handler.module(), module -> new ArrayList<>())
+                    .add(ChangeRow.of(handler.module(), "handler " + handler.handler(), text));
+        }
+        // A module's handlers follow its last resource.
+        for (int at = own.size() - 1; at >= 0; at--) {
+            own.addAll(
+                    at + 1,
+                    Objects.requireNonNullElse(modules.remove(own.get(at).module()), List.of()));
+        }
+        modules.values().forEach(own::addAll);
+        rows.addAll(verbose ? own : JoinedRows.of(own, layout));
+        rows.addAll(commands(node, "after"));
+        return rows;
+    }
+
+    private static List<ChangeRow> commands(PlannedNode node, String when) {
+        return node.commands().stream()
+                .filter(command -> command.when().equals(when))
+                .map(command -> ChangeRow.of(when, "on " + String.join(", ", command.on()), command.command()))
+                .toList();
+    }
+}

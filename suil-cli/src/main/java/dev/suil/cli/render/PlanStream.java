@@ -1,0 +1,56 @@
+package dev.suil.cli.render;
+
+import dev.suil.internal.text.Messages;
+import dev.suil.resource.Bytes;
+import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.RunEvent;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Shows the plans of a run's nodes as they arrive. What an earlier node has shown is only counted. */
+final class PlanStream {
+
+    private final Layout layout;
+    private final Colours colours;
+    private final boolean verbose;
+    /** The first node with each row, by its digest: a fleet's diffs need not stay in memory. */
+    private final Map<String, String> shown = new HashMap<>();
+
+    PlanStream(Layout layout, Colours colours, boolean verbose) {
+        this.layout = layout;
+        this.colours = colours;
+        this.verbose = verbose;
+    }
+
+    /** @param planned the node's resources, handlers and commands */
+    String of(String node, List<RunEvent> planned, boolean dryRun) {
+        List<ChangeRow> rows = new ArrayList<>();
+        Map<String, List<ChangeRow>> shared = new LinkedHashMap<>();
+        for (ChangeRow row : PlanRows.of(PlannedNode.of(node, "", "", null, planned), layout, dryRun, verbose)) {
+            String first = verbose
+                    ? node
+                    : shown.computeIfAbsent(Bytes.of(row.anywhere().toString()).sha256(), digest -> node);
+            (first.equals(node) ? rows : shared.computeIfAbsent(first, other -> new ArrayList<>())).add(row);
+        }
+        StringBuilder text = new StringBuilder(colours.heading(node) + ": "
+                + (dryRun ? Messages.text("PlanTable.wouldChange") : Messages.text("PlanTable.toChange")) + "\n");
+        shared.forEach((other, same) -> text.append("  ")
+                .append(Messages.text("PlanStream.asOn", other, summary(same)))
+                .append('\n'));
+        return text + new ChangeTable(layout, colours).of(rows, verbose);
+    }
+
+    /** A few things by name, or else their modules. */
+    private String summary(List<ChangeRow> rows) {
+        String names = rows.stream().map(ChangeRow::subject).collect(Collectors.joining(", "));
+        return names.length() <= layout.width() && !names.contains("\n")
+                ? names
+                : Messages.text(
+                        "PlanStream.inModules",
+                        rows.stream().map(ChangeRow::module).distinct().collect(Collectors.joining(", ")));
+    }
+}

@@ -1,0 +1,126 @@
+package dev.suil.cli.git;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.suil.cli.SuilCommand;
+import dev.suil.cli.demo.ExampleWorkspace;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DiffCommandTest {
+
+    @TempDir
+    Path scratch;
+
+    @BeforeAll
+    static void needsGit(@TempDir Path folder) throws IOException {
+        assumeTrue(SuilCommand.in(folder, folder).shell("git --version").exit() == 0, "git is not installed");
+    }
+
+    private Repository site() {
+        Repository site = Repository.in(scratch.resolve("repository"))
+                .file("site/data/common.yaml", "lookups: workspace\n")
+                .file("site/data/modules/m.yaml", "m: {text: old}\n")
+                .file("site/data/roles/web.yaml", "modules: [m]\n")
+                .file("site/data/nodes/a.yaml", "role: web\n")
+                .file("site/data/nodes/b.yaml", "role: web\n")
+                .file("site/modules/m/module.yaml", "resources: [{file: /etc/m, content: '{{ text }}'}]\n");
+        site.commit();
+        return site;
+    }
+
+    private SuilCommand.Result suil(String line) {
+        return SuilCommand.in(scratch.resolve("repository/site"), scratch).line("suil " + line);
+    }
+
+    @Test
+    void aNewAddressShowsTheLoadBalancersFileAndTheLineThatCausedIt() throws IOException {
+        Repository example = Repository.in(scratch.resolve("repository"));
+        Path node =
+                ExampleWorkspace.copyTo(example.folder().resolve("site")).resolve("data/nodes/web-01.example.com.yaml");
+        example.commit();
+        Files.writeString(node, Files.readString(node).replace("192.0.2.12", "192.0.2.99"));
+
+        assertThat(suil("diff --node lb-01.example.com --scope workspace").out())
+                .contains("/etc/haproxy/haproxy.cfg", "192.0.2.99", "data/nodes/web-01.example.com.yaml:3");
+    }
+
+    @Test
+    void aBranchIsComparedWithWhereItBeganAndTheCheckoutStaysAsItIs() {
+        Repository site = site();
+        site.git("checkout", "-qb", "mine");
+        site.file("site/data/modules/m.yaml", "m: {text: mine}\n").commit();
+        site.git("checkout", "-q", "main");
+        site.file("site/data/nodes/later.yaml", "role: web\n").commit();
+        site.file("site/data/modules/m.yaml", "m: {text: unsaved}\n");
+        String status = site.git("status", "--porcelain", "--ignored", "--branch");
+
+        SuilCommand.Result branch = suil("diff main...mine --detailed-exit-code");
+
+        assertThat(branch.exit()).isEqualTo(4);
+        assertThat(branch.out()).containsOnlyOnce("+mine").doesNotContain("later", "unsaved");
+        assertThat(suil("diff main mine").out()).contains("later");
+        assertThat(suil("diff").out()).contains("+unsaved");
+        assertThat(suil("diff main main --detailed-exit-code").exit()).isZero();
+        assertThat(site.git("status", "--porcelain", "--ignored", "--branch")).isEqualTo(status);
+    }
+
+    @Test
+    void aGitModuleIsComparedAtItsTwoVersions() {
+        Repository module = Repository.in(scratch.resolve("g"));
+        module.file("module.yaml", "resources: [{file: /etc/g, content: first}]\n")
+                .release("v1.0.0");
+        module.file("module.yaml", "resources: [{file: /etc/g, content: second}]\n")
+                .release("v2.0.0");
+        String entry = "modules:\n  g: {git: '" + module.url() + "', version: %s}\n";
+        Repository site = site().file("site/data/roles/web.yaml", "modules: [m, g]\n");
+        site.file("site/modules.yaml", entry.formatted("v1.0.0")).commit();
+        site.file("site/modules.yaml", entry.formatted("v2.0.0"));
+
+        assertThat(suil("diff").all()).contains("-first", "+second");
+    }
+
+    @Test
+    void aShallowCloneSaysHowToGetTheRevision() {
+        Repository site = site();
+        site.commit();
+        site.git("clone", "-q", "--depth=1", site.url(), "../shallow");
+
+        SuilCommand.Result result =
+                SuilCommand.in(scratch.resolve("shallow/site"), scratch).run("diff", "HEAD~1");
+
+        assertThat(result.exit()).isEqualTo(2);
+        assertThat(result.err()).contains("HEAD~1", "git fetch --unshallow");
+    }
+
+    @Test
+    void textStaysTextAndMarkdownFitsAComment() {
+        Repository site =
+                site().file("site/data/modules/m.yaml", "m: {text: \"```\\n<script>alert(1)</script>\\e[31m\"}\n");
+
+        assertThat(suil("diff").out()).doesNotContain("\u001b");
+        assertThat(suil("diff --format html").out())
+                .contains("&lt;script&gt;alert(1)")
+                .doesNotContain("<script>alert");
+        assertThat(suil("diff --format markdown").out()).containsPattern("(?s)````diff.*<script>.*````");
+
+        for (int i = 0; i < 200; i++) {
+            site.file("site/data/nodes/n" + i + ".yaml", "role: web\nm: {text: old}\n");
+        }
+        site.commit();
+        for (int i = 0; i < 200; i++) {
+            site.file(
+                    "site/data/nodes/n" + i + ".yaml",
+                    "role: web\nm: {text: \"" + ("ü".repeat(40) + i + "\\n").repeat(9) + "\"}\n");
+        }
+        String markdown = suil("diff --format markdown").out();
+        assertThat(markdown.getBytes(StandardCharsets.UTF_8).length).isLessThan(65_536);
+        assertThat(markdown).containsPattern("Not shown: \\d+ diffs");
+    }
+}

@@ -1,0 +1,39 @@
+package dev.suil.diff;
+
+import dev.suil.OpenWorkspace;
+import dev.suil.OsFacts;
+import dev.suil.Run;
+import dev.suil.SuilException;
+import dev.suil.internal.diff.Side;
+import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.resource.DeclaredResource;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the modules of a node declare, as far as that is known without its host. Secrets appear as digests.
+ *
+ * @param resources by module, in run order
+ * @param incomplete the modules that can declare other resources too, or other values, each with the reason
+ */
+public record NodeResources(
+        String node, Map<String, List<DeclaredResource>> resources, Map<String, String> incomplete) {
+
+    public NodeResources {
+        resources = Collections.unmodifiableMap(new LinkedHashMap<>(resources));
+        incomplete = Collections.unmodifiableMap(new LinkedHashMap<>(incomplete));
+    }
+
+    /**
+     * Declares the nodes of a run with their saved facts. This runs the code of modules in Java.
+     *
+     * @param os the OS of the nodes that have no saved one; null to assume Debian 12, and say so
+     * @throws SuilException if the data or a module is invalid
+     */
+    public static List<NodeResources> of(OpenWorkspace workspace, Run run, @Nullable OsFacts os) {
+        return new Side(WorkspaceFacade.layered(workspace), run, os, Map.of()).declared();
+    }
+}

@@ -1,0 +1,206 @@
+package dev.suil.diff;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.OpenWorkspace;
+import dev.suil.OsFacts;
+import dev.suil.Run;
+import dev.suil.Suil;
+import dev.suil.WorkspaceSecrets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkspaceDiffTest {
+
+    private static final String KEY =
+            "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIIM1dvSHgkcj7SVEXMZJ+rMFKVBfRwf85dY9hPE2vMDq";
+
+    @TempDir
+    Path scratch;
+
+    private final Map<String, String> files = new HashMap<>(Map.of(
+            "data/common.yaml", "lookups: workspace",
+            "data/roles/web.yaml", "modules: [m]\nm: {port: 80}",
+            "data/nodes/a.yaml", "role: web",
+            "data/nodes/b.yaml", "role: web",
+            "modules/m/module.yaml",
+                    "resources:\n  - {file: /etc/m, content: 'port {{ port }}', notify: restart m}\n  - package: [curl, jq]",
+            "facts/a/suil.yaml", "{family: debian, release: '12'}",
+            "facts/b/suil.yaml", "{family: debian, release: '12'}"));
+
+    private int copies;
+
+    private OpenWorkspace open(String... edits) throws IOException {
+        Path root = scratch.resolve("w" + copies++);
+        Map<String, String> all = new HashMap<>(files);
+        for (int i = 0; i < edits.length; i += 2) {
+            all.put(edits[i], edits[i + 1]);
+        }
+        for (Map.Entry<String, String> file : all.entrySet()) {
+            Files.createDirectories(root.resolve(file.getKey()).getParent());
+            Files.writeString(root.resolve(file.getKey()), file.getValue() + "\n");
+        }
+        return Suil.open(root, scratch.resolve("cache"));
+    }
+
+    private List<String> diff(String... edits) throws IOException {
+        return lines(WorkspaceDiff.of(open(), open(edits)));
+    }
+
+    private static List<String> lines(WorkspaceDiff diff) {
+        assertThat(diff.problems()).isEmpty();
+        return diff.differences().stream()
+                .map(one -> (one.doubt() == null ? "" : "maybe ") + one.kind() + " " + one.subject()
+                        + (one.risk() == null ? "" : "!") + " " + one.nodes() + " " + one.causes())
+                .toList();
+    }
+
+    @Test
+    void aSharedChangeIsOneDifferenceWithItsDiffHandlerAndLine() throws IOException {
+        Difference only = WorkspaceDiff.of(open(), open("data/roles/web.yaml", "modules: [m]\nm: {port: 81}"))
+                .differences()
+                .get(0);
+
+        assertThat(only.nodes()).containsExactly("a", "b");
+        assertThat(only.details()).singleElement().asString().contains("-port 80", "+port 81");
+        assertThat(only.handlers()).containsExactly("restart m");
+        assertThat(only.causes()).containsExactly(new Difference.Cause("data/roles/web.yaml", 2, false));
+    }
+
+    @Test
+    void aDeletedOverrideIsNamedInTheOldRevision() throws IOException {
+        assertThat(lines(WorkspaceDiff.of(open("data/nodes/a.yaml", "role: web\nm: {port: 1}"), open())))
+                .containsExactly("changed file /etc/m [a] [data/nodes/a.yaml:2 in the old revision]");
+    }
+
+    @Test
+    void aLongerListOfPackagesRemovesNothingAndAMovedResourceIsNoChange() throws IOException {
+        assertThat(diff(
+                        "data/roles/web.yaml", "modules: [m, n]\nm: {port: 80}",
+                        "modules/m/module.yaml", "resources:\n  - package: [curl, git, jq]",
+                        "modules/n/module.yaml", "resources: [{file: /etc/m, content: port 80, notify: restart m}]"))
+                .map(line -> line.replaceFirst(" \\[.*", ""))
+                .containsExactly("changed node", "added package git");
+    }
+
+    @Test
+    void endingAccessComesFirst() throws IOException {
+        files.put(
+                "modules/m/module.yaml",
+                "resources: [{file: /etc/m, content: '{{ port }}'}, {file: /etc/x, content: x}, {authorized_key: ann, key: "
+                        + KEY + "}]");
+
+        assertThat(diff("modules/m/module.yaml", "resources: [{file: /etc/m, content: other}]"))
+                .map(line -> line.replaceFirst(" \\[.*", ""))
+                .containsExactly(
+                        "removed authorized_key ann ...Rwf85dY9hPE2vMDq!",
+                        "removed file /etc/x",
+                        "changed file /etc/m");
+    }
+
+    @Test
+    void whatAnUnsavedFactDecidesMayChange() throws IOException {
+        files.put("modules/m/module.yaml", """
+                facts: {kind: {command: cat /etc/kind}}
+                resources:
+                  - {file: /etc/sure, content: '{{ port }}'}
+                  - {file: /etc/unsure, content: '{{ port }} {{ facts.kind }}'}
+                  - {file: /etc/rare, content: '{{ port }}', when: facts.kind == 'rare'}""");
+        String[] edit = {"data/roles/web.yaml", "modules: [m]\nm: {port: 81}"};
+        files.put("facts/b/facts.yaml", "m: {kind: rare}");
+
+        assertThat(diff(edit))
+                .map(line -> line.replaceFirst(" \\[data.*", ""))
+                .containsExactlyInAnyOrder(
+                        "changed file /etc/sure [a, b]",
+                        "maybe changed file /etc/unsure [a]",
+                        "maybe changed module m [a]",
+                        "changed file /etc/unsure [b]",
+                        "changed file /etc/rare [b]");
+        assertThat(NodeResources.of(open(), Run.node("a"), null))
+                .singleElement()
+                .satisfies(node -> {
+                    assertThat(node.resources().get("m")).hasSize(1);
+                    assertThat(node.incomplete()).containsOnlyKeys("m");
+                });
+        assertThat(diff("modules/m/module.yaml", "# a comment\n" + files.get("modules/m/module.yaml")))
+                .isEmpty();
+    }
+
+    @Test
+    void aLayerForAnotherOsMayChangeANodeWhoseOsIsUnknown() throws IOException {
+        files.remove("facts/a/suil.yaml");
+        String[] edit = {
+            "data/os/debian/13.yaml",
+            "m: {other: 1}",
+            "modules/m/module.yaml",
+            "resources: [{file: /etc/m, content: '{{ other | default(0) }}'}]"
+        };
+        files.put(edit[2], edit[3]);
+
+        assertThat(diff(edit)).containsExactly("maybe changed OS layers [a] [data/os/debian/13.yaml]");
+        assertThat(lines(WorkspaceDiff.of(
+                        open(),
+                        open(edit),
+                        Run.all(),
+                        OsFacts.named("debian/13").orElseThrow())))
+                .containsExactly("changed file /etc/m [a] [data/os/debian/13.yaml:1]");
+    }
+
+    @Test
+    void aSecretThatIsEncryptedAnewMayChange() throws IOException {
+        WorkspaceSecrets secrets = WorkspaceSecrets.of(scratch)
+                .withRecipients(List.of(WorkspaceSecrets.keygen().recipient()));
+        files.put("data/nodes/a.yaml", "role: web\nm:\n  port: " + secrets.encrypt(new byte[] {'1'}));
+
+        assertThat(diff("data/nodes/a.yaml", "role: web\nm:\n  port: " + secrets.encrypt(new byte[] {'1'})))
+                .containsExactly("maybe changed file /etc/m [a] [data/nodes/a.yaml:3]");
+    }
+
+    @Test
+    void aBrokenNodeHidesNoOther() throws IOException {
+        OpenWorkspace broken = open("data/nodes/a.yaml", "role: wbe");
+        OpenWorkspace changed = open("data/nodes/b.yaml", "role: web\nm: {port: 1}");
+
+        WorkspaceDiff repaired = WorkspaceDiff.of(broken, changed);
+        assertThat(lines(repaired))
+                .containsExactly(
+                        "maybe changed node [a] [data/nodes/a.yaml:1]",
+                        "changed file /etc/m [b] [data/nodes/b.yaml:2]");
+        assertThat(repaired.warnings()).hasSize(1);
+        WorkspaceDiff breaking = WorkspaceDiff.of(changed, broken);
+        assertThat(breaking.problems()).hasSize(1);
+        assertThat(breaking.nodes()).containsExactly("b");
+    }
+
+    @Test
+    void nodesPhasesAndConnectionsAreCompared() throws IOException {
+        files.put("data/nodes/gone.yaml", "role: web");
+        OpenWorkspace before = open();
+        files.remove("data/nodes/gone.yaml");
+        WorkspaceDiff diff = WorkspaceDiff.of(
+                before,
+                open(
+                        "data/common.yaml", "phases: [{name: first, when: {node: a}}, {name: main}]",
+                        "data/nodes/b.yaml", "role: web\ndeployment: {ssh_port: 2222, sudo_password: hunter2}"));
+
+        assertThat(lines(diff))
+                .map(line -> line.replaceFirst("] .*", "]"))
+                .containsExactlyInAnyOrder(
+                        "removed node [gone]",
+                        "changed phases [a, b]",
+                        "changed node [a]",
+                        "changed deployment [b]",
+                        "changed deployment [b]");
+        assertThat(new ObjectMapper().writeValueAsString(diff))
+                .contains("\"to\":\"2222\"")
+                .doesNotContain("hunter2");
+    }
+}
