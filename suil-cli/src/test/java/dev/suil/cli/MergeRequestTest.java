@@ -145,7 +145,7 @@ final class MergeRequestTest {
         "apply --role web --out x, --out needs --dry-run",
         "apply --role web --dry-run --out x --set a.b=1, --out cannot be used with --set",
         "apply --role web --format markdown, --format markdown needs a plan",
-        "apply --role web --dry-run --format html, --format must be 'text' or 'markdown'",
+        "apply --role web --dry-run --format pdf, --format must be",
         "apply --plan none.json --confirm, cannot read the plan none.json",
         "apply --plan data/common.yaml --confirm, cannot read the plan data/common.yaml",
         "apply --plan plan.json --role web --confirm, --role cannot be used with --plan"

@@ -203,4 +203,55 @@ class WorkspaceDiffTest {
                 .contains("\"to\":\"2222\"")
                 .doesNotContain("hunter2");
     }
+
+    @Test
+    void anErrorInAModuleWithFactsIsReported() throws IOException {
+        String module = "facts: {kind: {command: cat /etc/kind}}\nresources: [{file: /etc/m, content: x, mode: '%s'}]";
+        files.put("facts/a/facts.yaml", "m: {kind: rare}");
+        files.put("modules/m/module.yaml", module.formatted("0644"));
+
+        assertThat(WorkspaceDiff.of(open(), open("modules/m/module.yaml", module.formatted("0999")))
+                        .problems())
+                .singleElement()
+                .asString()
+                .contains("0999");
+    }
+
+    @Test
+    void theOrderOfResourcesAndOfHandlersCounts() throws IOException {
+        files.put("modules/m/module.yaml", "resources:\n  - directory: /a\n  - run_handlers: true\n  - directory: /b");
+
+        assertThat(diff("modules/m/module.yaml", "resources:\n  - directory: /a\n  - directory: /b"))
+                .containsExactly("changed order of m [a, b] [modules/m/module.yaml:3 in the old revision]");
+        assertThat(diff(
+                        "modules/m/module.yaml",
+                        "resources:\n  - directory: /b\n  - run_handlers: true\n  - directory: /a"))
+                .containsExactly("changed order of m [a, b] [modules/m/module.yaml]");
+    }
+
+    @Test
+    void eachEditOfAFileIsTheCauseOfItsOwnChange() throws IOException {
+        String module =
+                "%sresources:\n  - {file: /a, content: %s}\n  - directory: /same\n  - {directory: /b, purge: %s}";
+        files.put("modules/m/module.yaml", module.formatted("", "first", "false"));
+
+        assertThat(diff("modules/m/module.yaml", module.formatted("# a comment\n", "second", "true")))
+                .containsExactly(
+                        "changed directory /b! [a, b] [modules/m/module.yaml:5]",
+                        "changed file /a [a, b] [modules/m/module.yaml:3]");
+    }
+
+    @Test
+    void aNewMappingIsShownWithoutItsPlainPassword() throws IOException {
+        files.put("modules/m/module.yaml", "facts: {kind: {command: cat /etc/kind}}\nresources: [{directory: /a}]");
+
+        assertThat(WorkspaceDiff.of(
+                                open(),
+                                open("data/nodes/a.yaml", "role: web\nm: {bob: {sudo: yes, password: hunter2}}"))
+                        .differences())
+                .singleElement()
+                .asString()
+                .contains("m.bob.sudo", "m.bob.password")
+                .doesNotContain("hunter2");
+    }
 }

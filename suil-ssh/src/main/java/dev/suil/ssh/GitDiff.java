@@ -6,8 +6,11 @@ import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.SuilException;
 import dev.suil.WorkspaceOptions;
+import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
+import dev.suil.internal.diff.DifferenceCopies;
 import dev.suil.internal.problem.Rejections;
+import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.internal.git.RevisionCopies;
@@ -70,20 +73,27 @@ public final class GitDiff {
             Path old = copies.copy(older);
             List<Problem> warnings = new ArrayList<>(install(old));
             OpenWorkspace before;
+            boolean broken = false;
             try {
                 before = open(old);
             } catch (SuilException e) {
                 // The first commit of a workspace adds everything.
                 warnings.addAll(e.problems());
+                broken = Files.isDirectory(old.resolve("data"));
                 Path empty = copies.newFolder();
                 Files.createFile(Files.createDirectory(empty.resolve("data")).resolve("common.yaml"));
                 before = open(empty);
             }
             WorkspaceDiff diff = WorkspaceDiff.of(before, after, run, os);
             warnings.addAll(diff.warnings());
+            List<Difference> differences = broken
+                    ? diff.differences().stream()
+                            .map(one -> DifferenceCopies.doubted(one, Messages.text("GitDiff.wasBroken")))
+                            .toList()
+                    : diff.differences();
             return new WorkspaceDiff(
                     diff.compared(),
-                    diff.differences(),
+                    differences,
                     diff.problems(),
                     warnings.stream().distinct().toList());
         }

@@ -24,7 +24,7 @@ public final class DiffReport {
     /** @param revisions says what was compared */
     public static ChangeReport of(WorkspaceDiff diff, String revisions, Layout layout) {
         Map<List<Object>, List<Difference>> groups = new LinkedHashMap<>();
-        for (Difference difference : diff.differences()) {
+        for (Difference difference : SameEdits.joined(diff.differences())) {
             boolean first = difference.risk() != null || difference.kind() == Difference.Kind.REMOVED;
             groups.computeIfAbsent(List.of(first, difference.nodes()), any -> new ArrayList<>())
                     .add(difference);
@@ -40,7 +40,9 @@ public final class DiffReport {
                         totals
                                 + (diff.problems().isEmpty()
                                         ? ""
-                                        : ", " + RunText.count(diff.problems().size(), "error"))),
+                                        : Messages.text(
+                                                "DiffReport.errors",
+                                                RunText.count(diff.problems().size(), "error")))),
                 List.of(Messages.text("DiffReport.noDrift")),
                 diff.differences().stream()
                         .filter(one -> one.risk() != null)

@@ -39,18 +39,20 @@ final class PlanStream {
         StringBuilder text = new StringBuilder(colours.heading(node) + ": "
                 + (dryRun ? Messages.text("PlanTable.wouldChange") : Messages.text("PlanTable.toChange")) + "\n");
         shared.forEach((other, same) -> text.append("  ")
-                .append(Messages.text("PlanStream.asOn", other, summary(same)))
+                .append(Messages.text("PlanStream.asOn", other, summary(same, rows)))
                 .append('\n'));
         return text + new ChangeTable(layout, colours).of(rows, verbose);
     }
 
     /** A few things by name, or else their modules. */
-    private String summary(List<ChangeRow> rows) {
+    private String summary(List<ChangeRow> rows, List<ChangeRow> own) {
         String names = rows.stream().map(ChangeRow::subject).collect(Collectors.joining(", "));
-        return names.length() <= layout.width() && !names.contains("\n")
-                ? names
-                : Messages.text(
-                        "PlanStream.inModules",
-                        rows.stream().map(ChangeRow::module).distinct().collect(Collectors.joining(", ")));
+        List<String> modules = rows.stream().map(ChangeRow::module).distinct().toList();
+        if (names.length() <= layout.width() && !names.contains("\n")) {
+            return names;
+        }
+        return own.stream().anyMatch(row -> modules.contains(row.module()))
+                ? Messages.text("PlanStream.partOfModules", String.join(", ", modules), rows.size())
+                : Messages.text("PlanStream.inModules", String.join(", ", modules));
     }
 }

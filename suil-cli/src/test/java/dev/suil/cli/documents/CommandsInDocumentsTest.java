@@ -78,6 +78,7 @@ final class CommandsInDocumentsTest {
     @MethodSource("onHosts")
     void commandWorksOnHosts(String line) throws Exception {
         try (ExampleWorld world = ExampleWorld.in(scratch)) {
+            world.prepareFor(line);
             SuilCommand.Result result = world.suil().line(line);
             assertThat(result.exit()).as(result.all()).isEqualTo(line.contains("--detailed-exit-code") ? 4 : 0);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.cli.git.Repository;
 import dev.suil.internal.secret.Age;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
@@ -60,6 +61,18 @@ public record ExampleWorld(SuilCommand suil, Path scratch, List<EmbeddedNode> ho
         Files.createFile(scratch.resolve("web-01/fixed"));
         Files.createFile(scratch.resolve("web-02/fixed"));
         return new ExampleWorld(suil, scratch, hosts);
+    }
+
+    /** Gives the workspace the revisions that the examples of {@code diff} name. */
+    void prepareFor(String line) throws IOException {
+        if (line.startsWith("suil diff")) {
+            assumeTrue(suil.shell("git --version").exit() == 0, "git is not installed");
+            Repository repository = Repository.in(suil.folder());
+            for (String tag : List.of("v1", "v2")) {
+                repository.file("modules/nginx/templates/nginx.conf", tag).commit();
+                repository.git("tag", tag);
+            }
+        }
     }
 
     /** Skips the test if the command needs more than this machine offers. */

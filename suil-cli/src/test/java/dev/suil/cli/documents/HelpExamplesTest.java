@@ -33,6 +33,7 @@ final class HelpExamplesTest {
     void helpExampleWorksAsDescribed(String line) throws Exception {
         ExampleWorld.assumeCanRun(line);
         try (ExampleWorld world = ExampleWorld.in(scratch)) {
+            world.prepareFor(line);
             SuilCommand suil = line.equals("suil init")
                     ? new SuilCommand(
                             Files.createDirectory(scratch.resolve("empty")),

@@ -72,6 +72,26 @@ class DiffCommandTest {
     }
 
     @Test
+    void theSameEditIsShownOnceAlthoughTheFilesDiffer() {
+        Repository site = site().file(
+                        "site/modules/m/module.yaml",
+                        "resources: [{file: /etc/m, content: \"{{ node.name }}\\n{{ text }}\\n\"}]\n");
+        site.commit();
+        site.file("site/data/modules/m.yaml", "m: {text: new}\n");
+
+        assertThat(suil("diff").out()).startsWith("a, b").containsOnlyOnce("+new");
+    }
+
+    @Test
+    void eachRevisionHasItsOwnGitAttributes() {
+        Repository site = site().file("site/modules/m/module.yaml", "resources: [{file: /etc/m, source: m.txt}]\n");
+        site.file("site/modules/m/files/m.txt", "line\n").commit();
+        site.file(".gitattributes", "*.txt text eol=crlf\n").commit();
+
+        assertThat(suil("diff HEAD~1 HEAD").out()).contains("file /etc/m", "CRLF");
+    }
+
+    @Test
     void aGitModuleIsComparedAtItsTwoVersions() {
         Repository module = Repository.in(scratch.resolve("g"));
         module.file("module.yaml", "resources: [{file: /etc/g, content: first}]\n")

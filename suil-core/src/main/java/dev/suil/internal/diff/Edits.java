@@ -15,9 +15,9 @@ import dev.suil.internal.workspace.ModulesFile;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.resource.Bytes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,15 +25,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the places that were edited between two workspaces. Thread-safe. */
 final class Edits {
 
+    /** What only gives a resource its content. */
+    private static final Pattern ASSET = Pattern.compile("modules/[^/]+/(files|templates)/");
+
     private final LayeredWorkspace before;
     private final LayeredWorkspace after;
-    private final Map<String, Optional<Edit>> files = new ConcurrentHashMap<>();
+    private final Map<String, List<Edit>> files = new ConcurrentHashMap<>();
 
     /** @param traces texts by which the edit can be recognised in what it changes */
     record Edit(Difference.Cause place, List<String> traces) {}
@@ -45,8 +50,12 @@ final class Edits {
 
     /** Where a value was changed. If neither of its places was edited, the node has got other layers. */
     List<Edit> of(ValueEdit edit, Node node) {
-        Origin now = edit.after() == null ? null : edit.after().origin();
-        Origin old = edit.before() == null ? null : edit.before().origin();
+        Origin now = edit.after() == null
+                ? null
+                : Objects.requireNonNullElse(edit.key(), edit.after().origin());
+        Origin old = edit.before() == null
+                ? null
+                : Objects.requireNonNullElse(edit.key(), edit.before().origin());
         if (now != null && isEdited(now.file())) {
             return List.of(new Edit(new Difference.Cause(now.file(), now.line(), false), edit.traces()));
         } else if (old != null && isEdited(old.file())) {
@@ -64,23 +73,23 @@ final class Edits {
     List<Edit> ofNode(Node node) {
         WorkspaceData data = after.data();
         return Stream.of(data.nodeFile(node.name()), data.roleFile(node.role()), CommonFile.FILE, ModulesFile.FILE)
-                .flatMap(path -> file(path).or(() -> file(YamlFiles.asYml(path))).stream())
+                .flatMap(path -> (file(path).isEmpty() ? file(YamlFiles.asYml(path)) : file(path)).stream())
                 .toList();
     }
 
     private boolean isEdited(String file) {
-        return Revision.covers(file) && file(file).isPresent();
+        return Revision.covers(file) && !file(file).isEmpty();
     }
 
-    Optional<Edit> file(String path) {
+    List<Edit> file(String path) {
         return files.computeIfAbsent(path, unused -> {
             try {
-                return between(
+                return FileEdits.between(
                         path,
                         read(before.data().revision().files(), path),
                         read(after.data().revision().files(), path));
             } catch (IOException e) {
-                return Optional.empty(); // resolving has reported it
+                return List.of(); // resolving has reported it
             }
         });
     }
@@ -106,22 +115,24 @@ final class Edits {
                 Optional<Bytes> is = to.content("", path);
                 String shown = to.shown() + "/" + path;
                 if (!was.equals(is) && !(YamlFiles.isYaml(path) && !path.contains("/") && isSameYaml(was, is))) {
-                    between(shown, was, is).ifPresent(edits::add);
+                    edits.addAll(FileEdits.between(shown, was, is));
                 } else if (from.files().entry(path).executable()
                                 != to.files().entry(path).executable()
                         || !Objects.equals(
                                 from.files().entry(path).link(),
                                 to.files().entry(path).link())) {
-                    edits.add(new Edit(new Difference.Cause(shown, 0, false), List.of()));
+                    edits.add(FileEdits.whole(shown, false));
                 }
             }
         } catch (IOException e) {
             edits.add(new Edit(new Difference.Cause(to.shown(), 0, false), List.of()));
         }
         // Nobody edits a module in the cache: its version was changed.
-        return edits.isEmpty() || Revision.covers(to.shown())
+        return edits.isEmpty()
+                        || Revision.covers(to.shown())
+                        || file(ModulesFile.FILE).isEmpty()
                 ? edits
-                : file(ModulesFile.FILE).map(List::of).orElse(edits);
+                : file(ModulesFile.FILE);
     }
 
     /** Nix also reads the trees that are no code for suil. */
@@ -145,55 +156,40 @@ final class Edits {
         return roots.size() == 2 && ValueEdit.isSame(roots.get(0), roots.get(1));
     }
 
-    /** The first line that differs. */
-    private static Optional<Edit> between(String file, Optional<Bytes> was, Optional<Bytes> is) {
-        if (was.equals(is)) {
-            return Optional.empty();
-        }
-        List<String> old = lines(was);
-        List<String> now = lines(is);
-        int line = 0;
-        while (line < Math.min(old.size(), now.size()) && old.get(line).equals(now.get(line))) {
-            line++;
-        }
-        boolean whole = old.isEmpty() || now.isEmpty();
-        boolean deleted = is.isEmpty() || line < old.size() && now.size() < old.size() && !now.contains(old.get(line));
-        List<String> traces = Stream.concat(
-                        old.stream().skip(line).limit(1),
-                        now.stream().skip(line).limit(1))
-                .map(String::strip)
-                .toList();
-        return Optional.of(new Edit(new Difference.Cause(file, whole ? 0 : line + 1, deleted), traces));
-    }
-
-    private static List<String> lines(Optional<Bytes> content) {
-        String text = content.filter(Bytes::isInMemory)
-                .map(bytes -> new String(bytes.toArray(), StandardCharsets.UTF_8))
-                .orElse("");
-        return text.indexOf('\0') >= 0 ? List.of() : text.lines().toList();
-    }
-
-    /** The causes of each difference. An edit whose text shows in some differences is not named for the others. */
+    /** The causes of each difference. Those whose text shows in it come first. If there are any, those that show only in others are left out. */
     static List<List<Difference.Cause>> assigned(List<Difference> differences, List<Edit> edits) {
         List<Difference.Cause> all = edits.stream().map(Edit::place).distinct().toList();
-        if (all.size() < 2 || differences.size() < 2) {
+        if (all.size() < 2) {
             return Collections.nCopies(differences.size(), all);
         }
         List<String> texts = differences.stream().map(Edits::changedText).toList();
         List<Set<Difference.Cause>> shown = texts.stream()
                 .map(text -> edits.stream()
-                        .filter(edit ->
-                                edit.traces().stream().anyMatch(trace -> trace.length() > 2 && text.contains(trace)))
+                        .filter(edit -> edit.traces().stream()
+                                .anyMatch(trace -> (trace.length() > 2 || trace.matches("/.")) && text.contains(trace)))
                         .map(Edit::place)
                         .collect(Collectors.toSet()))
                 .toList();
         Set<Difference.Cause> anywhere = shown.stream().flatMap(Set::stream).collect(Collectors.toSet());
-        return shown.stream()
-                .map(own -> own.isEmpty()
-                        ? all
-                        : all.stream()
-                                .filter(cause -> own.contains(cause) || !anywhere.contains(cause))
-                                .toList())
+        return IntStream.range(0, differences.size())
+                .mapToObj(i -> {
+                    Set<Difference.Cause> own = shown.get(i);
+                    boolean hasContent =
+                            differences.get(i).subject().matches("(?s)(file|directory|link|archive|module) .*")
+                                    || differences.get(i).details().stream().anyMatch(detail -> detail.diff() != null);
+                    List<Difference.Cause> likely = all.stream()
+                            .filter(cause -> own.contains(cause)
+                                    || (!anywhere.contains(cause)
+                                                    || own.isEmpty()
+                                                            && !cause.file().contains("/files/"))
+                                            && (hasContent
+                                                    || !ASSET.matcher(cause.file())
+                                                            .find()))
+                            .sorted(Comparator.comparing((Difference.Cause cause) -> !own.contains(cause))
+                                    .thenComparing(anywhere::contains))
+                            .toList();
+                    return likely.isEmpty() ? all : likely;
+                })
                 .toList();
     }
 

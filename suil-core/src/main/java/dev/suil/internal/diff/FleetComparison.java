@@ -89,8 +89,8 @@ public final class FleetComparison {
             }
         }
         List<Difference> differences = new ArrayList<>();
-        joined.forEach(
-                (difference, where) -> differences.add(Differences.placed(difference, where.causes(), where.nodes())));
+        joined.forEach((difference, where) ->
+                differences.add(DifferenceCopies.placed(difference, where.causes(), where.nodes())));
         differences.sort(Comparator.comparingInt(FleetComparison::rank)
                 .thenComparing(one -> -one.nodes().size()));
         return new WorkspaceDiff(all.size(), differences, problems.list(), oldProblems.list());
@@ -98,7 +98,7 @@ public final class FleetComparison {
 
     private void join(Difference difference, String node) {
         Joined where = joined.computeIfAbsent(
-                Differences.placed(difference, List.of(), List.of()),
+                DifferenceCopies.placed(difference, List.of(), List.of()),
                 any -> new Joined(new LinkedHashSet<>(), new TreeSet<>()));
         where.causes().addAll(difference.causes());
         where.nodes().add(node);
@@ -117,7 +117,7 @@ public final class FleetComparison {
                     ? List.of()
                     : settings.alone(old, Difference.Kind.REMOVED);
         } else if (old == null && before.systems().containsKey(name)) {
-            return Differences.caused(
+            return DifferenceCopies.caused(
                     List.of(NodeSettings.ofNode(
                             Difference.Kind.CHANGED, "node", List.of(), Messages.text("ModuleComparison.wasBroken"))),
                     edits.ofNode(now));

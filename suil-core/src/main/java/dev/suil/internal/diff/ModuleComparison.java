@@ -119,7 +119,7 @@ final class ModuleComparison {
         List<Difference> found = new ArrayList<>(outcome.differences());
         String secret = Messages.text("ModuleComparison.secret");
         if (onlySecrets) {
-            found.replaceAll(one -> Differences.doubted(one, secret));
+            found.replaceAll(one -> DifferenceCopies.doubted(one, secret));
         }
         String doubt = outcome.doubt() != null
                 ? outcome.doubt()
@@ -133,20 +133,28 @@ final class ModuleComparison {
                                         ? secret
                                         : null;
         if (doubt != null && inputDiffers && outcome.problems().isEmpty()) {
+            // If only the OS is in doubt, the resources already show what the values do.
+            List<Difference.Detail> shown =
+                    outcome.doubt() == null && !found.isEmpty() && !any.code().isBuilt()
+                            ? List.of()
+                            : values.stream()
+                                    .flatMap(ValueEdit::details)
+                                    .limit(SHOWN_VALUES)
+                                    .toList();
             found.add(new Difference(
                     before == null
                             ? Difference.Kind.ADDED
                             : after == null ? Difference.Kind.REMOVED : Difference.Kind.CHANGED,
                     module,
                     "module " + module,
-                    values.stream().limit(SHOWN_VALUES).map(ValueEdit::detail).toList(),
+                    shown,
                     List.of(),
                     doubt,
                     null,
                     List.of(),
                     List.of()));
         }
-        return Differences.caused(found, causes);
+        return DifferenceCopies.caused(found, causes);
     }
 
     private static void report(List<Problem> found, Node node, ProblemCollector to) {
@@ -212,7 +220,7 @@ final class ModuleComparison {
         List<Difference> found = Stream.concat(first.stream(), second.stream())
                 .map(one -> certain.contains(one)
                         ? one
-                        : Differences.doubted(Differences.withDetails(one, List.of()), doubt))
+                        : DifferenceCopies.doubted(DifferenceCopies.withDetails(one, List.of()), doubt))
                 .distinct()
                 .toList();
         return new Outcome(found, doubt, after.problems(), before.problems());

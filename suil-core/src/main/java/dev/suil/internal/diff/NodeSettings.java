@@ -30,7 +30,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
         List<Difference> found = new ArrayList<>();
         List<Difference.Detail> details = ResourceFields.details(fields(old, before), fields(now, after), "");
         if (!details.isEmpty()) {
-            found.addAll(Differences.caused(
+            found.addAll(DifferenceCopies.caused(
                     List.of(ofNode(Difference.Kind.CHANGED, "node", details, null)), edits.ofNode(now)));
         }
         for (ValueEdit edit : ValueEdit.between(KeyPath.of("deployment"), old.deployment(), now.deployment())) {
@@ -47,7 +47,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
                             shown.what().substring(shown.what().indexOf('.') + 1), shown.from(), shown.to(), null);
             if (!reordered) {
                 String doubt = edit.isOfSecrets() ? Messages.text("ModuleComparison.secret") : null;
-                found.addAll(Differences.caused(
+                found.addAll(DifferenceCopies.caused(
                         List.of(ofNode(Difference.Kind.CHANGED, "deployment", List.of(detail), doubt)),
                         edits.of(edit, now)));
             }
@@ -59,7 +59,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
     List<Difference> alone(Node node, Difference.Kind kind) {
         List<Difference.Detail> details =
                 kind == Difference.Kind.ADDED ? ResourceFields.details(Map.of(), fields(node, after), "") : List.of();
-        return Differences.caused(List.of(ofNode(kind, "node", details, null)), edits.ofNode(node));
+        return DifferenceCopies.caused(List.of(ofNode(kind, "node", details, null)), edits.ofNode(node));
     }
 
     private static Map<String, Object> fields(Node node, Side side) {
@@ -90,7 +90,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
         List<Difference.Detail> details = ResourceFields.details(phases(before), phases(after), "");
         return details.isEmpty()
                 ? List.of()
-                : Differences.caused(
+                : DifferenceCopies.caused(
                         List.of(ofNode(Difference.Kind.CHANGED, "phases", details, null)),
                         edits.file(CommonFile.FILE).stream().toList());
     }
@@ -126,7 +126,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
                 changed.stream().flatMap(file -> edits.file(file).stream()).toList();
         return causes.isEmpty()
                 ? List.of()
-                : Differences.caused(
+                : DifferenceCopies.caused(
                         List.of(ofNode(
                                 Difference.Kind.CHANGED, "OS layers", List.of(), Messages.text("Side.osUnknown"))),
                         causes);

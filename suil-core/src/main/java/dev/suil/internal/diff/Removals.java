@@ -56,8 +56,8 @@ final class Removals {
                 new ResourceComparison(heir, host)
                         .of(new Declarations(was, Map.of()), new Declarations(now, Map.of())).stream()
                                 .filter(change -> change.kind() != Difference.Kind.ADDED)
-                                .forEach(
-                                        change -> settled.add(Differences.placed(change, removal.causes(), List.of())));
+                                .forEach(change ->
+                                        settled.add(DifferenceCopies.placed(change, removal.causes(), List.of())));
             } else {
                 was.stream()
                         .flatMap(one -> one.resource().footprint().claims().stream())

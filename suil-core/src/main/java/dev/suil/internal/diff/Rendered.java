@@ -12,6 +12,7 @@ import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -60,6 +61,7 @@ record Rendered(List<Declarations> outcomes, @Nullable String unknown, Set<Fact<
         boolean answered = asks.isEmpty() || saved.answers(module, configuration, node);
         boolean hostKnown = !code.readsHost() || !saved.host().isEmpty();
         LoadedModule known = asks.isEmpty() ? module : module.assuming(saved.of(module));
+        List<Problem> withSaved = List.of();
         if (answered && hostKnown) {
             try {
                 return new Rendered(List.of(declare(known, configuration, node)), null, asks, List.of());
@@ -67,6 +69,7 @@ record Rendered(List<Declarations> outcomes, @Nullable String unknown, Set<Fact<
                 if (asks.isEmpty()) {
                     return new Rendered(List.of(), null, asks, e.problems());
                 }
+                withSaved = e.problems();
                 answered = false; // the saved facts may be outdated
             }
         }
@@ -84,10 +87,15 @@ record Rendered(List<Declarations> outcomes, @Nullable String unknown, Set<Fact<
                 failures.add(e.problems());
             }
         }
-        // An error is the data's only if no host can avoid it.
-        List<Problem> problems = !answered || failures.size() < 2
-                ? module.check(configuration)
-                : failures.get(0).stream().filter(failures.get(1)::contains).toList();
+        // An error is the data's if two different sets of facts lead to it.
+        failures.add(withSaved);
+        List<Problem> all =
+                failures.stream().flatMap(found -> found.stream().distinct()).toList();
+        List<Problem> repeated = all.stream()
+                .filter(problem -> Collections.frequency(all, problem) > 1)
+                .distinct()
+                .toList();
+        List<Problem> problems = repeated.isEmpty() ? module.check(configuration) : repeated;
         return new Rendered(outcomes.size() == 2 ? outcomes : List.of(), unknown, asks, problems);
     }
 

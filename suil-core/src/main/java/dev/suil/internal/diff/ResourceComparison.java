@@ -7,6 +7,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.account.UserAbsent;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.compose.ComposeAbsent;
+import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.packages.PackageResource;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.internal.types.remark.Risk;
@@ -17,6 +18,7 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,6 +53,11 @@ record ResourceComparison(String module, NodeContext host) {
             }
         });
         old.values().forEach(gone -> differences.add(removed(gone.get(0), Difference.Kind.REMOVED)));
+        List<Difference.Detail> order = ResourceFields.details(
+                Map.of("order", order(before, after)), Map.of("order", order(after, before)), "");
+        if (!order.isEmpty()) {
+            differences.add(difference(Difference.Kind.CHANGED, "order of " + module, order, List.of(), null));
+        }
         after.handlers().forEach((name, handler) -> {
             Operation was = before.handlers().get(name);
             List<Difference.Detail> details = was == null
@@ -61,6 +68,38 @@ record ResourceComparison(String module, NodeContext host) {
             }
         });
         return differences;
+    }
+
+    /** A line for each resource that both versions have, and for each place among them where the handlers run. */
+    private static String order(Declarations own, Declarations other) {
+        Set<ResourceId> waiting = other.resources().stream()
+                .map(one -> one.resource().id())
+                .collect(Collectors.toCollection(HashSet::new));
+        StringBuilder order = new StringBuilder();
+        boolean handlers = false;
+        for (DeclaredResource one : own.resources()) {
+            if (one.resource() instanceof RunHandlers) {
+                handlers = true;
+            } else if (waiting.remove(one.resource().id())) {
+                order.append(handlers && !order.isEmpty() ? "run_handlers\n" : "")
+                        .append(one.resource().id())
+                        .append('\n');
+                handlers = false;
+            }
+        }
+        return order.toString();
+    }
+
+    /** The risk of a folder that now loses what is in it. */
+    private static @Nullable String emptied(@Nullable DeclaredResource before, DeclaredResource after) {
+        return empties(after) && (before == null || !empties(before))
+                ? Messages.text("ResourceComparison.empties")
+                : null;
+    }
+
+    private static boolean empties(DeclaredResource declared) {
+        return declared.resource() instanceof DirectoryResource folder
+                && (folder.absent() ? folder.recurse() : folder.purge());
     }
 
     private static boolean removeSame(List<DeclaredResource> among, DeclaredResource one) {
@@ -109,13 +148,13 @@ record ResourceComparison(String module, NodeContext host) {
                     after.notifies(),
                     ends || Set.of("user", "authorized_key").contains(id.type())
                             ? Messages.text("ResourceComparison.access")
-                            : null);
+                            : emptied(before, after));
         }
         String risk = ends
                 ? Messages.text("ResourceComparison.access")
                 : after.resource() instanceof Risk declared && declared.question() == null
                         ? Messages.text("ResourceComparison.declaredRisk")
-                        : null;
+                        : emptied(before, after);
         return difference(
                 before == null ? Difference.Kind.ADDED : Difference.Kind.CHANGED,
                 id.toString(),

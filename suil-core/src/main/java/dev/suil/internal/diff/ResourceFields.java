@@ -16,6 +16,7 @@ import dev.suil.resource.ResourceId;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -40,6 +41,9 @@ final class ResourceFields {
     private static final Set<String> DERIVED =
             Set.of("manager", "spared", "sparesSecond", "kept", "others", "items", "secret");
 
+    /** The components that a module's author knows by another name. */
+    private static final Map<String, String> WRITTEN = Map.of("Create.home", "create_home", "Retries.times", "retries");
+
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
     private ResourceFields() {}
@@ -50,7 +54,9 @@ final class ResourceFields {
         fields.add("notify", declared.notifies());
         fields.add("optional", declared.optional());
         fields.add("once", declared.once());
-        fields.add("retries", declared.retries().times() == 0 ? null : declared.retries());
+        if (declared.retries().times() > 0) {
+            fields.add("retries", declared.retries());
+        }
         return fields.fields;
     }
 
@@ -100,7 +106,9 @@ final class ResourceFields {
             put("state", record.getClass().getSimpleName().toLowerCase(Locale.ROOT));
         }
         for (RecordComponent part : parts) {
-            String key = part.getName().replaceAll("(?<=[a-z])(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
+            String key = WRITTEN.getOrDefault(
+                    record.getClass().getSimpleName() + "." + part.getName(),
+                    part.getName().replaceAll("(?<=[a-z])(?=[A-Z])", "_").toLowerCase(Locale.ROOT));
             if (!own || !DERIVED.contains(part.getName())) {
                 add(
                         record instanceof FileContent && part.getType() == Bytes.class
@@ -133,6 +141,8 @@ final class ResourceFields {
                     .collect(Collectors.joining(" "));
         } else if (value instanceof Bytes || value instanceof byte[]) {
             return ValueDigest.EXACT.of(value);
+        } else if (value instanceof Duration time) {
+            return time.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
         } else if (value instanceof Enum<?> word) {
             return word.name().toLowerCase(Locale.ROOT);
         }
@@ -162,7 +172,9 @@ final class ResourceFields {
             Object old = before.getOrDefault(field, Missing.VALUE);
             Object now = after.getOrDefault(field, Missing.VALUE);
             boolean obvious = before.isEmpty()
-                    && (field.equals("notify") || List.of("false", "", name).contains(now));
+                    && (field.equals("notify")
+                            || field.equals("create_home") && now.equals("true")
+                            || List.of("false", "", name).contains(now));
             if (!old.equals(now) && !obvious) {
                 details.add(detail(field, old, now));
             }
@@ -171,7 +183,7 @@ final class ResourceFields {
     }
 
     private static Difference.Detail detail(String field, Object old, Object now) {
-        if (field.equals("password")) {
+        if (field.matches("password( \\d)?")) {
             return new Difference.Detail(
                     field,
                     old == Missing.VALUE ? null : Redactor.MARK,

@@ -3,6 +3,7 @@ package dev.suil.internal.diff;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
@@ -13,6 +14,8 @@ import dev.suil.diff.Difference;
 import dev.suil.internal.data.Contents;
 import dev.suil.internal.data.Kinds;
 import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.secret.files.PlainSecrets;
 import dev.suil.internal.text.Messages;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +34,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param before null if it is new
  * @param after null if it is gone
+ * @param key the place of the key that is new or gone; null if there is none
  */
 record ValueEdit(
-        KeyPath path, @Nullable Value before, @Nullable Value after) {
+        KeyPath path,
+        @Nullable Value before,
+        @Nullable Value after,
+        @Nullable Origin key) {
 
     /** A longer mapping or list is only named. */
     private static final int LONGEST = 60;
@@ -45,8 +53,16 @@ record ValueEdit(
         } else if (before instanceof Mapping old && after instanceof Mapping now) {
             Set<String> keys = new LinkedHashSet<>(now.entries().keys());
             keys.addAll(old.entries().keys());
-            keys.forEach(key -> edits.addAll(between(
-                    path.child(key), old.entries().get(key), now.entries().get(key))));
+            for (String key : keys) {
+                Value was = old.entries().get(key);
+                Value is = now.entries().get(key);
+                if (was == null || is == null) {
+                    Entries<Value> only = (was == null ? now : old).entries();
+                    edits.add(new ValueEdit(path.child(key), was, is, only.keyOrigin(only.indexOf(key))));
+                } else {
+                    edits.addAll(between(path.child(key), was, is));
+                }
+            }
         } else if (before instanceof Sequence old && after instanceof Sequence now) {
             List<Value> gone = without(old.items(), now.items());
             List<Value> added = without(now.items(), old.items());
@@ -56,7 +72,7 @@ record ValueEdit(
             }
         }
         if (edits.isEmpty()) {
-            edits.add(new ValueEdit(path, before, after));
+            edits.add(new ValueEdit(path, before, after, null));
         }
         return edits;
     }
@@ -101,11 +117,37 @@ record ValueEdit(
         return before instanceof Secret && after instanceof Secret;
     }
 
+    /** A mapping that is new or gone is shown value by value. */
+    Stream<Difference.Detail> details() {
+        if ((before == null ? after : after == null ? before : null) instanceof Mapping only
+                && !only.entries().isEmpty()) {
+            return only.entries().keys().stream().flatMap(name -> {
+                Value value = only.entries().get(name);
+                return new ValueEdit(
+                                path.child(name), before == null ? null : value, after == null ? null : value, null)
+                        .details();
+            });
+        }
+        return Stream.of(detail());
+    }
+
     Difference.Detail detail() {
+        if (before instanceof Scalar old
+                && after instanceof Scalar now
+                && old.text().equals(now.text())) {
+            return new Difference.Detail(
+                    path.toString(),
+                    shown(before),
+                    Messages.text("ValueEdit.otherType", Objects.requireNonNull(shown(after))),
+                    null);
+        }
         return new Difference.Detail(path.toString(), shown(before), shown(after), null);
     }
 
-    private static @Nullable String shown(@Nullable Value value) {
+    private @Nullable String shown(@Nullable Value value) {
+        if (value != null && !PlainSecrets.find(value, path).isEmpty()) {
+            return Redactor.MARK;
+        }
         if (value instanceof Secret secret) {
             return Messages.text("ValueEdit.secret", secret.digest().substring(0, "sha256:".length() + 8));
         }

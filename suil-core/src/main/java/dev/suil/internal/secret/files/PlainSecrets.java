@@ -39,8 +39,13 @@ public final class PlainSecrets {
 
     /** A warning for each such string in {@code root}. No warning contains the string itself. */
     public static List<Problem> find(Written root) {
+        return find(root, KeyPath.ROOT);
+    }
+
+    /** The same for the value at {@code path}. */
+    public static List<Problem> find(Written value, KeyPath path) {
         PlainSecrets search = new PlainSecrets();
-        search.look(root, KeyPath.ROOT);
+        search.look(value, path);
         return List.copyOf(search.found);
     }
 

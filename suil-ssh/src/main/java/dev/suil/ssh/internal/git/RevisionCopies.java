@@ -113,7 +113,15 @@ public final class RevisionCopies implements AutoCloseable {
                 throw new GitException(Messages.text("RevisionCopies.submodule", path));
             }
         }
-        git.withIndex(index, top, files.toString(), "checkout-index", "-z", "--stdin", "--prefix=" + target + "/");
+        // With the checkout as its work tree, Git would use the checkout's .gitattributes.
+        git.withIndex(
+                index,
+                top,
+                files.toString(),
+                "--work-tree=" + Files.createDirectories(target),
+                "checkout-index",
+                "-z",
+                "--stdin");
     }
 
     private List<String> entries(Path index, Path top, List<String> paths) throws GitException {

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Makes modified copies of differences. */
-final class Differences {
+public final class DifferenceCopies {
 
-    private Differences() {}
+    private DifferenceCopies() {}
 
-    static Difference doubted(Difference one, String doubt) {
+    public static Difference doubted(Difference one, String doubt) {
         return new Difference(
                 one.kind(),
                 one.module(),
