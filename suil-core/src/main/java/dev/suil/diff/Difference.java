@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * One thing that differs between two workspaces, in the same way on all of {@code nodes}. Secrets appear as digests.
  *
  * @param module the module that declares it; empty for what belongs to the node itself
- * @param subject a resource such as {@code file /etc/motd}, {@code handler NAME} or {@code module NAME}; or {@code node},
- *     {@code deployment}, {@code phases} or {@code OS layers}
+ * @param subject a resource such as {@code file /etc/motd}, {@code handler NAME} or {@code module NAME}; or the words node,
+ *     deployment, phases, OS layers or order of MODULE
  * @param handlers the handlers that the change notifies
  * @param doubt why it only may change; null if the declaration certainly does
  * @param risk such as that someone's access ends; null for none

@@ -28,7 +28,7 @@ final class JoinedRows {
                     .add(rows.get(i));
         }
         Set<ChangeRow> later = Collections.newSetFromMap(new IdentityHashMap<>());
-        Map<ChangeRow, ChangeRow> first = new IdentityHashMap<>();
+        IdentityHashMap<ChangeRow, ChangeRow> first = new IdentityHashMap<>();
         for (List<ChangeRow> group : groups.values()) {
             if (group.size() >= (file(group.get(0)).isPresent() ? FEWEST : 2)) {
                 later.addAll(group.subList(1, group.size()));
