@@ -70,7 +70,7 @@ public final class Scenario {
                 plan.resources().stream()
                         .filter(resource -> resource.id().name().startsWith(host.toString()))
                         .count(),
-                plan.modules().stream().anyMatch(module -> module.module().equals("logs")),
+                plan.modules().stream().anyMatch(module -> module.module().equals("users")),
                 result.nodes(),
                 result.failures());
     }

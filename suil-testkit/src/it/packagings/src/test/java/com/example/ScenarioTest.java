@@ -108,8 +108,8 @@ class ScenarioTest {
         return TestWorkspace.empty()
                 .file(
                         "modules.yaml",
-                        "modules: {logs: {builtin: true}, nginx: {builtin: true}, site: {}, greeter: {}}")
-                .role("web", "modules: [logs, site, greeter]", "greeter: {to: /srv}", "site:", "  to: /srv")
+                        "modules: {users: {builtin: true}, nginx: {builtin: true}, site: {}, greeter: {}}")
+                .role("web", "modules: [users, site, greeter]", "greeter: {to: /srv}", "site:", "  to: /srv")
                 .data("site", "site:", "  password: " + encrypted)
                 .role("proxy", "modules: [nginx]")
                 .node("proxy-01", "role: proxy")
