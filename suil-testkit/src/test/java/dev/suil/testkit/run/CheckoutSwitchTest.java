@@ -67,6 +67,8 @@ class CheckoutSwitchTest {
             commits.put(revision, git("rev-parse", "HEAD"));
         }
         git("checkout", "-q", "A");
+        // Git does not know empty folders.
+        Files.createDirectories(folder.resolve("modules/m/files"));
     }
 
     @AfterEach
