@@ -1,6 +1,7 @@
 package dev.suil.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.OpenWorkspace;
@@ -253,5 +254,20 @@ class WorkspaceDiffTest {
                 .asString()
                 .contains("m.bob.sudo", "m.bob.password")
                 .doesNotContain("hunter2");
+    }
+
+    @Test
+    void aWorkspaceThatRefreshMovedOnIsNotComparedWithItself() throws IOException {
+        files.put("modules/m/templates/t", "old");
+        files.put("modules/m/module.yaml", "resources: [{file: /etc/m, template: t}]");
+        OpenWorkspace unread = open();
+        OpenWorkspace checked = open();
+        checked.check();
+        Files.writeString(scratch.resolve("w1/modules/m/templates/t"), "new");
+
+        assertThat(WorkspaceDiff.of(checked, checked.refresh()).nodes()).containsExactly("a", "b");
+        Files.writeString(scratch.resolve("w0/modules/m/templates/t"), "new");
+        assertThatThrownBy(() -> WorkspaceDiff.of(unread, unread.refresh()))
+                .hasMessageContaining("modules/m/templates/t");
     }
 }

@@ -77,7 +77,12 @@ final class PipelineRecipesTest {
         Job gitlab = gitlabJob(recipe("In GitLab"), "diff");
 
         assertThat(run(github, leaver(github)).resolve("plan.md")).content().contains("bob/authorized_keys");
-        assertThat(run(gitlab, leaver(gitlab)).resolve("diff.html")).content().contains("bob/authorized_keys");
+        Path job = run(gitlab, leaver(gitlab));
+        assertThat(job.resolve("diff.html")).content().contains("bob/authorized_keys");
+        assertThat(job.resolve(recipe("In GitLab")
+                        .at("/diff/artifacts/reports/codequality")
+                        .asText()))
+                .isRegularFile();
     }
 
     @Test

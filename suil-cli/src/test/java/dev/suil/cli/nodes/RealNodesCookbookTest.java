@@ -304,10 +304,6 @@ final class RealNodesCookbookTest {
                 jobs.at("/plan/script"),
                 jobs.at("/plan/artifacts/paths"),
                 jobs.at("/apply/script"));
-
-        assertThat(home.resolve("plan")
-                        .resolve(jobs.at("/plan/artifacts/reports/codequality").asText()))
-                .isRegularFile();
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.SuilException;
+import dev.suil.data.Origin;
 import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.check.SavedFacts;
@@ -57,6 +58,15 @@ public final class FleetComparison {
     }
 
     public static WorkspaceDiff of(LayeredWorkspace before, LayeredWorkspace after, Run run, @Nullable OsFacts os) {
+        if (before.data().revision().equals(after.data().revision())) {
+            before.data().revision().takenOver().ifPresent(file -> {
+                throw new SuilException(List.of(Problem.of(
+                                ProblemCode.WORKSPACE_CHANGED,
+                                Origin.file(file),
+                                Messages.text("FleetComparison.oneRevision"))
+                        .withHint(Messages.text("FleetComparison.oneRevisionHint"))));
+            });
+        }
         Side now = new Side(after, run, os, Map.of());
         return new FleetComparison(new Side(before, run, os, now.systems()), now).compare(run);
     }

@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data and the modules of a workspace as they were when it was opened. Opening reads next to nothing. What is read
@@ -39,6 +41,9 @@ public final class Revision {
     private final ReadOnce files;
     private final Map<Path, ReadOnce> checkouts = new ConcurrentHashMap<>();
     private volatile Baseline baseline;
+
+    /** The baseline before the last {@link #continueAs}. */
+    private volatile @Nullable Baseline earlier;
 
     public Revision(Path root) {
         this.root = root;
@@ -173,11 +178,31 @@ public final class Revision {
                 return false;
             }
         }
+        earlier = baseline;
         baseline = later.baseline;
         if (!root.getFileSystem().isReadOnly()) {
             files.refuseAfter(baseline);
         }
         return true;
+    }
+
+    /** A file that the last {@link #continueAs} took over in a new state. Looks at every file. */
+    public Optional<String> takenOver() {
+        Baseline since = earlier;
+        return since == null
+                ? Optional.empty()
+                : FOLDERS.stream().flatMap(name -> writtenAfter(since, name)).findFirst();
+    }
+
+    private Stream<String> writtenAfter(Baseline since, String path) {
+        FileEntry entry = disk.entry(path);
+        try {
+            return entry.kind() == FileEntry.Kind.FOLDER && entry.link() == null
+                    ? disk.names(path).stream().flatMap(name -> writtenAfter(since, path + "/" + name))
+                    : Stream.of(path).filter(file -> entry.exists() && since.isBefore(entry));
+        } catch (IOException e) {
+            return Stream.of(path);
+        }
     }
 
     /** The paths in the workspace that were read or looked for. */

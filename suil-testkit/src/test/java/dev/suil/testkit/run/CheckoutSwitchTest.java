@@ -69,6 +69,7 @@ class CheckoutSwitchTest {
         git("checkout", "-q", "A");
         // Git does not know empty folders.
         Files.createDirectories(folder.resolve("modules/m/files"));
+        Files.createDirectories(folder.resolve("modules/m/unused"));
     }
 
     @AfterEach
@@ -113,6 +114,16 @@ class CheckoutSwitchTest {
         assertThat(record.commit()).isEqualTo(commits.get("A"));
         assertThat(record.dirty()).isFalse();
         assertThat(applied(opened.refresh(), event -> {})).isEqualTo("B");
+    }
+
+    @Test
+    void aDryRunBeforeTheSwitchLeavesTheRecordClean() throws IOException, InterruptedException {
+        OpenWorkspace opened = open();
+        SuilRun.of(opened, Run.all(), RunSettings.defaults().withDryRun(true)).apply(event -> {});
+        git("checkout", "-q", "B");
+
+        assertThat(applied(opened, event -> {})).isEqualTo("A");
+        assertThat(PastRuns.of(state).list().get(0).record().dirty()).isFalse();
     }
 
     @Test

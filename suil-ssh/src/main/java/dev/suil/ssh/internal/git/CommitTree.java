@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -69,12 +70,14 @@ final class CommitTree {
                         .orElse(true);
     }
 
+    /** A folder that the commit lacks only counts through the files that were read in it. */
     private boolean hasNames(Revision revision, String folder, List<String> names) {
         Set<String> committed = folders.getOrDefault(folder, Set.of());
         return Set.copyOf(names).containsAll(committed)
                 && names.stream()
                         .allMatch(name -> committed.contains(name)
-                                || revision.listed(folder + "/" + name).isPresent());
+                                || Files.isDirectory(
+                                        revision.folder().resolve(folder).resolve(name)));
     }
 
     private static boolean is(Item item, Bytes content) {
