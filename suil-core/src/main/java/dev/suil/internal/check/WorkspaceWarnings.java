@@ -108,7 +108,9 @@ final class WorkspaceWarnings {
             node.modules().forEach(module -> first.merge(module.name(), node.name(), WorkspaceWarnings::least));
         }
         first.forEach((module, node) -> {
-            if (!withCode.contains(module) && ignored.python(module).isEmpty()) {
+            if (!withCode.contains(module)
+                    && !data.requiresOthers(module)
+                    && ignored.python(module).isEmpty()) {
                 Optional<String> near = Suggest.nearest(module, withCode);
                 warnings.add(Problem.of(
                                 ProblemCode.MODULE_DATA_ONLY,

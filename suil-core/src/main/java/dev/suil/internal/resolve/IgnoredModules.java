@@ -109,7 +109,7 @@ final class IgnoredModules {
     private void withoutCode(String code, String name, Collection<LoadedNode> nodes) {
         if (data.modules().isFromElsewhere(name)
                 || hasCode(data, code)
-                || !data.layers().requires(code).value().anywhere().isEmpty()) {
+                || data.requiresOthers(code)) {
             return;
         }
         Optional<String> hint = data.modules().names().stream()

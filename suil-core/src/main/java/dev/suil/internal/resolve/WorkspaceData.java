@@ -110,6 +110,11 @@ public final class WorkspaceData {
         return common;
     }
 
+    /** Whether {@code module} requires another module on any OS. */
+    public boolean requiresOthers(String module) {
+        return !layers.requires(module).value().anywhere().isEmpty();
+    }
+
     ModuleSet modules() {
         return modules;
     }

@@ -60,9 +60,7 @@ public final class DeploymentReader {
                                 entries.keyOrigin(i),
                                 Messages.text("DeploymentReader.unknownKey", key))
                         .withPath(path.child(key))
-                        .withHint(DeploymentKey.ofAnsible(key.startsWith("ansible_") ? key : "ansible_" + key)
-                                .map(same -> Messages.text("Suggest.didYouMean", same.key()))
-                                .orElseGet(() -> Suggest.hint(key, DeploymentKey.keys()))));
+                        .withHint(hint(key)));
             } else if (!known.isLogin() && !path.equals(PATH)) {
                 problems.add(Problem.of(
                                 ProblemCode.DEPLOYMENT_UNKNOWN_KEY,
@@ -91,6 +89,15 @@ public final class DeploymentReader {
                         .withPath(path.child(key)));
             }
         }
+    }
+
+    private static String hint(String unknown) {
+        if (unknown.endsWith("host_key_checking")) { // the name in pyinfra and in Ansible, with the opposite meaning
+            return Messages.text("DeploymentReader.hostKeyCheckingHint");
+        }
+        return DeploymentKey.ofAnsible(unknown.startsWith("ansible_") ? unknown : "ansible_" + unknown)
+                .map(same -> Messages.text("Suggest.didYouMean", same.key()))
+                .orElseGet(() -> Suggest.hint(unknown, DeploymentKey.keys()));
     }
 
     /** Messages show the name of a key file, so a key must never be taken for one. It may also be in Base64. */
