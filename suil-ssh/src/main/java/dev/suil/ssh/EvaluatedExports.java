@@ -68,7 +68,7 @@ public final class EvaluatedExports {
         Directory directory = ModuleSchemas.typed(
                 WorkspaceFacade.layered(workspace), workspace.resolve(Run.all().scope(Run.Scope.WORKSPACE)));
         ObjectNode results = Exports.evaluate(directory, exports);
-        results.setAll(NixEvaluation.exports(workspace.root(), directory, exports));
+        results.setAll(NixEvaluation.exports(WorkspaceFacade.layered(workspace), directory, exports));
         return results;
     }
 

@@ -42,6 +42,8 @@ public final class RunSettings {
     private Duration timeout = Duration.ofMinutes(10);
     private @Nullable SavedPlan plan;
     private int keep;
+    private int nixWorkers;
+    private boolean nixTests = true;
     private @Nullable Connector connector;
     private SshCredentials ssh = SshCredentials.ofUser();
 
@@ -72,6 +74,8 @@ public final class RunSettings {
         copy.timeout = timeout;
         copy.plan = plan;
         copy.keep = keep;
+        copy.nixWorkers = nixWorkers;
+        copy.nixTests = nixTests;
         copy.connector = connector;
         copy.ssh = ssh;
         change.accept(copy);
@@ -176,6 +180,16 @@ public final class RunSettings {
         return with(copy -> copy.keep = notNegative("withKeep", runs));
     }
 
+    /** Sets how many NixOS hosts Nix evaluates at once; 0 for as many as this machine's cores and memory allow. */
+    public RunSettings withNixWorkers(int hosts) {
+        return with(copy -> copy.nixWorkers = notNegative("withNixWorkers", hosts));
+    }
+
+    /** Runs the tests of the workspace's {@code nix_plan} before any host is changed. This is on by default. */
+    public RunSettings withNixTests(boolean on) {
+        return with(copy -> copy.nixTests = on);
+    }
+
     private static int notNegative(String setting, int number) {
         if (number < 0) {
             throw new IllegalArgumentException(Messages.text("RunSettings.negative", setting, number));
@@ -266,6 +280,16 @@ public final class RunSettings {
     /** The number of runs whose records are kept; 0 for all. */
     public int keep() {
         return keep;
+    }
+
+    /** How many NixOS hosts Nix evaluates at once; 0 for as many as this machine allows. */
+    public int nixWorkers() {
+        return nixWorkers;
+    }
+
+    /** Whether the tests of the workspace's {@code nix_plan} run. */
+    public boolean nixTests() {
+        return nixTests;
     }
 
     /** The connector used to reach the hosts; null for SSH or a local shell. */

@@ -9,6 +9,7 @@ import dev.suil.internal.threads.CallerThread;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
+import dev.suil.ssh.internal.nix.NixPhases;
 import dev.suil.ssh.internal.nix.NixosDelivery;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.run.EachHost;
@@ -67,7 +68,7 @@ public final class SuilRun {
      *     only nodes with an unknown OS may have been contacted
      */
     public RunResult apply(RunListener listener) {
-        return finish(() -> engine(listener, false).run(NixosDelivery::prepare));
+        return finish(() -> engine(listener, false).run(NixosDelivery.preparer(workspace)));
     }
 
     /** Reads and caches every node's OS and facts. Changes nothing on the nodes. */
@@ -88,7 +89,7 @@ public final class SuilRun {
         }
         RunSettings forgetting = settings.withPlan(null).withPrune(false).withForgotten(names);
         return finish(
-                () -> new RunEngine(RunInputs.of(workspace), run, forgetting, listener, interruption, true).run());
+                () -> new RunEngine(inputs(false), run, forgetting, listener, interruption, true).run());
     }
 
     /**
@@ -192,13 +193,21 @@ public final class SuilRun {
     }
 
     private EachHost eachHost(RunListener listener) {
-        RunInputs inputs = RunInputs.of(workspace);
+        RunInputs inputs = inputs(false);
         Directory directory = interruption.compute(() -> inputs.provisional(run, Map.of()));
         return new EachHost(inputs, directory, settings.withPlan(null), listener, interruption);
     }
 
     private RunEngine engine(RunListener listener, boolean factsOnly) {
         RunSettings used = factsOnly ? settings.withPlan(null) : settings;
-        return new RunEngine(RunInputs.of(workspace), run, used, listener, interruption, factsOnly);
+        return new RunEngine(inputs(!factsOnly), run, used, listener, interruption, factsOnly);
+    }
+
+    /** @param inOrder whether the order of the nodes matters; a Nix plan takes time to evaluate */
+    private RunInputs inputs(boolean inOrder) {
+        return RunInputs.of(
+                inOrder || NixPhases.select(run)
+                        ? interruption.compute(() -> NixPhases.ordered(workspace, run, settings.nixWorkers()))
+                        : workspace);
     }
 }

@@ -23,6 +23,7 @@ import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.nix.NixPhases;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ final class ApplyCommand implements Subcommand {
     private static final String PRUNE_ANYWAY = "--prune-anyway";
     private static final String MODULE = "--module";
     private static final String TESTS = "--tests";
+    private static final String NO_NIX_TESTS = "--no-nix-tests";
     private static final String HANDLERS = "--handlers";
     private static final String KEEP = "--keep";
     private static final String KEEP_GOING = "--keep-going";
@@ -62,7 +64,8 @@ final class ApplyCommand implements Subcommand {
                         Option.flag(KEEP_GOING, Messages.text("ApplyCommand.keepGoingOption")),
                         Option.value(KEEP, "N", Messages.text("ApplyCommand.keepRunsOption")),
                         Option.values(MODULE, "MODULE", Messages.text("ApplyCommand.moduleOption")),
-                        Option.flag(TESTS, Messages.text("ApplyCommand.testOption")))
+                        Option.flag(TESTS, Messages.text("ApplyCommand.testOption")),
+ Option.flag(NO_NIX_TESTS, Messages.text("ApplyCommand.noNixTestsOption")))
                 .with(PlanOptions.ALL)
                 .with(HostCommands.OPTIONS)
                 .example("suil apply --role web", Messages.text("ApplyCommand.previewExample"))
@@ -89,6 +92,7 @@ final class ApplyCommand implements Subcommand {
                 .withPrune(invocation.has(PRUNE))
                 .withPruneAnyway(invocation.options(PRUNE_ANYWAY))
                 .withHandlersLater(handlersLater(invocation))
+                .withNixTests(!invocation.has(NO_NIX_TESTS))
                 .withKeepGoing(invocation.has(KEEP_GOING))
                 .withKeep(HostCommands.number(invocation, KEEP));
         Set<String> modules = Set.copyOf(invocation.options(MODULE));
@@ -97,11 +101,21 @@ final class ApplyCommand implements Subcommand {
         Diffs diffs = ReportOptions.diffs(invocation);
         Optional<ReportFormat> document = PlanOptions.document(invocation, dryRun || plan.isPresent());
         Optional<Path> out = PlanOptions.out(invocation, dryRun);
+        if (invocation.has(TESTS) && invocation.has(NO_NIX_TESTS)) {
+            throw CommandException.usage(Messages.text("ApplyCommand.conflictingTests", TESTS, NO_NIX_TESTS), null);
+        }
         if (!dryRun && !invocation.has(CONFIRM)) {
             return plan.isPresent() ? PlanOptions.show(invocation, plan.get()) : show(run, settings, invocation);
         }
         if (invocation.has(TESTS)) {
             test(run, settings.modules(), invocation);
+        }
+        if (!invocation.json() && invocation.verbosity() >= 0) {
+            // The run has no events until its phases are known.
+            NixPhases.source(invocation.open(), run).ifPresent(file -> {
+                invocation.err().println(Messages.text("ApplyCommand.evaluatingPhases", file));
+                invocation.err().flush();
+            });
         }
         RunResult result = dryRun && (document.isPresent() || out.isPresent())
                 ? planned(invocation, run, settings, diffs, document, out)
@@ -139,13 +153,14 @@ final class ApplyCommand implements Subcommand {
 
     private static void test(Run run, Set<String> only, Invocation invocation) {
         Set<String> modules = new LinkedHashSet<>();
-        for (Node node : invocation.open().resolveProvisionally(run).nodes()) {
+        OpenWorkspace workspace = invocation.open(run);
+        for (Node node : workspace.resolveProvisionally(run).nodes()) {
             node.modules().forEach(module -> modules.add(module.name()));
         }
         if (!only.isEmpty()) {
             modules.retainAll(only);
         }
-        TestCommand.before(invocation, run, modules);
+        TestCommand.before(invocation, workspace, run, modules);
     }
 
     private static boolean handlersLater(Invocation invocation) {
@@ -157,7 +172,7 @@ final class ApplyCommand implements Subcommand {
     }
 
     private static int show(Run run, RunSettings settings, Invocation invocation) {
-        OpenWorkspace workspace = invocation.open();
+        OpenWorkspace workspace = invocation.openInOrder(run);
         Directory resolved = Suil.preview(workspace, run);
         SuilException.throwIfAny(resolved.problems());
         SuilException.throwIfAny(settings.problems(workspace, resolved));

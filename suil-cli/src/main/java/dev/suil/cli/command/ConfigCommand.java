@@ -48,7 +48,7 @@ final class ConfigCommand implements Subcommand {
                     Messages.text("ConfigCommand.conflictsWithPath", ORIGINS),
                     Messages.text("ConfigCommand.explainHint"));
         }
-        OpenWorkspace workspace = invocation.open();
+        OpenWorkspace workspace = path.isPresent() ? invocation.open(run) : invocation.openInOrder(run);
         Directory directory =
                 path.isPresent() ? workspace.resolveForReading(run, path.get()) : Suil.preview(workspace, run);
         if (directory.nodes().isEmpty()) {

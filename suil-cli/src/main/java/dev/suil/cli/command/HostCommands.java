@@ -72,6 +72,7 @@ final class HostCommands {
         return defaults.withTimeout(timeout == 0 ? defaults.timeout() : Duration.ofSeconds(timeout))
                 .withAgeKeys(settings.ageKeys())
                 .withSudoPassword(settings.get("SUIL_SUDO_PASSWORD").orElse(null))
+                .withNixWorkers(settings.nixWorkers())
                 .withParallel(number(invocation, PARALLEL));
     }
 

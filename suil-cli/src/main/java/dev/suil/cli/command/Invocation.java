@@ -22,6 +22,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.problem.Problem;
+import dev.suil.ssh.internal.nix.NixPhases;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -104,6 +105,16 @@ public record Invocation(
     public OpenWorkspace open() {
         return Suil.open(
                 workspace(), WorkspaceOptions.defaults().withCache(settings().cache()));
+    }
+
+    /** Opens the workspace, with the phases that its Nix plan gives the nodes of {@code run}. */
+    OpenWorkspace openInOrder(Run run) {
+        return NixPhases.ordered(open(), run, settings().nixWorkers());
+    }
+
+    /** Opens the workspace. Evaluates its Nix plan only if {@code run} selects nodes by their phase. */
+    OpenWorkspace open(Run run) {
+        return NixPhases.select(run) ? openInOrder(run) : open();
     }
 
     /** Colours for standard error, if it is a terminal and the settings allow them. */

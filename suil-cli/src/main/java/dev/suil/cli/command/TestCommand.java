@@ -1,6 +1,7 @@
 package dev.suil.cli.command;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
@@ -49,7 +50,7 @@ final class TestCommand implements Subcommand {
             }
         }
         List<TestResult> results =
-                results(invocation, Run.all(), names.isEmpty() ? known : names, invocation.has(UPDATE));
+                results(invocation, invocation.open(), Run.all(), names.isEmpty() ? known : names, invocation.has(UPDATE));
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, json -> write(results, json)));
         } else if (results.isEmpty()) {
@@ -65,8 +66,8 @@ final class TestCommand implements Subcommand {
      *
      * @throws CommandException if a test fails
      */
-    static void before(Invocation invocation, Run run, Set<String> modules) {
-        List<TestResult> results = results(invocation, run, modules, false);
+    static void before(Invocation invocation, OpenWorkspace workspace, Run run, Set<String> modules) {
+        List<TestResult> results = results(invocation, workspace, run, modules, false);
         if (results.stream().anyMatch(result -> !result.passed())) {
             show(results, invocation.err(), false);
             throw new CommandException(
@@ -79,13 +80,13 @@ final class TestCommand implements Subcommand {
         }
     }
 
-    private static List<TestResult> results(Invocation invocation, Run run, Set<String> modules, boolean update) {
+    private static List<TestResult> results(Invocation invocation, OpenWorkspace workspace, Run run, Set<String> modules, boolean update) {
         Path cache = invocation.settings().cache();
         List<TestResult> results = new ArrayList<>();
         for (String module : modules) {
             results.addAll(ModuleTests.run(invocation.workspace(), cache, module, update));
         }
-        results.addAll(NixosSystems.test(invocation.open(), run, modules, line -> {
+        results.addAll(NixosSystems.test(workspace, run, modules, invocation.settings().nixWorkers(), line -> {
             invocation.err().println(line);
             invocation.err().flush();
         }));

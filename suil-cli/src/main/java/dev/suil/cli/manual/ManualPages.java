@@ -29,6 +29,7 @@ public final class ManualPages {
             "VISUAL, EDITOR", Messages.text("ManualPages.editor"),
             "SUIL_PAGER, PAGER", Messages.text("ManualPages.pager"),
             "SUIL_CACHE_DIR", Messages.text("ManualPages.cache"),
+            "SUIL_NIX_WORKERS", Messages.text("ManualPages.nixWorkers"),
             "SUIL_LOG_COLOR, NO_COLOR", Messages.text("ManualPages.colour"),
             "SUIL_DEBUG", Messages.text("ManualPages.debug"));
 

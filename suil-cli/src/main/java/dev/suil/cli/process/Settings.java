@@ -87,6 +87,15 @@ public final class Settings {
                 .resolve("suil");
     }
 
+    /** How many NixOS hosts Nix evaluates at once; 0 if SUIL_NIX_WORKERS is not set. */
+    public int nixWorkers() {
+        Optional<String> text = get("SUIL_NIX_WORKERS");
+        if (text.isPresent() && !text.get().matches("[1-9][0-9]{0,3}")) {
+            throw CommandException.usage(Messages.text("Settings.invalidNixWorkers", text.get()), null);
+        }
+        return text.map(Integer::parseInt).orElse(0);
+    }
+
     /** Whether text for a terminal may be coloured. */
     public boolean colours() {
         return get("NO_COLOR").isEmpty() && !get("SUIL_LOG_COLOR").orElse("").equalsIgnoreCase("false") && paints();

@@ -69,6 +69,14 @@ final class NixSite {
         write("modules/system/module.yaml", "resources:\n  - " + item);
     }
 
+    /** Takes the systems from a deploy plan. {@code hosts} is JSON with single quotes. */
+    void plan(String hosts) throws IOException {
+        write("data/common.yaml", "nix_plan: modules/system/plans.nix");
+        module("{nixos: plans.nix}");
+        write("modules/system/plans.nix", Files.readString(FIXTURE.resolve("plans.nix")));
+        write("modules/system/hosts.json", hosts.replace('\'', '"'));
+    }
+
     /** Writes a node whose OS is known. {@code deployment} and {@code system} are YAML mapping entries. */
     void node(String name, String deployment, String system) throws IOException {
         write("data/nodes/" + name + ".yaml", "role: web\ndeployment: {" + deployment + "}\nsystem: {" + system + "}");

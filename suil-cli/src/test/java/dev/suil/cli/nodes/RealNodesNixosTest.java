@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.cli.SuilCommand;
 import dev.suil.cli.documents.FollowedPage;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -129,6 +130,25 @@ class RealNodesNixosTest extends NixHosts {
     }
 
     @Test
+    void planIsTestedFirstAndOrdersTheHosts() throws IOException {
+        site.plan("{'web-01': {'version': 2, 'fault': 'test'}, 'web-02': {'version': 2, 'phase': 'identity'}}");
+        RealNodes.Traffic before = nodes.traffic(TWO);
+        assertThat(site.run(1, APPLY)).contains("the shop does not answer");
+        assertThat(nodes.traffic(TWO).since(before).logins()).isZero();
+
+        site.plan("{'web-01': {'version': 2}, 'web-02': {'version': 2, 'phase': 'identity'}}");
+        site.run(0, "apply --all --dry-run --out plan.json");
+        site.plan("{'web-01': {'version': 2}, 'web-02': {'version': 2, 'phase': 'last'}}");
+        assertThat(site.run(3, "apply --plan plan.json --confirm")).contains("plan.changed", "identity");
+
+        site.plan("{'web-01': {'version': 2}, 'web-02': {'version': 2, 'phase': 'identity'}}");
+        site.run(0, "apply --plan plan.json --confirm");
+        String selected = "stat -c %.9Y /nix/var/nix/profiles/system";
+        assertThat(new BigDecimal(nodes.shell(TWO, selected))).isLessThan(new BigDecimal(nodes.shell(ONE, selected)));
+        assertThat(List.of(versions(ONE), versions(TWO))).containsOnly("2 2 2");
+    }
+
+    @Test
     void everyStepOfThePageWorks(@TempDir Path folder) throws IOException {
         RealNodes.Host one = nodes.host(ONE);
         FollowedPage page = FollowedPage.of(Path.of("../docs/nixos.md"))
@@ -164,8 +184,11 @@ class RealNodesNixosTest extends NixHosts {
         page.section("Switch later, or at the next boot").follow(suil, true);
         assertThat(nodes.shell(TWO, "cat /boot/default/notes.json")).contains("vm-01");
         assertThat(nodes.shell(TWO, notes)).doesNotContain("vm-01");
+
+        page.section("Deploy two hosts").follow(suil, false);
+        Files.createSymbolicLink(folder.resolve("modules/system/nixpkgs-unstable"), NixSite.FIXTURE.resolve("nixpkgs"));
         page.section("From a plans.nix").follow(suil, true);
-        assertThat(nodes.shell(TWO, notes)).contains("web-02").doesNotContain("Authorised");
+        assertThat(nodes.shell(ONE, notes)).contains("example.com").doesNotContain("Authorised");
 
         page.section("Deploy two hosts").follow(suil, false);
         FollowedPage.of(Path.of("../docs/reference/secrets.md")).section("Keys").follow(suil, false);

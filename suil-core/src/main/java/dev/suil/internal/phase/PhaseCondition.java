@@ -13,7 +13,9 @@ import dev.suil.internal.template.VariableNames;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The {@code when} of a phase, or the {@code on} of its commands. */
 public sealed interface PhaseCondition extends Predicate<NodeView> {
@@ -121,6 +123,27 @@ public sealed interface PhaseCondition extends Predicate<NodeView> {
                     .filter(value ->
                             value instanceof Scalar scalar && !scalar.isNull() && equal.contains(scalar.text()))
                     .isPresent();
+        }
+    }
+
+    /** The node is assigned to {@code phase}, or is not assigned to any phase and {@code others} is true. */
+    record Assigned(Map<String, String> ofNode, String phase, @Nullable Predicate<? super NodeView> others)
+            implements PhaseCondition {
+
+        @Override
+        public boolean test(NodeView node) {
+            String assigned = ofNode.get(node.name());
+            return assigned == null ? others != null && others.test(node) : assigned.equals(phase);
+        }
+
+        @Override
+        public List<String> names() {
+            return others instanceof PhaseCondition condition ? condition.names() : List.of();
+        }
+
+        @Override
+        public List<Problem> check(VariableNames known) {
+            return others instanceof PhaseCondition condition ? condition.check(known) : List.of();
         }
     }
 

@@ -23,6 +23,7 @@ import dev.suil.data.WrittenMapping;
 import dev.suil.explain.Explanation;
 import dev.suil.internal.explain.Explainer;
 import dev.suil.internal.merge.References;
+import dev.suil.internal.phase.AssignedPhases;
 import dev.suil.internal.phase.Phases;
 import dev.suil.internal.problem.ProblemCollector;
 import dev.suil.internal.problem.Problems;
@@ -51,6 +52,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Resolves runs from the layers of a workspace. {@code OpenWorkspace} documents the methods that it passes on. */
 public final class LayeredWorkspace {
@@ -59,14 +61,16 @@ public final class LayeredWorkspace {
     private static final String SET = "--set";
 
     private final WorkspaceData data;
+    private final @Nullable AssignedPhases assigned;
 
     /** @throws SuilException if {@code data/common.yaml} is missing or invalid */
     public LayeredWorkspace(Path root, Surroundings surroundings) {
-        this(new WorkspaceData(ModuleHomes.read(root, surroundings)));
+        this(new WorkspaceData(ModuleHomes.read(root, surroundings)), null);
     }
 
-    private LayeredWorkspace(WorkspaceData data) {
+    private LayeredWorkspace(WorkspaceData data, @Nullable AssignedPhases assigned) {
         this.data = data;
+        this.assigned = assigned;
     }
 
     public WorkspaceData data() {
@@ -103,12 +107,22 @@ public final class LayeredWorkspace {
     }
 
     public LayeredWorkspace with(String module, Module<?> code) {
-        return new LayeredWorkspace(data.with(moduleHomes().with(module, code)));
+        return new LayeredWorkspace(data.with(moduleHomes().with(module, code)), assigned);
+    }
+
+    /** Returns this workspace with {@code phases} joined to those in common.yaml, until one of its files changes. */
+    public LayeredWorkspace with(AssignedPhases phases) {
+        return new LayeredWorkspace(data, phases);
+    }
+
+    private List<PhaseRule> phases() {
+        List<PhaseRule> declared = data.common().phases();
+        return assigned == null ? declared : assigned.joined(declared);
     }
 
     public LayeredWorkspace refresh() {
         WorkspaceData now = data.refreshed();
-        return now == data ? this : new LayeredWorkspace(now);
+        return now == data ? this : new LayeredWorkspace(now, null);
     }
 
     public Set<Path> inputs() {
@@ -163,7 +177,7 @@ public final class LayeredWorkspace {
             NodeLoader loader = new NodeLoader(data, probed, overrides, cancellation);
             Selection selection = new Selection(data, loader, reported);
             Selection.Nodes nodes = selection.of(run);
-            List<PhaseRule> rules = run.phases().isEmpty() ? data.common().phases() : run.phases();
+            List<PhaseRule> rules = run.phases().isEmpty() ? phases() : run.phases();
             Map<PhaseRule, List<ResolvedNode>> byPhase = new Resolution(
                             rules,
                             nodes.lookups(),
@@ -185,12 +199,16 @@ public final class LayeredWorkspace {
                         rule.maxFailures(),
                         members.stream().map(Node::name).toList()));
             });
+            List<Problem> warnings = new ArrayList<>(new RunWarnings(data).of(run, nodes.touched(), overrides));
+            if (assigned != null) {
+                warnings.addAll(assigned.warnings());
+            }
             ResolvedRun directory = new ResolvedRun(
                     run,
                     phases,
                     ordered,
                     nodes.searched(),
-                    new RunWarnings(data).of(run, nodes.touched(), overrides),
+                    warnings,
                     reported.list(),
                     new RunData(data, rules, overrides, nodes.lookups()));
             return new Resolved(directory, nodes, overrides);

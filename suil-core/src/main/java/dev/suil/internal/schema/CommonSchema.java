@@ -41,6 +41,8 @@ final class CommonSchema {
                                             "{'enum': ['?', '?', null]}",
                                             Run.Scope.WORKSPACE.word(),
                                             Run.Scope.RUN.word()));
+                        case "nix_plan" ->
+                            described(Messages.text("CommonSchema.nixPlan"), Json.of("{'type': ['string', 'null']}"));
                         default -> throw new IllegalStateException(key);
                     });
         }

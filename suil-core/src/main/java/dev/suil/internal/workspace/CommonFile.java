@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param phases the phases in order
  * @param exports the exports by name
  * @param lookups which nodes lookups search, unless a run sets this itself
+ * @param nixPlan the file of the deploy plan that Nix evaluates, relative to the workspace; null for none
  */
 public record CommonFile(
         Layer layer,
@@ -41,14 +42,15 @@ public record CommonFile(
         ModuleNames modules,
         List<PhaseRule> phases,
         Map<String, Value> exports,
-        Run.Scope lookups) {
+        Run.Scope lookups,
+        @Nullable Scalar nixPlan) {
 
     /** The file's path in the workspace. */
     public static final String FILE = "data/common.yaml";
 
     /** The allowed keys. */
     public static final List<String> KEYS =
-            List.of("deployment", "hierarchy", "modules", "phases", "exports", "lookups");
+            List.of("deployment", "hierarchy", "modules", "phases", "exports", "lookups", "nix_plan");
 
     /**
      * Reads the file. Reports problems and returns null if it is missing or cannot be used to locate nodes and roles.
@@ -84,7 +86,13 @@ public record CommonFile(
         Hierarchy hierarchy = hierarchy(entries.get("hierarchy"), problems);
         ModuleNames modules = ModuleNames.read(entries.get("modules"), KeyPath.of("modules"), problems);
         List<PhaseRule> phases = PhaseReader.read(entries.get("phases"), problems);
-        Map<String, Value> exports = exports(entries.get("exports"), problems);
+        Map<String, Value> exports = new LinkedHashMap<>(exports(entries.get("exports"), problems));
+        Scalar nixPlan = nixPlan(entries.get("nix_plan"), problems);
+        if (nixPlan != null) {
+            Origin place = nixPlan.origin();
+            exports.putIfAbsent(
+                    "infra", new Mapping(new Entries.Builder<Value>().add("nix", place, nixPlan).build(), place));
+        }
         Run.Scope lookups = lookups(entries.get("lookups"), problems);
         // If there are no problems, deployment is checked for each node, after it was merged with other layers.
         if (!problems.isEmpty() && entries.get("deployment") instanceof Mapping deployment) {
@@ -92,7 +100,20 @@ public record CommonFile(
         }
         return hierarchy == null
                 ? null
-                : new CommonFile(new Layer(FILE, own.build(), List.of()), hierarchy, modules, phases, exports, lookups);
+                : new CommonFile(new Layer(FILE, own.build(), List.of()), hierarchy, modules, phases, exports, lookups, nixPlan);
+    }
+
+    private static @Nullable Scalar nixPlan(@Nullable Written value, Problems problems) {
+        if (value == null || value instanceof Scalar scalar && scalar.isNull()) {
+            return null;
+        } else if (value instanceof Scalar file && Names.isFilePath(file.text())) {
+            return file;
+        }
+        problems.add(Problem.of(
+                        ProblemCode.WORKSPACE_BAD_VALUE, value.origin(), Messages.text("CommonFile.invalidNixPlan"))
+                .withPath(KeyPath.of("nix_plan"))
+                .withHint(Messages.text("CommonFile.nixPlanHint")));
+        return null;
     }
 
     private static Run.Scope lookups(@Nullable Written value, Problems problems) {

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.nix;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,18 +8,17 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
-import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.data.LabelMap;
 import dev.suil.internal.json.PublicTree;
+import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.text.Bundled;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.nixos.NixosResource;
 import dev.suil.internal.types.nixos.NixosType;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.internal.nix.NixProgram.NixException;
 import java.io.IOException;
@@ -29,13 +27,11 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates Nix files and flakes with the public data of all nodes. Each call starts a process. Thread-safe. */
@@ -47,10 +43,8 @@ public final class NixEvaluation {
     private final NixProgram program;
     private final Path data;
     private final String digest;
-
-    /** How many nodes have each name without a domain. */
-    private final Map<String, Integer> shortNames = new HashMap<>();
-
+    private final HostNames names;
+    private final @Nullable NixPlan plan;
     private final Map<List<Object>, NixFlake> flakes = new ConcurrentHashMap<>();
 
     /**
@@ -71,13 +65,17 @@ public final class NixEvaluation {
         }
     }
 
-    /** @param whole all nodes in the workspace */
-    public NixEvaluation(NixProgram program, Directory whole) {
+    /**
+     * @param whole all nodes in the workspace
+     * @param plan the plan of the workspace; null for none
+     */
+    NixEvaluation(NixProgram program, Directory whole, @Nullable NixPlan plan) {
         this.program = program;
+        this.plan = plan;
+        this.names = new HostNames(whole.nodes().stream().map(Node::name).toList());
         this.data = program.file();
         ObjectNode nodes = mapper.createObjectNode();
         for (Node node : whole.nodes()) {
-            shortNames.merge(shortName(node.name()), 1, Integer::sum);
             ObjectNode one = nodes.putObject(node.name()).put("role", node.role());
             one.set("labels", mapper.valueToTree(LabelMap.written(node.labels())));
             if (node.provisional()) {
@@ -96,8 +94,11 @@ public final class NixEvaluation {
         }
     }
 
-    /** The number of parallel evaluations that this machine's cores and memory can support. */
-    public static int workers() {
+    /** The number of parallel evaluations: {@code wanted}, or for 0 what this machine's cores and memory support. */
+    static int workers(int wanted) {
+        if (wanted > 0) {
+            return wanted;
+        }
         long memory =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
         return (int) Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), memory / MEMORY_EACH));
@@ -111,7 +112,7 @@ public final class NixEvaluation {
     public Evaluated system(String node, NixosResource resource, boolean tests) throws NixException {
         NixosType fields = resource.fields();
         if (fields.flake().isEmpty()) {
-            return system(node, ofFile(resource.source()), tests, false);
+            return system(node, NixCall.ofFile(resource.source()), tests, false);
         }
         NixFlake flake = flakes.computeIfAbsent(
                 List.of(fields.flake().get(), resource.source()),
@@ -133,20 +134,26 @@ public final class NixEvaluation {
     }
 
     private Evaluated system(String node, ProcessBuilder nix, boolean tests, boolean pure) throws NixException {
-        String shortName = shortName(node);
         ObjectNode settings = mapper.createObjectNode()
                 .put("name", node)
-                .put("short", shortNames.getOrDefault(shortName, 0) == 1 ? shortName : node)
-                .put("withTests", tests)
-                .put("noSystem", Messages.text("NixEvaluation.noSystem"));
+                .put("short", names.shortest(node))
+                .put("host", plan == null ? null : plan.host(node).orElse(null))
+                .put("withTests", tests);
+        settings.putObject("errors")
+                .put("noSystem", Messages.text("NixEvaluation.noSystem"))
+                .put("notThePlan", Messages.text("NixEvaluation.notThePlan"))
+                .put(
+                        "notInPlan",
+                        plan == null ? Messages.text("NixEvaluation.noPlan") : Messages.text("NixEvaluation.notInPlan"));
         // Tells the user which process belongs to which node.
         nix.environment().put("SUIL_NIX_NODE", node);
-        JsonNode result = evaluate(
+        JsonNode result = new NixCall(program).apply(
                 nix,
-                "(%s) (builtins.fromJSON %s) (%s)"
+                "(%s) (builtins.fromJSON %s) %s (%s)"
                         .formatted(
                                 Bundled.text(NixEvaluation.class, "system.nix"),
-                                quoted(settings.toString()),
+                                NixCall.quoted(settings.toString()),
+NixPlan.READER,
                                 nodes(pure)),
                 pure);
         Map<String, String> named = new TreeMap<>();
@@ -157,10 +164,6 @@ public final class NixEvaluation {
                 result.path("derivation").asText(), result.path("path").asText(), named, null);
     }
 
-    private static String shortName(String node) {
-        return node.split("\\.", 2)[0];
-    }
-
     /**
      * The expression for the data of all nodes. Pure evaluation reads a file only by its digest, and copies it to the
      * store when the flake uses it.
@@ -168,13 +171,9 @@ public final class NixEvaluation {
     private String nodes(boolean pure) {
         String file = pure
                 ? "(fetchurl { name = \"suil-nodes.json\"; url = %s; sha256 = %s; })"
-                        .formatted(quoted(data.toUri().toASCIIString()), quoted(digest))
-                : quoted(data.toString());
+                        .formatted(NixCall.quoted(data.toUri().toASCIIString()), NixCall.quoted(digest))
+                : NixCall.quoted(data.toString());
         return "with builtins; fromJSON (readFile " + file + ")";
-    }
-
-    private static String quoted(String text) {
-        return '"' + text.replaceAll("[\\\\\"$]", "\\\\$0") + '"';
     }
 
     /** The line of Nix's output that names the cause of an error. */
@@ -188,11 +187,11 @@ public final class NixEvaluation {
     }
 
     /**
-     * Evaluates the {@code exports} that refer to a Nix file.
+     * Evaluates the {@code exports} that refer to a Nix file. The export of the plan is its {@code infra}.
      *
      * @throws SuilException with a problem for each export that fails
      */
-    public static Map<String, JsonNode> exports(Path workspace, Directory whole, Map<String, Value> exports) {
+    public static Map<String, JsonNode> exports(LayeredWorkspace workspace, Directory whole, Map<String, Value> exports) {
         Map<String, Scalar> files = new LinkedHashMap<>();
         exports.forEach((name, export) -> CommonFile.nixFile(export).ifPresent(file -> files.put(name, file)));
         Map<String, JsonNode> results = new LinkedHashMap<>();
@@ -201,69 +200,21 @@ public final class NixEvaluation {
         }
         List<Problem> problems = new ArrayList<>();
         try (NixProgram program = new NixProgram(() -> false)) {
-            NixEvaluation evaluation = new NixEvaluation(program, whole);
+            NixEvaluation evaluation = new NixEvaluation(program, whole, null);
+            Scalar plan = workspace.data().common().nixPlan();
             files.forEach((name, file) -> {
                 try {
-                    String call = "export: export { nodes = " + evaluation.nodes(false) + "; }";
-                    results.put(name, evaluation.evaluate(ofFile(workspace.resolve(file.text())), call, false));
+                    String function = plan != null && plan.text().equals(file.text())
+                            ? NixPlan.function("infra")
+                            : "export: export { nodes = " + evaluation.nodes(false) + "; }";
+                    ProcessBuilder nix = NixCall.ofFile(workspace.root().resolve(file.text()));
+                    results.put(name, new NixCall(program).apply(nix, function, false));
                 } catch (NixException e) {
-                    problems.add(problem(file.origin(), e.errors()).withPath(KeyPath.of("exports", name)));
+                    problems.add(NixProblems.ofEvaluation(file.origin(), e.errors()).withPath(KeyPath.of("exports", name)));
                 }
             });
         }
         SuilException.throwIfAny(problems);
         return results;
-    }
-
-    /** Converts evaluation errors to a {@code Problem}. Nix prints the cause last, after the calls that led to it. */
-    public static Problem problem(@Nullable Origin place, String errors) {
-        List<String> lines = new ArrayList<>(
-                errors.lines().map(line -> line.replaceFirst("^ {7}", "")).toList());
-        lines.removeIf(line -> line.equals("error:") || line.contains("--show-trace"));
-        int cause = IntStream.range(0, lines.size())
-                .filter(i -> lines.get(i).startsWith("error:"))
-                .max()
-                .orElse(0);
-        List<String> details = new ArrayList<>(lines.stream().skip(cause + 1L).toList());
-        if (details.stream().noneMatch(line -> line.strip().startsWith("at "))) {
-            lines.stream()
-                    .limit(cause)
-                    .map(String::strip)
-                    .filter(line -> line.startsWith("at /"))
-                    .reduce((outer, inner) -> inner)
-                    .ifPresent(details::add);
-        }
-        return Problem.of(
-                        ProblemCode.NIXOS_EVALUATE,
-                        place,
-                        Messages.text("NixEvaluation.failed", lines.isEmpty() ? errors : lines.get(cause)))
-                .withHint(details.isEmpty() ? null : String.join("\n  ", details));
-    }
-
-    private static ProcessBuilder ofFile(Path file) {
-        ProcessBuilder nix = NixProgram.nix("eval", "--expr", "import (/. + builtins.getEnv \"SUIL_NIX_FILE\")");
-        nix.environment().put("SUIL_NIX_FILE", file.toAbsolutePath().toString());
-        return nix;
-    }
-
-    private JsonNode evaluate(ProcessBuilder nix, String function, boolean pure) throws NixException {
-        nix.command().addAll(List.of(pure ? "--pure-eval" : "--impure", "--json", "--apply", function));
-        try {
-            return mapper.readTree(run(nix));
-        } catch (JsonProcessingException e) {
-            throw new NixException(e.getOriginalMessage());
-        }
-    }
-
-    /** Nix gives up if another evaluation is just creating one of its databases. */
-    private String run(ProcessBuilder nix) throws NixException {
-        try {
-            return program.run(nix);
-        } catch (NixException e) {
-            if (!e.errors().contains(".sqlite' is busy")) {
-                throw e;
-            }
-            return program.run(nix);
-        }
     }
 }

@@ -2,9 +2,12 @@ package dev.suil.ssh.internal.nix;
 
 import dev.suil.Directory;
 import dev.suil.Node;
+import dev.suil.OpenWorkspace;
 import dev.suil.internal.json.PublicTree;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.prepared.PreparedResource;
+import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.nixos.BuiltSystem;
 import dev.suil.internal.types.nixos.NixosHosts;
@@ -41,7 +44,11 @@ public final class NixosDelivery implements PreparedBuild {
     }
 
     /** The {@link Preparer} for NixOS. Builds the run's systems. An apply also copies them to their hosts. */
-    public static void prepare(RunContext context, Supplier<Directory> whole, Preparation prepared) {
+    public static Preparer preparer(OpenWorkspace workspace) {
+        return (context, whole, prepared) -> prepare(WorkspaceFacade.layered(workspace), context, whole, prepared);
+    }
+
+    private static void prepare(LayeredWorkspace workspace, RunContext context, Supplier<Directory> whole, Preparation prepared) {
         NixosSystems systems = new NixosSystems(
                 context.directory(),
                 context.declarer(),
@@ -51,10 +58,9 @@ public final class NixosDelivery implements PreparedBuild {
             return;
         }
         try (NixProgram nix = new NixProgram(context.interruption()::asked)) {
-            boolean later = context.settings().handlersLater();
             Map<String, NixosDelivery> built = new HashMap<>();
             context.interruption()
-                    .compute(() -> systems.build(nix, whole.get(), later))
+                    .compute(() -> systems.build(nix, workspace, whole.get(), context.settings()))
                     .forEach((node, system) -> built.put(node, new NixosDelivery(system)));
             context.source().checkout().revision().requireCurrentModules(); // Nix has read the folder itself
             prepared.builds().putAll(built);

@@ -11,24 +11,25 @@ import dev.suil.data.Origin;
 import dev.suil.internal.host.Declarer;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.tests.TestResult;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.problem.Harmless;
 import dev.suil.internal.problem.ProblemCollector;
+import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.HostFacts;
 import dev.suil.internal.types.nixos.NixosResource;
 import dev.suil.internal.types.nixos.NixosType;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.NodeContext;
+import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.nix.NixEvaluation.Evaluated;
 import dev.suil.ssh.internal.nix.NixProgram.NixException;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.run.Fleet;
 import dev.suil.ssh.internal.run.RunInputs;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,7 +41,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /** The NixOS systems that the nodes of a run declare. Nix evaluates and builds them on this machine. */
 public final class NixosSystems {
@@ -50,8 +51,6 @@ public final class NixosSystems {
      * together.
      */
     private static final OsFacts UNKNOWN = new OsFacts("unknown", "unknown", null, null, null);
-
-    private static final int NAMED = 10;
 
     private record Wanted(Node node, String module, Origin place, NixosResource resource) {}
 
@@ -104,50 +103,71 @@ public final class NixosSystems {
     }
 
     /**
-     * Evaluates and builds all systems, and returns them by node.
+     * Evaluates and builds all systems, and returns them by node. Also builds the tests of the workspace's plan.
      *
      * @param whole all nodes in the workspace
      * @throws SuilException with the problems of all nodes
      */
-    Map<String, NixosResource> build(NixProgram nix, Directory whole, boolean handlersLater) {
-        Map<Wanted, Evaluated> evaluated = evaluate(nix, whole, false);
+    Map<String, NixosResource> build(NixProgram nix, LayeredWorkspace workspace, Directory whole, RunSettings settings) {
+        NixPlan plan = NixPlan.of(workspace, nix).orElse(null);
+        Map<Wanted, Evaluated> evaluated = evaluate(
+                new NixEvaluation(nix, whole, plan),
+                settings.nixWorkers(),
+                node -> settings.nixTests() && plan != null && plan.host(node).isPresent());
+        Set<String> derivations = tests(evaluated);
+        if (!derivations.isEmpty()) {
+            progress.accept(Messages.text("NixosSystems.testing", derivations.size()));
+        }
+        evaluated.values().forEach(system -> derivations.add(system.derivation()));
         NixBuild build = new NixBuild(nix);
-        Map<String, List<String>> failed = build.build(
-                evaluated.values().stream().map(Evaluated::derivation).collect(Collectors.toSet()), progress);
+        Map<String, List<String>> failed = build.build(derivations, progress);
         Map<String, NixosResource> built = new HashMap<>();
         List<Problem> problems = new ArrayList<>();
         evaluated.forEach((one, system) -> {
             List<String> errors = failed.getOrDefault(system.derivation(), List.of());
             errors.forEach(error -> problems.add(notBuilt(one, error)));
+            system.tests().forEach((name, test) -> failed.getOrDefault(test, List.of()).stream()
+                    .filter(error -> !errors.contains(error))
+                    .forEach(error -> problems.add(notPassed(one, name, error))));
             try {
                 if (errors.isEmpty()) {
-                    built.put(one.node().name(), one.resource().built(build.system(system.path()), handlersLater));
+                    built.put(one.node().name(), one.resource().built(build.system(system.path()), settings.handlersLater()));
                 }
             } catch (NixException e) {
                 problems.add(notBuilt(one, e.errors()));
             }
         });
-        refuse(problems);
+        NixProblems.refuse(problems);
         return built;
     }
 
+    /** The derivations of all tests. */
+    private static Set<String> tests(Map<Wanted, Evaluated> evaluated) {
+        Set<String> tests = new TreeSet<>();
+        evaluated.values().forEach(system -> tests.addAll(system.tests().values()));
+        return tests;
+    }
+
     private static Problem notBuilt(Wanted one, String error) {
-        // Newer versions of Nix can print their steps before the cause.
-        String cause = error.startsWith("error:\n") ? error.substring(error.lastIndexOf("error:")) : error;
-        String[] lines = cause.replace("\n       ", "\n  ").split("\n *", 2);
-        return Problem.of(ProblemCode.NIXOS_BUILD, one.place(), Messages.text("NixosSystems.buildFailed", lines[0]))
-                .withNode(one.node().name())
-                .withHint(lines.length == 2 ? lines[1] : null);
+        return NixProblems.ofBuild(one.place(), error, cause -> Messages.text("NixosSystems.buildFailed", cause))
+                .withNode(one.node().name());
+    }
+
+    private static Problem notPassed(Wanted one, String test, String error) {
+        Problem problem =
+                NixProblems.ofBuild(one.place(), error, cause -> Messages.text("NixosSystems.testFailed", test, cause));
+        return NixProblems.plus(problem.withNode(one.node().name()), Messages.text("NixosSystems.testFailedHint"));
     }
 
     /**
      * Builds the tests for the run's NixOS systems without connecting to any host.
      *
      * @param modules the modules to test
+     * @param workers how many nodes to evaluate at once; 0 for the default
      * @throws SuilException if a system or a test cannot be evaluated
      */
     public static List<TestResult> test(
-            OpenWorkspace workspace, Run run, Set<String> modules, Consumer<String> progress) {
+            OpenWorkspace workspace, Run run, Set<String> modules, int workers, Consumer<String> progress) {
         RunInputs inputs = RunInputs.of(workspace);
         Directory directory = workspace.resolveForReading(run.scope(Run.Scope.WORKSPACE), KeyPath.ROOT);
         Set<String> code = new LinkedHashSet<>(modules);
@@ -167,10 +187,9 @@ public final class NixosSystems {
             return List.of();
         }
         try (NixProgram nix = new NixProgram(() -> false)) {
-            Map<Wanted, Evaluated> evaluated = systems.evaluate(nix, inputs.whole(run, Map.of()), true);
-            Set<String> tests = new TreeSet<>();
-            evaluated.values().forEach(system -> tests.addAll(system.tests().values()));
-            Map<String, List<String>> failed = new NixBuild(nix).build(tests, progress);
+            NixPlan plan = NixPlan.of(WorkspaceFacade.layered(workspace), nix).orElse(null);
+            Map<Wanted, Evaluated> evaluated = systems.evaluate(new NixEvaluation(nix, inputs.whole(run, Map.of()), plan), workers, node -> true);
+            Map<String, List<String>> failed = new NixBuild(nix).build(tests(evaluated), progress);
             List<TestResult> results = new ArrayList<>();
             evaluated.forEach((one, system) -> system.tests()
                     .forEach((name, test) -> results.add(new TestResult(
@@ -185,26 +204,26 @@ public final class NixosSystems {
         }
     }
 
-    private Map<Wanted, Evaluated> evaluate(NixProgram nix, Directory whole, boolean tests) {
-        NixEvaluation evaluation = new NixEvaluation(nix, whole);
+    /** @param tested whether to evaluate the tests of a node too */
+    private Map<Wanted, Evaluated> evaluate(NixEvaluation evaluation, int workers, Predicate<String> tested) {
         Map<Wanted, Evaluated> evaluated = new ConcurrentSkipListMap<>(
                 Comparator.comparing((Wanted one) -> one.node().name()));
         Map<String, Problem> problems = new ConcurrentSkipListMap<>();
-        Fleet.each(wanted, NixEvaluation.workers(), one -> {
+        Fleet.each(wanted, NixEvaluation.workers(workers), one -> {
             String node = one.node().name();
             progress.accept(Messages.text("NixosSystems.evaluating", node));
             try {
-                evaluated.put(one, evaluation.system(node, one.resource(), tests));
+                evaluated.put(one, evaluation.system(node, one.resource(), tested.test(node)));
             } catch (NixException e) {
-                Problem problem = NixEvaluation.problem(one.place(), e.errors()).withNode(node);
+                Problem problem = NixProblems.ofEvaluation(one.place(), e.errors()).withNode(node);
                 problems.put(
                         node,
-                        one.node().provisional() ? plus(problem, Messages.text("NixosSystems.unknownOs")) : problem);
+                        one.node().provisional() ? NixProblems.plus(problem, Messages.text("NixosSystems.unknownOs")) : problem);
             }
             return true;
         });
         warnOfImpurity(evaluated);
-        refuse(problems.values());
+        NixProblems.refuse(problems.values());
         return evaluated;
     }
 
@@ -218,29 +237,6 @@ public final class NixosSystems {
             }
         });
         nodes.forEach((cause, names) ->
-                progress.accept(Messages.text("NixosSystems.impure", cause.get(0), cause.get(1), first(names))));
-    }
-
-    private static String first(List<String> names) {
-        return String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
-                + (names.size() > NAMED ? ", ..." : "");
-    }
-
-    /** Throws an exception that lists each problem once, along with the affected nodes. */
-    private static void refuse(Collection<Problem> problems) {
-        Map<Problem, List<String>> nodes = new LinkedHashMap<>();
-        problems.forEach(problem -> nodes.computeIfAbsent(problem.withNode(null), same -> new ArrayList<>())
-                .add(problem.nodes()));
-        List<Problem> joined = new ArrayList<>();
-        nodes.forEach((problem, names) -> {
-            Problem named =
-                    names.size() == 1 ? problem : plus(problem, Messages.text("NixosSystems.affected", first(names)));
-            joined.add(named.withNodes(names.get(0), names.size() - 1));
-        });
-        SuilException.throwIfAny(joined);
-    }
-
-    private static Problem plus(Problem problem, String hint) {
-        return problem.withHint(problem.hint() == null ? hint : problem.hint() + "\n  " + hint);
+                progress.accept(Messages.text("NixosSystems.impure", cause.get(0), cause.get(1), NixProblems.first(names))));
     }
 }
