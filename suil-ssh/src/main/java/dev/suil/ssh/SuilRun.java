@@ -88,8 +88,7 @@ public final class SuilRun {
             throw new IllegalArgumentException(Messages.text("SuilRun.nothingToForget"));
         }
         RunSettings forgetting = settings.withPlan(null).withPrune(false).withForgotten(names);
-        return finish(
-                () -> new RunEngine(inputs(false), run, forgetting, listener, interruption, true).run());
+        return finish(() -> new RunEngine(inputs(false), run, forgetting, listener, interruption, true).run());
     }
 
     /**

@@ -65,7 +65,7 @@ final class ApplyCommand implements Subcommand {
                         Option.value(KEEP, "N", Messages.text("ApplyCommand.keepRunsOption")),
                         Option.values(MODULE, "MODULE", Messages.text("ApplyCommand.moduleOption")),
                         Option.flag(TESTS, Messages.text("ApplyCommand.testOption")),
- Option.flag(NO_NIX_TESTS, Messages.text("ApplyCommand.noNixTestsOption")))
+                        Option.flag(NO_NIX_TESTS, Messages.text("ApplyCommand.noNixTestsOption")))
                 .with(PlanOptions.ALL)
                 .with(HostCommands.OPTIONS)
                 .example("suil apply --role web", Messages.text("ApplyCommand.previewExample"))

@@ -49,8 +49,8 @@ final class TestCommand implements Subcommand {
                         Messages.text("TestCommand.noModule", name), Messages.text("TestCommand.listModulesHint"));
             }
         }
-        List<TestResult> results =
-                results(invocation, invocation.open(), Run.all(), names.isEmpty() ? known : names, invocation.has(UPDATE));
+        List<TestResult> results = results(
+                invocation, invocation.open(), Run.all(), names.isEmpty() ? known : names, invocation.has(UPDATE));
         if (invocation.json()) {
             invocation.print(out -> JsonOutput.document(out, json -> write(results, json)));
         } else if (results.isEmpty()) {
@@ -80,16 +80,18 @@ final class TestCommand implements Subcommand {
         }
     }
 
-    private static List<TestResult> results(Invocation invocation, OpenWorkspace workspace, Run run, Set<String> modules, boolean update) {
+    private static List<TestResult> results(
+            Invocation invocation, OpenWorkspace workspace, Run run, Set<String> modules, boolean update) {
         Path cache = invocation.settings().cache();
         List<TestResult> results = new ArrayList<>();
         for (String module : modules) {
             results.addAll(ModuleTests.run(invocation.workspace(), cache, module, update));
         }
-        results.addAll(NixosSystems.test(workspace, run, modules, invocation.settings().nixWorkers(), line -> {
-            invocation.err().println(line);
-            invocation.err().flush();
-        }));
+        results.addAll(
+                NixosSystems.test(workspace, run, modules, invocation.settings().nixWorkers(), line -> {
+                    invocation.err().println(line);
+                    invocation.err().flush();
+                }));
         return results;
     }
 

@@ -16,7 +16,6 @@ in {
       users = attrNames (config.users.users or { });
       unit = if shop == null then null else concatStringsSep "\n" (map (key: "${key}=${settings.${key}}") (attrNames settings));
       notes = config;
-      fault = config.fault or "";
     };
   };
 }

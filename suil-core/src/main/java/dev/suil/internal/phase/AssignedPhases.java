@@ -28,8 +28,10 @@ public record AssignedPhases(List<String> order, Map<String, String> ofNode, Ori
      * @throws SuilException if the two orders contradict each other
      */
     public List<PhaseRule> joined(List<PhaseRule> declared) {
-        PhaseRule rest =
-                declared.stream().filter(rule -> rule.when() == null).findFirst().orElse(null);
+        PhaseRule rest = declared.stream()
+                .filter(rule -> rule.when() == null)
+                .findFirst()
+                .orElse(null);
         List<PhaseRule> joined = new ArrayList<>();
         List<PhaseRule> waiting = new ArrayList<>();
         int next = 0;
@@ -57,7 +59,8 @@ public record AssignedPhases(List<String> order, Map<String, String> ofNode, Ori
 
     private List<PhaseRule> plain(List<String> names) {
         return names.stream()
-                .map(name -> selecting(new PhaseRule(name, null, new PhaseRule.Amount(1, false), 0, null, null, origin)))
+                .map(name ->
+                        selecting(new PhaseRule(name, null, new PhaseRule.Amount(1, false), 0, null, null, origin)))
                 .toList();
     }
 

@@ -127,8 +127,10 @@ public sealed interface PhaseCondition extends Predicate<NodeView> {
     }
 
     /** The node is assigned to {@code phase}, or is not assigned to any phase and {@code others} is true. */
-    record Assigned(Map<String, String> ofNode, String phase, @Nullable Predicate<? super NodeView> others)
-            implements PhaseCondition {
+    record Assigned(
+            Map<String, String> ofNode,
+            String phase,
+            @Nullable Predicate<? super NodeView> others) implements PhaseCondition {
 
         @Override
         public boolean test(NodeView node) {

@@ -107,9 +107,7 @@ final class IgnoredModules {
 
     /** Warns about a data-only module that has the name of a ready module, or almost the name of a folder. */
     private void withoutCode(String code, String name, Collection<LoadedNode> nodes) {
-        if (data.modules().isFromElsewhere(name)
-                || hasCode(data, code)
-                || data.requiresOthers(code)) {
+        if (data.modules().isFromElsewhere(name) || hasCode(data, code) || data.requiresOthers(code)) {
             return;
         }
         Optional<String> hint = data.modules().names().stream()

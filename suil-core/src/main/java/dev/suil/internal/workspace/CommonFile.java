@@ -91,7 +91,12 @@ public record CommonFile(
         if (nixPlan != null) {
             Origin place = nixPlan.origin();
             exports.putIfAbsent(
-                    "infra", new Mapping(new Entries.Builder<Value>().add("nix", place, nixPlan).build(), place));
+                    "infra",
+                    new Mapping(
+                            new Entries.Builder<Value>()
+                                    .add("nix", place, nixPlan)
+                                    .build(),
+                            place));
         }
         Run.Scope lookups = lookups(entries.get("lookups"), problems);
         // If there are no problems, deployment is checked for each node, after it was merged with other layers.
@@ -100,7 +105,8 @@ public record CommonFile(
         }
         return hierarchy == null
                 ? null
-                : new CommonFile(new Layer(FILE, own.build(), List.of()), hierarchy, modules, phases, exports, lookups, nixPlan);
+                : new CommonFile(
+                        new Layer(FILE, own.build(), List.of()), hierarchy, modules, phases, exports, lookups, nixPlan);
     }
 
     private static @Nullable Scalar nixPlan(@Nullable Written value, Problems problems) {
@@ -109,10 +115,10 @@ public record CommonFile(
         } else if (value instanceof Scalar file && Names.isFilePath(file.text())) {
             return file;
         }
-        problems.add(Problem.of(
-                        ProblemCode.WORKSPACE_BAD_VALUE, value.origin(), Messages.text("CommonFile.invalidNixPlan"))
-                .withPath(KeyPath.of("nix_plan"))
-                .withHint(Messages.text("CommonFile.nixPlanHint")));
+        problems.add(
+                Problem.of(ProblemCode.WORKSPACE_BAD_VALUE, value.origin(), Messages.text("CommonFile.invalidNixPlan"))
+                        .withPath(KeyPath.of("nix_plan"))
+                        .withHint(Messages.text("CommonFile.nixPlanHint")));
         return null;
     }
 

@@ -144,18 +144,21 @@ public final class NixEvaluation {
                 .put("notThePlan", Messages.text("NixEvaluation.notThePlan"))
                 .put(
                         "notInPlan",
-                        plan == null ? Messages.text("NixEvaluation.noPlan") : Messages.text("NixEvaluation.notInPlan"));
+                        plan == null
+                                ? Messages.text("NixEvaluation.noPlan")
+                                : Messages.text("NixEvaluation.notInPlan"));
         // Tells the user which process belongs to which node.
         nix.environment().put("SUIL_NIX_NODE", node);
-        JsonNode result = new NixCall(program).apply(
-                nix,
-                "(%s) (builtins.fromJSON %s) %s (%s)"
-                        .formatted(
-                                Bundled.text(NixEvaluation.class, "system.nix"),
-                                NixCall.quoted(settings.toString()),
-NixPlan.READER,
-                                nodes(pure)),
-                pure);
+        JsonNode result = new NixCall(program)
+                .apply(
+                        nix,
+                        "(%s) (builtins.fromJSON %s) %s (%s)"
+                                .formatted(
+                                        Bundled.text(NixEvaluation.class, "system.nix"),
+                                        NixCall.quoted(settings.toString()),
+                                        NixPlan.READER,
+                                        nodes(pure)),
+                        pure);
         Map<String, String> named = new TreeMap<>();
         result.path("tests")
                 .properties()
@@ -191,7 +194,8 @@ NixPlan.READER,
      *
      * @throws SuilException with a problem for each export that fails
      */
-    public static Map<String, JsonNode> exports(LayeredWorkspace workspace, Directory whole, Map<String, Value> exports) {
+    public static Map<String, JsonNode> exports(
+            LayeredWorkspace workspace, Directory whole, Map<String, Value> exports) {
         Map<String, Scalar> files = new LinkedHashMap<>();
         exports.forEach((name, export) -> CommonFile.nixFile(export).ifPresent(file -> files.put(name, file)));
         Map<String, JsonNode> results = new LinkedHashMap<>();
@@ -210,7 +214,8 @@ NixPlan.READER,
                     ProcessBuilder nix = NixCall.ofFile(workspace.root().resolve(file.text()));
                     results.put(name, new NixCall(program).apply(nix, function, false));
                 } catch (NixException e) {
-                    problems.add(NixProblems.ofEvaluation(file.origin(), e.errors()).withPath(KeyPath.of("exports", name)));
+                    problems.add(
+                            NixProblems.ofEvaluation(file.origin(), e.errors()).withPath(KeyPath.of("exports", name)));
                 }
             });
         }

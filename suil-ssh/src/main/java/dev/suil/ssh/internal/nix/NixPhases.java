@@ -62,8 +62,8 @@ public final class NixPhases {
         LayeredWorkspace layered = WorkspaceFacade.layered(workspace);
         try (NixProgram nix = new NixProgram(Thread.currentThread()::isInterrupted)) {
             NixPlan plan = NixPlan.of(layered, nix).orElseThrow();
-            // The run itself reports invalid data.
-            List<Node> nodes = workspace.resolveForReading(inAnyPhase(run), KeyPath.of("deployment")).nodes().stream()
+            // The run itself reports invalid data. Some becomes valid once the OS is known, so keep such nodes.
+            List<Node> nodes = workspace.resolveForReading(inAnyPhase(run), KeyPath.of("phases")).nodes().stream()
                     .filter(node -> DeploymentReader.hasHost(node)
                             && plan.host(node.name()).isPresent())
                     .toList();
@@ -115,9 +115,7 @@ public final class NixPhases {
     private void report(String node, ProblemCode code, String message) {
         problems.put(
                 node,
-                Problem.of(code, plan.place(), message)
-                        .withNode(node)
-                        .withHint(Messages.text("NixPhases.phasesHint")));
+                Problem.of(code, plan.place(), message).withNode(node).withHint(Messages.text("NixPhases.phasesHint")));
     }
 
     private interface Evaluation {

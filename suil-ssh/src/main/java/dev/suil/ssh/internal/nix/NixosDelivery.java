@@ -48,7 +48,8 @@ public final class NixosDelivery implements PreparedBuild {
         return (context, whole, prepared) -> prepare(WorkspaceFacade.layered(workspace), context, whole, prepared);
     }
 
-    private static void prepare(LayeredWorkspace workspace, RunContext context, Supplier<Directory> whole, Preparation prepared) {
+    private static void prepare(
+            LayeredWorkspace workspace, RunContext context, Supplier<Directory> whole, Preparation prepared) {
         NixosSystems systems = new NixosSystems(
                 context.directory(),
                 context.declarer(),

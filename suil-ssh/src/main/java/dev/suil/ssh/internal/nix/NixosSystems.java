@@ -108,7 +108,8 @@ public final class NixosSystems {
      * @param whole all nodes in the workspace
      * @throws SuilException with the problems of all nodes
      */
-    Map<String, NixosResource> build(NixProgram nix, LayeredWorkspace workspace, Directory whole, RunSettings settings) {
+    Map<String, NixosResource> build(
+            NixProgram nix, LayeredWorkspace workspace, Directory whole, RunSettings settings) {
         NixPlan plan = NixPlan.of(workspace, nix).orElse(null);
         Map<Wanted, Evaluated> evaluated = evaluate(
                 new NixEvaluation(nix, whole, plan),
@@ -126,12 +127,15 @@ public final class NixosSystems {
         evaluated.forEach((one, system) -> {
             List<String> errors = failed.getOrDefault(system.derivation(), List.of());
             errors.forEach(error -> problems.add(notBuilt(one, error)));
-            system.tests().forEach((name, test) -> failed.getOrDefault(test, List.of()).stream()
-                    .filter(error -> !errors.contains(error))
-                    .forEach(error -> problems.add(notPassed(one, name, error))));
+            system.tests()
+                    .forEach((name, test) -> failed.getOrDefault(test, List.of()).stream()
+                            .filter(error -> !errors.contains(error))
+                            .forEach(error -> problems.add(notPassed(one, name, error))));
             try {
                 if (errors.isEmpty()) {
-                    built.put(one.node().name(), one.resource().built(build.system(system.path()), settings.handlersLater()));
+                    built.put(
+                            one.node().name(),
+                            one.resource().built(build.system(system.path()), settings.handlersLater()));
                 }
             } catch (NixException e) {
                 problems.add(notBuilt(one, e.errors()));
@@ -188,7 +192,8 @@ public final class NixosSystems {
         }
         try (NixProgram nix = new NixProgram(() -> false)) {
             NixPlan plan = NixPlan.of(WorkspaceFacade.layered(workspace), nix).orElse(null);
-            Map<Wanted, Evaluated> evaluated = systems.evaluate(new NixEvaluation(nix, inputs.whole(run, Map.of()), plan), workers, node -> true);
+            Map<Wanted, Evaluated> evaluated =
+                    systems.evaluate(new NixEvaluation(nix, inputs.whole(run, Map.of()), plan), workers, node -> true);
             Map<String, List<String>> failed = new NixBuild(nix).build(tests(evaluated), progress);
             List<TestResult> results = new ArrayList<>();
             evaluated.forEach((one, system) -> system.tests()
@@ -215,10 +220,13 @@ public final class NixosSystems {
             try {
                 evaluated.put(one, evaluation.system(node, one.resource(), tested.test(node)));
             } catch (NixException e) {
-                Problem problem = NixProblems.ofEvaluation(one.place(), e.errors()).withNode(node);
+                Problem problem =
+                        NixProblems.ofEvaluation(one.place(), e.errors()).withNode(node);
                 problems.put(
                         node,
-                        one.node().provisional() ? NixProblems.plus(problem, Messages.text("NixosSystems.unknownOs")) : problem);
+                        one.node().provisional()
+                                ? NixProblems.plus(problem, Messages.text("NixosSystems.unknownOs"))
+                                : problem);
             }
             return true;
         });
@@ -236,7 +244,7 @@ public final class NixosSystems {
                         .add(one.node().name());
             }
         });
-        nodes.forEach((cause, names) ->
-                progress.accept(Messages.text("NixosSystems.impure", cause.get(0), cause.get(1), NixProblems.first(names))));
+        nodes.forEach((cause, names) -> progress.accept(
+                Messages.text("NixosSystems.impure", cause.get(0), cause.get(1), NixProblems.first(names))));
     }
 }
