@@ -9,7 +9,7 @@ import dev.suil.internal.threads.CallerThread;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
-import dev.suil.ssh.internal.nix.NixPhases;
+import dev.suil.ssh.internal.nix.NixRun;
 import dev.suil.ssh.internal.nix.NixosDelivery;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.run.EachHost;
@@ -204,9 +204,7 @@ public final class SuilRun {
 
     /** @param inOrder whether the order of the nodes matters; a Nix plan takes time to evaluate */
     private RunInputs inputs(boolean inOrder) {
-        return RunInputs.of(
-                inOrder || NixPhases.select(run)
-                        ? interruption.compute(() -> NixPhases.ordered(workspace, run, settings.nixWorkers()))
-                        : workspace);
+        NixRun nix = new NixRun(workspace, run, settings.nixWorkers());
+        return RunInputs.of(interruption.compute(inOrder ? nix::inOrder : nix::inAnyOrder));
     }
 }

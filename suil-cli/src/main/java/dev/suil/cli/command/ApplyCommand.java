@@ -23,7 +23,6 @@ import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.SuilRun;
-import dev.suil.ssh.internal.nix.NixPhases;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -112,7 +111,7 @@ final class ApplyCommand implements Subcommand {
         }
         if (!invocation.json() && invocation.verbosity() >= 0) {
             // The run has no events until its phases are known.
-            NixPhases.source(invocation.open(), run).ifPresent(file -> {
+            invocation.nix(run).plan().ifPresent(file -> {
                 invocation.err().println(Messages.text("ApplyCommand.evaluatingPhases", file));
                 invocation.err().flush();
             });
@@ -153,7 +152,7 @@ final class ApplyCommand implements Subcommand {
 
     private static void test(Run run, Set<String> only, Invocation invocation) {
         Set<String> modules = new LinkedHashSet<>();
-        OpenWorkspace workspace = invocation.open(run);
+        OpenWorkspace workspace = invocation.nix(run).inAnyOrder();
         for (Node node : workspace.resolveProvisionally(run).nodes()) {
             node.modules().forEach(module -> modules.add(module.name()));
         }
@@ -172,7 +171,7 @@ final class ApplyCommand implements Subcommand {
     }
 
     private static int show(Run run, RunSettings settings, Invocation invocation) {
-        OpenWorkspace workspace = invocation.openInOrder(run);
+        OpenWorkspace workspace = invocation.nix(run).inOrder();
         Directory resolved = Suil.preview(workspace, run);
         SuilException.throwIfAny(resolved.problems());
         SuilException.throwIfAny(settings.problems(workspace, resolved));

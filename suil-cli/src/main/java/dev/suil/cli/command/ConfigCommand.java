@@ -48,7 +48,9 @@ final class ConfigCommand implements Subcommand {
                     Messages.text("ConfigCommand.conflictsWithPath", ORIGINS),
                     Messages.text("ConfigCommand.explainHint"));
         }
-        OpenWorkspace workspace = path.isPresent() ? invocation.open(run) : invocation.openInOrder(run);
+        OpenWorkspace workspace = path.isPresent()
+                ? invocation.nix(run).inAnyOrder()
+                : invocation.nix(run).inOrder();
         Directory directory =
                 path.isPresent() ? workspace.resolveForReading(run, path.get()) : Suil.preview(workspace, run);
         if (directory.nodes().isEmpty()) {

@@ -31,7 +31,7 @@ final class ExplainCommand implements Subcommand {
     public int run(Invocation invocation) {
         Run run = RunOptions.of(invocation);
         KeyPath path = Paths.parse(invocation.argument(0).orElseThrow());
-        OpenWorkspace workspace = invocation.open(run);
+        OpenWorkspace workspace = invocation.nix(run).inAnyOrder();
         Explanations explanations = workspace.explain(run, path);
         boolean allLayers = invocation.has(ALL_LAYERS);
         if (explanations.list().isEmpty()) {

@@ -22,7 +22,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.problem.Problem;
-import dev.suil.ssh.internal.nix.NixPhases;
+import dev.suil.ssh.internal.nix.NixRun;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -107,14 +107,9 @@ public record Invocation(
                 workspace(), WorkspaceOptions.defaults().withCache(settings().cache()));
     }
 
-    /** Opens the workspace, with the phases that its Nix plan gives the nodes of {@code run}. */
-    OpenWorkspace openInOrder(Run run) {
-        return NixPhases.ordered(open(), run, settings().nixWorkers());
-    }
-
-    /** Opens the workspace. Evaluates its Nix plan only if {@code run} selects nodes by their phase. */
-    OpenWorkspace open(Run run) {
-        return NixPhases.select(run) ? openInOrder(run) : open();
+    /** Opens the workspace, to ask Nix about {@code run}. */
+    NixRun nix(Run run) {
+        return new NixRun(open(), run, settings().nixWorkers());
     }
 
     /** Colours for standard error, if it is a terminal and the settings allow them. */

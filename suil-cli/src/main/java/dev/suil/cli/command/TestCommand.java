@@ -12,7 +12,7 @@ import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.module.tests.ModuleTests;
 import dev.suil.internal.module.tests.TestResult;
 import dev.suil.internal.text.Messages;
-import dev.suil.ssh.internal.nix.NixosSystems;
+import dev.suil.ssh.internal.nix.NixRun;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -87,11 +87,11 @@ final class TestCommand implements Subcommand {
         for (String module : modules) {
             results.addAll(ModuleTests.run(invocation.workspace(), cache, module, update));
         }
-        results.addAll(
-                NixosSystems.test(workspace, run, modules, invocation.settings().nixWorkers(), line -> {
-                    invocation.err().println(line);
-                    invocation.err().flush();
-                }));
+        NixRun nix = new NixRun(workspace, run, invocation.settings().nixWorkers());
+        results.addAll(nix.test(modules, line -> {
+            invocation.err().println(line);
+            invocation.err().flush();
+        }));
         return results;
     }
 

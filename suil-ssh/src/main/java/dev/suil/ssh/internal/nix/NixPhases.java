@@ -6,7 +6,6 @@ import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
-import dev.suil.data.Scalar;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.phase.AssignedPhases;
 import dev.suil.internal.phase.Phases;
@@ -25,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Asks the plan of a workspace for the phase of each node. That decides which nodes a run has, so it comes first. */
-public final class NixPhases {
+final class NixPhases {
 
     private final NixPlan plan;
     private final int workers;
@@ -36,29 +35,13 @@ public final class NixPhases {
         this.workers = NixEvaluation.workers(workers);
     }
 
-    /** The file of the plan that orders {@code run}; empty if there is none, or the run has phases of its own. */
-    public static Optional<String> source(OpenWorkspace workspace, Run run) {
-        return Optional.ofNullable(
-                        WorkspaceFacade.layered(workspace).data().common().nixPlan())
-                .filter(file -> run.phases().isEmpty())
-                .map(Scalar::text);
-    }
-
-    /** Whether the phases decide which nodes {@code run} has. */
-    public static boolean select(Run run) {
-        return run.phase() != null || run.shard() != null;
-    }
-
     /**
-     * Returns the workspace with the plan's phases for the nodes of {@code run}. Without a plan, starts no process.
+     * Returns the workspace with the plan's phases for the nodes of {@code run}.
      *
      * @param workers how many nodes to evaluate at once; 0 for the default
      * @throws SuilException with the problems of all nodes
      */
-    public static OpenWorkspace ordered(OpenWorkspace workspace, Run run, int workers) {
-        if (source(workspace, run).isEmpty()) {
-            return workspace;
-        }
+    static OpenWorkspace ordered(OpenWorkspace workspace, Run run, int workers) {
         LayeredWorkspace layered = WorkspaceFacade.layered(workspace);
         try (NixProgram nix = new NixProgram(Thread.currentThread()::isInterrupted)) {
             NixPlan plan = NixPlan.of(layered, nix).orElseThrow();

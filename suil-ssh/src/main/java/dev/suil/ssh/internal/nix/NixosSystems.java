@@ -44,7 +44,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The NixOS systems that the nodes of a run declare. Nix evaluates and builds them on this machine. */
-public final class NixosSystems {
+final class NixosSystems {
 
     /**
      * A placeholder OS for a node that was never reached. Its system is evaluated too, so that all errors are reported
@@ -170,7 +170,7 @@ public final class NixosSystems {
      * @param workers how many nodes to evaluate at once; 0 for the default
      * @throws SuilException if a system or a test cannot be evaluated
      */
-    public static List<TestResult> test(
+    static List<TestResult> test(
             OpenWorkspace workspace, Run run, Set<String> modules, int workers, Consumer<String> progress) {
         RunInputs inputs = RunInputs.of(workspace);
         Directory directory = workspace.resolveForReading(run.scope(Run.Scope.WORKSPACE), KeyPath.ROOT);
