@@ -5,6 +5,7 @@ import static dev.suil.cli.nodes.NixSite.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ class NixosPlanTest {
 
     @BeforeEach
     void workspace(@TempDir Path folder) throws IOException {
-        port.bind(new InetSocketAddress("127.0.0.1", 0));
+        port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         site = new NixSite(folder);
         node(ONE);
         node(TWO);
