@@ -82,6 +82,7 @@ public final class CheckedRuns {
             for (Path code : ClassPath.of(homes.surroundings().loader()).entries()) {
                 state.add(code);
             }
+            state.add(homes.edition().name());
             homes.surroundings().types().forEach(type -> state.add(type.getName()));
             for (String module : modules) {
                 Optional<ModuleHomes.Home> home = homes.find(module, new Problems());

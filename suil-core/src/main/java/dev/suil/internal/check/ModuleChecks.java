@@ -35,6 +35,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -267,6 +268,11 @@ public final class ModuleChecks {
         return all.isEmpty()
                 ? all
                 : all.stream().filter(on.apply(STAND_INS.get(1))::contains).toList();
+    }
+
+    /** {@code node} on a made-up host. */
+    static NodeContext madeUp(Node node) {
+        return context(node, Objects.requireNonNullElse(node.os(), STAND_INS.get(0)));
     }
 
     private static NodeContext context(Node node, OsFacts os) {

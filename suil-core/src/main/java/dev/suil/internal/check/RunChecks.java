@@ -67,9 +67,10 @@ public final class RunChecks {
                         .map(UnreadKeys.Key::warning)
                         .toList());
                 node.config(module.name())
-                        .ifPresent(configuration -> warnings.addAll(module.warnings(configuration).stream()
-                                .map(warning -> warning.withNode(node.name()))
-                                .toList()));
+                        .ifPresent(configuration ->
+                                warnings.addAll(module.warnings(configuration, ModuleChecks.madeUp(node)).stream()
+                                        .map(warning -> warning.withNode(node.name()))
+                                        .toList()));
             }
         }
         return warnings.list();

@@ -8,10 +8,25 @@ public final class WrittenNumber extends BigDecimal {
     private static final long serialVersionUID = 1L;
 
     private final String text;
+    private final boolean ofData;
 
     public WrittenNumber(BigDecimal value, String text) {
+        this(value, text, false);
+    }
+
+    private WrittenNumber(BigDecimal value, String text, boolean ofData) {
         super(value.unscaledValue(), value.scale());
         this.text = text;
+        this.ofData = ofData;
+    }
+
+    /** The same number, known to be written in YAML, where it can be a string that only looks like a number. */
+    public WrittenNumber inData() {
+        return new WrittenNumber(this, text, true);
+    }
+
+    public boolean isOfData() {
+        return ofData;
     }
 
     @Override

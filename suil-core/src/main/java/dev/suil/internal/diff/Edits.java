@@ -136,6 +136,11 @@ final class Edits {
     }
 
     /** Nix also reads the trees that are no code for suil. */
+    /** The edits of the file that names the edition. */
+    List<Edit> ofEdition() {
+        return file(CommonFile.FILE);
+    }
+
     private static Set<String> paths(ModuleFolder from, ModuleFolder to, boolean built) throws IOException {
         Set<String> paths = new TreeSet<>(from.code());
         paths.addAll(to.code());

@@ -5,6 +5,7 @@ import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.prepared.PreparedType;
 import dev.suil.internal.problem.Problems;
+import dev.suil.internal.workspace.Edition;
 import dev.suil.internal.workspace.ModuleHomes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,12 +30,13 @@ record ModuleCode(
         boolean readsNode,
         boolean readsHost,
         boolean readsOs,
-        boolean isCompiled) {
+        boolean isCompiled,
+        Edition edition) {
 
     private static final Pattern NODE = Pattern.compile("\\bnode\\b|inventory_hostname|group_names");
     private static final Pattern NODE_IF_READY = Pattern.compile("node\\.(name|role|labels)");
     private static final Pattern HOST = Pattern.compile(
-            "\\bhost\\W{1,3}(hostname|kernel|cpus|memory|addresses|virtualisation|mounts)\\b|\\.host\\(\\)|\\bansible_(?!managed|distribution|os_family)");
+            "\\bhost\\W{1,3}(hostname|kernel|cpus|memory|addresses|virtualisation|mounts|fqdn|ipv4|ipv6)\\b|\\.host\\(\\)|\\bansible_(?!managed|distribution|os_family)");
     private static final Pattern OS = Pattern.compile(
             "\\bos\\W{1,3}(family|release|distribution|codename|arch)\\b|\\.os\\(\\)|\\bansible_(distribution|os_family)");
 
@@ -60,7 +62,8 @@ record ModuleCode(
                 any
                         || loaded != null
                                 && loaded.usedTypes().stream()
-                                        .anyMatch(type -> type.getClassLoader() != ModuleCode.class.getClassLoader()));
+                                        .anyMatch(type -> type.getClassLoader() != ModuleCode.class.getClassLoader()),
+                homes.edition());
     }
 
     private static String text(ModuleFolder folder) {

@@ -3,8 +3,12 @@ package dev.suil.internal.diff;
 import dev.suil.Node;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
+import dev.suil.data.Scalar;
+import dev.suil.data.Sequence;
+import dev.suil.data.Value;
 import dev.suil.diff.Difference;
 import dev.suil.internal.check.SavedFacts;
+import dev.suil.internal.data.BareWords;
 import dev.suil.internal.problem.ProblemCollector;
 import dev.suil.internal.text.Messages;
 import dev.suil.problem.Problem;
@@ -14,10 +18,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +55,23 @@ final class ModuleComparison {
                     code,
                     configuration,
                     configuration.toString(),
+                    words(configuration).toList(),
                     code.readsNode() ? List.of(node.name(), node.role(), node.labels()) : "",
                     node.osValues(),
                     facts.named().getOrDefault(module, Map.of()),
                     code.readsHost() ? facts.host() : facts.host().getOrDefault("init", ""));
+        }
+
+        /** For each value, its truth if it is a word without quotes. */
+        private static Stream<Optional<Boolean>> words(Value value) {
+            if (value instanceof Mapping mapping) {
+                return IntStream.range(0, mapping.entries().size())
+                        .mapToObj(mapping.entries()::value)
+                        .flatMap(Input::words);
+            } else if (value instanceof Sequence list) {
+                return list.items().stream().flatMap(Input::words);
+            }
+            return Stream.of(Optional.ofNullable(value instanceof Scalar word ? BareWords.truth(word.text()) : null));
         }
     }
 
@@ -89,6 +108,9 @@ final class ModuleComparison {
             values = ValueEdit.between(KeyPath.of(module), before.configuration(), after.configuration());
             causes.addAll(code.computeIfAbsent(
                     List.of(before.code(), after.code()), both -> edits.ofCode(both.get(0), both.get(1))));
+            if (before.code().edition() != after.code().edition()) {
+                causes.addAll(edits.ofEdition());
+            }
             boolean moved = !before.node().role().equals(after.node().role())
                     || !before.node().labels().equals(after.node().labels());
             if (moved && after.code().readsNode()) {

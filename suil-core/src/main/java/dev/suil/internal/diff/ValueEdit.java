@@ -11,6 +11,7 @@ import dev.suil.data.Tagged;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.diff.Difference;
+import dev.suil.internal.data.BareWords;
 import dev.suil.internal.data.Contents;
 import dev.suil.internal.data.Kinds;
 import dev.suil.internal.json.RecordJson;
@@ -94,6 +95,8 @@ record ValueEdit(
     static boolean isSame(@Nullable Written one, @Nullable Written other) {
         if (one == other || one == null || other == null) {
             return one == other;
+        } else if (one instanceof Scalar a && other instanceof Scalar b) {
+            return a.equals(b) && Objects.equals(BareWords.truth(a.text()), BareWords.truth(b.text()));
         } else if (one instanceof Scalar || one instanceof Secret) {
             return one.equals(other);
         } else if (one instanceof Tagged a && other instanceof Tagged b) {

@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param os its operating system
  * @param host the template variable {@code host}: {@code hostname}, {@code kernel}, {@code cpus}, {@code memory} in
- *     MiB, {@code addresses}, {@code virtualisation}, {@code init} ({@code systemd} or {@code openrc}), {@code mounts};
- *     unknown values are left out
+ *     MiB, {@code addresses}, {@code virtualisation}, {@code init} ({@code systemd} or {@code openrc}), {@code mounts},
+ *     {@code fqdn}, {@code ipv4} and {@code ipv6}; unknown values are left out
  * @param pending the handlers that earlier applies left pending
  */
 public record Machine(
@@ -89,6 +90,8 @@ public record Machine(
     private static Map<String, Object> host(String text) {
         Map<String, Object> host = new LinkedHashMap<>();
         Map<String, List<Object>> lists = new LinkedHashMap<>();
+        Map<String, Map<String, String>> routes =
+                new TreeMap<>(Map.of("ipv4", new TreeMap<>(), "ipv6", new TreeMap<>()));
         for (String line : text.lines().toList()) {
             int equals = line.indexOf('=');
             if (equals <= 0) {
@@ -96,7 +99,10 @@ public record Machine(
             }
             String name = line.substring(0, equals);
             String value = line.substring(equals + 1);
-            if (LISTS.contains(name)) {
+            Map<String, String> route = routes.get(name.substring(0, Math.max(0, name.indexOf('.'))));
+            if (route != null) {
+                route.put(name.substring(name.indexOf('.') + 1), value);
+            } else if (LISTS.contains(name)) {
                 lists.computeIfAbsent(name, key -> new ArrayList<>()).add(value);
             } else if (!NUMBERS.contains(name)) {
                 host.put(name, value);
@@ -106,6 +112,7 @@ public record Machine(
         }
         lists.forEach(
                 (name, values) -> host.put(name, values.stream().distinct().toList()));
+        host.putAll(routes);
         return host;
     }
 

@@ -81,6 +81,11 @@ public interface LoadedModule {
         return List.of();
     }
 
+    /** Like {@link #warnings(Mapping)}, and also those that only rendering finds. {@code node} can be made up. */
+    default List<Problem> warnings(Mapping configuration, NodeContext node) {
+        return warnings(configuration);
+    }
+
     /** What the module can read of its configuration. Only known for a YAML module without a schema. */
     default ReadKeys reads() {
         return ReadKeys.ALL;

@@ -70,9 +70,7 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
                 unusableTemplate(folder, name)
                         .ifPresent(problem -> found.add(problem.withPlace(folder.place("templates/" + name))));
             }
-            if (!templates.isJinja()) {
-                found.addAll(templates.differences(folder.names("templates")));
-            }
+            found.addAll(templates.differences(folder.names("templates")));
         } catch (IOException e) {
             // Loading the module has read the same files, and reports the error.
         }

@@ -10,6 +10,7 @@ import dev.suil.internal.data.LabelMap;
 import dev.suil.internal.module.config.ConfigSchema;
 import dev.suil.internal.template.KnownKeys;
 import dev.suil.internal.template.PlainValues;
+import dev.suil.internal.template.SharedName;
 import dev.suil.internal.template.VariableNames;
 import dev.suil.internal.template.Variables;
 import dev.suil.internal.text.Messages;
@@ -31,13 +32,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The names that strings, expressions and templates of a module can use: the keys of its configuration, {@code node},
- * {@code os}, {@code host} and {@code facts}, and in an {@code each} also {@code item} and {@code key}. These built-in
- * names take precedence over keys of the same name.
+ * {@code os}, {@code host} and {@code facts}, and in an {@code each} also {@code item} and {@code key}. A {@link SharedName}
+ * decides between such a name and a key of the data.
  *
  * @param keys the keys that the configuration may have
  * @param schema the schema of the configuration; null for none
+ * @param rules how the values are treated
  */
-public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
+public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema, Variables.Rules rules) {
 
     /** The schema keywords whose subschemas apply to the same value as the parent schema. */
     private static final List<String> PARTS = List.of("allOf", "anyOf", "oneOf", "if", "then", "else");
@@ -50,8 +52,8 @@ public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
 
     public static final String FACTS = "facts";
 
-    /** The names that never refer to a key of the configuration. */
-    public static final Set<String> RESERVED = Set.of("node", "os", "host", FACTS, "item", "key");
+    /** The built-in names. */
+    public static final Set<String> RESERVED = SharedName.ALL;
 
     private static final Map<String, Map<String, String>> ALWAYS = always();
 
@@ -97,8 +99,7 @@ public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
     public VariableNames names(Mapping configuration) {
         Set<String> all = new LinkedHashSet<>(keys);
         all.addAll(configuration.entries().keys());
-        all.removeAll(RESERVED);
-        return KNOWN.with(all);
+        return KNOWN.without(all).with(all);
     }
 
     /**
@@ -114,7 +115,8 @@ public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
             NodeContext node,
             @Nullable Map<String, @Nullable Object> facts,
             Function<Secret, String> reveal) {
-        return Variables.of(names.with(OF_EACH), secret -> values(configuration, node, facts, secret), reveal);
+        return Variables.of(names.with(OF_EACH), secret -> values(configuration, node, facts, secret), reveal)
+                .with(rules);
     }
 
     /** The values of the names on a node, for a module that asks for no facts by name. */
@@ -129,16 +131,17 @@ public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema) {
             Function<Secret, String> reveal) {
         Map<String, @Nullable Object> written = PlainValues.of(configuration, reveal);
         Map<String, @Nullable Object> values = new HashMap<>();
-        KnownKeys.addTo(values, schema == null ? written : schema.completed(written));
-        values.keySet().removeAll(RESERVED);
+        Map<String, @Nullable Object> completed = schema == null ? written : schema.completed(written);
+        KnownKeys.addTo(values, completed);
+        SharedName.addTo(values, completed);
         Map<String, Object> self = new LinkedHashMap<>();
         self.put("name", node.name());
         self.put("role", node.role());
         self.put("labels", LabelMap.written(node.labels()));
         values.put("node", self);
         values.put("os", node.os().asMap());
-        values.put("host", node.host());
-        if (facts != null) {
+        values.put("host", HostFacts.forTemplates(node.host()));
+        if (facts != null && !(facts.isEmpty() && values.containsKey(FACTS))) {
             values.put(FACTS, facts);
         }
         return values;

@@ -30,6 +30,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class Combination {
 
+    /** Whether a class of resources has its own rule for other declarations. */
+    private static final ClassValue<Boolean> LOOKS_AT_OTHERS = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return Stream.of(type.getMethods())
+                    .anyMatch(method -> method.getName().matches("beside|contradiction")
+                            && method.getDeclaringClass() != Resource.class);
+        }
+    };
+
     private final List<Desired> modules;
     private final List<Entry> entries = new ArrayList<>();
     private final Set<Problem> problems = new LinkedHashSet<>();
@@ -73,14 +83,22 @@ final class Combination {
                     .forEach(thing -> byThing.computeIfAbsent(thing, first -> new ArrayList<>())
                             .add(entry));
         }
-        for (List<Entry> same : byThing.values()) {
-            for (int later = 1; later < same.size(); later++) {
-                for (int earlier = 0; earlier < later; earlier++) {
-                    combine(same.get(earlier), same.get(later));
-                }
+        byThing.forEach((thing, same) -> combine(same, thing instanceof ResourceId));
+        findRemovedNeeds();
+    }
+
+    /** Combines each pair that can matter: thousands of lines can claim one file, and ignore each other. */
+    private void combine(List<Entry> same, boolean sameId) {
+        List<Entry> all = new ArrayList<>();
+        List<Entry> attentive = new ArrayList<>();
+        for (Entry later : same) {
+            boolean looks = sameId || LOOKS_AT_OTHERS.get(later.original.getClass());
+            (looks ? all : attentive).forEach(earlier -> combine(earlier, later));
+            all.add(later);
+            if (looks) {
+                attentive.add(later);
             }
         }
-        findRemovedNeeds();
     }
 
     List<Problem> problems() {

@@ -70,7 +70,7 @@ final class IgnoredModules {
     }
 
     private boolean isReady(String code) {
-        return data.modules().homes().modules().sources().get(code) instanceof ModuleSource.Builtin
+        return !(data.modules().homes().modules().all().get(code) instanceof ModuleSource.Git)
                 && data.modules().isFromElsewhere(code);
     }
 

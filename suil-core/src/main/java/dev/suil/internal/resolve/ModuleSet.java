@@ -86,6 +86,7 @@ final class ModuleSet {
                         shown(name, source),
                         (folder, other) -> source instanceof ModuleSource.Git ? other : folder));
         homes.code().keySet().forEach(name -> sources.putIfAbsent(name, "modules/" + name));
+        homes.implied().forEach(name -> sources.put(name, "suil"));
         names = Collections.unmodifiableSet(new TreeSet<>(sources.keySet()));
     }
 
@@ -188,7 +189,8 @@ final class ModuleSet {
      */
     List<ModuleName> all(Set<String> listed) {
         Set<String> all = new LinkedHashSet<>(listed);
-        all.addAll(names);
+        List<String> implied = homes.implied();
+        names.stream().filter(name -> !implied.contains(name)).forEach(all::add);
         Set<String> systems = new TreeSet<>(Set.of(Requires.ALL));
         all.forEach(name -> systems.addAll(layers.requires(name).value().lists().keySet()));
         ProblemCollector problems = new ProblemCollector();

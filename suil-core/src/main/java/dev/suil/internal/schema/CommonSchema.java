@@ -41,6 +41,8 @@ final class CommonSchema {
                                             "{'enum': ['?', '?', null]}",
                                             Run.Scope.WORKSPACE.word(),
                                             Run.Scope.RUN.word()));
+                        case "edition" ->
+                            described(Messages.text("CommonSchema.edition"), Json.of("{'enum': [1, 2, null]}"));
                         default -> throw new IllegalStateException(key);
                     });
         }

@@ -7,19 +7,21 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Decrypts secrets, and remembers their plaintext values, so that they can be redacted. An apply uses one instance per
  * node and discards it when the node is done, so plain text is kept no longer than needed. Thread-safe.
  */
-public final class Revealer implements Function<Secret, String> {
+public final class Revealer implements Function<Secret, String>, Masking {
 
     private final Identities identities;
     private final Map<Secret.Ciphertext, String> revealed = new ConcurrentHashMap<>();
+    private final Set<String> computed = ConcurrentHashMap.newKeySet();
 
     public Revealer(Identities identities) {
         this.identities = identities;
@@ -43,14 +45,19 @@ public final class Revealer implements Function<Secret, String> {
         return text.toString();
     }
 
-    /** The plaintext values that were decrypted so far, for a {@link Redactor}. */
-    public Collection<String> texts() {
-        return List.copyOf(revealed.values());
+    @Override
+    public void mask(String text) {
+        computed.add(text);
     }
 
-    /** How many secrets were decrypted so far. */
+    /** The plaintext values that were decrypted or computed so far, for a {@link Redactor}. */
+    public Collection<String> texts() {
+        return Stream.concat(revealed.values().stream(), computed.stream()).toList();
+    }
+
+    /** The number of {@link #texts}. */
     public int count() {
-        return revealed.size();
+        return revealed.size() + computed.size();
     }
 
     /** Shows how many secrets were decrypted, never their plaintext values. */

@@ -4,10 +4,12 @@ import dev.suil.internal.template.python.Python;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Ansible's common variables and facts, derived from {@code node}, {@code os} and {@code host}. */
@@ -15,6 +17,27 @@ final class AnsibleVariables {
 
     private static final String PREFIX = "ansible_";
     private static final String FACTS = "ansible_facts";
+
+    private static final Set<String> OF_ROUTE =
+            Set.of("address", "interface", "gateway", "prefix", "netmask", "network");
+
+    /** Ansible's own variables without the prefix. */
+    private static final Set<String> OTHERS = Set.of(
+            "groups",
+            "hostvars",
+            "play_hosts",
+            "inventory_dir",
+            "inventory_file",
+            "playbook_dir",
+            "role_name",
+            "role_names",
+            "role_path",
+            "template_host",
+            "template_path",
+            "template_fullpath",
+            "template_destpath",
+            "template_run_date",
+            "template_uid");
 
     /** Ansible's spelling of the families and distributions that it does not just capitalise. */
     private static final Map<String, String> SPELLINGS = Map.ofEntries(
@@ -51,6 +74,12 @@ final class AnsibleVariables {
             Map.entry("group_names", new Source("node", "", AnsibleVariables::groups)),
             Map.entry("ansible_hostname", new Source("host", "hostname", AnsibleVariables::firstPart)),
             Map.entry("ansible_nodename", new Source("host", "hostname")),
+            Map.entry("ansible_fqdn", new Source("host", "fqdn")),
+            Map.entry(
+                    "ansible_domain",
+                    new Source("host", "fqdn", name -> name.toString().replaceFirst("^[^.]*\\.?", ""))),
+            Map.entry("ansible_default_ipv4", new Source("host", "ipv4", AnsibleVariables::route)),
+            Map.entry("ansible_default_ipv6", new Source("host", "ipv6", AnsibleVariables::route)),
             Map.entry("ansible_kernel", new Source("host", "kernel")),
             Map.entry("ansible_processor_vcpus", new Source("host", "cpus")),
             Map.entry("ansible_processor_nproc", new Source("host", "cpus")),
@@ -76,6 +105,47 @@ final class AnsibleVariables {
 
     static boolean has(String name) {
         return ALL.containsKey(name) || name.equals(FACTS);
+    }
+
+    /**
+     * The path of an Ansible name that suil does not supply, such as {@code groups} or {@code ansible_default_ipv4.mtu}.
+     *
+     * @param path the keys, starting with the variable
+     */
+    static Optional<String> unsupplied(List<String> path) {
+        String name = path.get(0);
+        String part = path.size() > 1 && !path.get(1).equals(PathUse.ANY) ? path.get(1) : null;
+        if (name.equals(FACTS) && part != null) {
+            return unsupplied(
+                    Stream.concat(Stream.of(PREFIX + part), path.stream().skip(2))
+                            .toList());
+        } else if (name.startsWith("ansible_default_ipv") && has(name)) {
+            return Optional.ofNullable(part)
+                    .filter(key -> !OF_ROUTE.contains(key))
+                    .map(key -> name + "." + key);
+        }
+        return Optional.of(name).filter(one -> !has(one) && (one.startsWith(PREFIX) || OTHERS.contains(one)));
+    }
+
+    private static Map<String, Object> route(Object read) {
+        Map<String, Object> route = new TreeMap<>();
+        ((Map<?, ?>) read).forEach((key, value) -> route.put(String.valueOf(key), String.valueOf(value)));
+        String address = String.valueOf(route.get("address"));
+        if (route.get("prefix") instanceof String prefix
+                && prefix.matches("[12]?\\d|3[0-2]")
+                && address.matches("\\d{1,3}(\\.\\d{1,3}){3}")) {
+            long mask = 0xFFFFFFFF00000000L >>> Integer.parseInt(prefix);
+            long bits = Stream.of(address.split("\\.", -1))
+                    .mapToLong(Long::parseLong)
+                    .reduce(0, (high, low) -> high << 8 | low);
+            route.put("netmask", dotted(mask));
+            route.put("network", dotted(bits & mask));
+        }
+        return route;
+    }
+
+    private static String dotted(long bits) {
+        return (bits >> 24 & 255) + "." + (bits >> 16 & 255) + "." + (bits >> 8 & 255) + "." + (bits & 255);
     }
 
     /** The value of {@code name}; null if suil does not know it. */

@@ -39,6 +39,9 @@ record AssignedNames(@Nullable String name, List<AssignedNames> parts) {
         if (name != null) {
             variables.accept(name, value);
             return;
+        } else if (Rendering.isUnknown(value)) {
+            parts.forEach(part -> part.assign(value, variables));
+            return;
         }
         List<?> items = value instanceof Map.Entry<?, ?> entry
                 ? Arrays.asList(entry.getKey(), entry.getValue())

@@ -1,5 +1,6 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.data.BareWords;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.template.python.Builtin;
 import dev.suil.internal.template.python.Builtins;
@@ -76,12 +77,24 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
         }
         return new Builtin(
                 List.of("*"),
-                (input, args) -> find(
-                                kind,
+                (input, args) -> Rendering.call(
+                        name,
+                        input,
+                        args,
+                        () -> result(
                                 name,
-                                args.positional().size(),
-                                args.named().keySet())
-                        .call(input, args.positional(), args.named(), this));
+                                input,
+                                find(
+                                                kind,
+                                                name,
+                                                args.positional().size(),
+                                                args.named().keySet())
+                                        .call(input, args.positional(), args.named(), this))));
+    }
+
+    /** A filter such as {@code string} makes an ordinary string of a word that means a boolean. */
+    private static @Nullable Object result(String name, @Nullable Object input, @Nullable Object result) {
+        return input instanceof String && !SecretTrail.SELECTING.contains(name) ? BareWords.quoted(result) : result;
     }
 
     private static String shortName(String name) {
@@ -168,7 +181,10 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
             if (timed) {
                 Effort.checkTime(line, file);
             }
-            return call(builtin, catches ? DataAttributes.unwrapped(value) : value(value), given, self, context);
+            return result(
+                    name,
+                    value,
+                    call(builtin, catches ? DataAttributes.unwrapped(value) : value(value), given, self, context));
         });
     }
 
@@ -178,6 +194,8 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
             Object value = value(input.evaluate(self, context));
             if (value instanceof MacroAttributeProvider imported) {
                 return imported.macro(context, name, arguments, false, line);
+            } else if (Rendering.isUnknown(value)) {
+                return Term.values(given.after(null), self, context); // the result becomes a digest of them
             } else if (jinja ? Undefined.EMPTY.equals(value) : value == null && !context.isStrictVariables()) {
                 return value;
             }
@@ -189,7 +207,7 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
             }
             Effort.checkTime(line, file);
             try {
-                return call(method, value, given, self, context);
+                return result(name, value, call(method, value, given, self, context));
             } catch (UnsupportedOperationException e) {
                 throw new IllegalArgumentException(Messages.text("Methods.readOnly"), e);
             }

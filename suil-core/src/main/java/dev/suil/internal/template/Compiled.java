@@ -1,5 +1,6 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.template.python.Deadline;
 import dev.suil.internal.template.python.Undefined;
 import io.pebbletemplates.pebble.PebbleEngine;
 import io.pebbletemplates.pebble.node.Node;
@@ -64,9 +65,7 @@ final class Compiled extends PebbleTemplateImpl {
         if (names.changes()) {
             scope.replaceAll((name, value) -> KnownKeys.changeable(value));
         }
-        if (isJinja()) {
-            scope.put(DataAttributes.GIVEN, variables);
-        }
+        scope.put(DataAttributes.GIVEN, new SharedName.Given(names.changes() ? new HashMap<>(scope) : variables));
         return scope;
     }
 
@@ -140,6 +139,9 @@ final class Compiled extends PebbleTemplateImpl {
     }
 
     private static boolean hasUndefined(@Nullable Object value) {
+        if (value instanceof Map || value instanceof Collection) {
+            Deadline.check();
+        }
         Collection<?> items =
                 value instanceof Map<?, ?> map ? map.values() : value instanceof Collection<?> list ? list : List.of();
         for (Object item : items) {

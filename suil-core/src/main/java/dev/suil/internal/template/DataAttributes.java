@@ -41,8 +41,9 @@ final class DataAttributes {
             if (!ofPebble && (value != null || scopes.containsKey(name))) {
                 return jinja && value == null ? unset(name, scopes::get) : value;
             } else if (jinja) {
-                Object known =
-                        scopes.get(GIVEN) instanceof Map<?, ?> given ? AnsibleVariables.value(name, given::get) : null;
+                Object known = scopes.get(GIVEN) instanceof SharedName.Given given
+                        ? AnsibleVariables.value(name, given.variables()::get)
+                        : null;
                 return known != null ? known : new Undefined(() -> new UnknownVariable(name, line, self.getName()));
             } else if (context.isStrictVariables()) {
                 throw noValue(name, line, self);

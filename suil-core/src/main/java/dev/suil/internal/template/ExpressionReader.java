@@ -260,7 +260,7 @@ final class ExpressionReader extends ExpressionParser {
             case "true", "True", "TRUE" -> Term.literal(true, line);
             case "false", "False", "FALSE" -> Term.literal(false, line);
             case "none", "None", "NONE", "null", "NULL" -> Term.literal(null, line);
-            default -> at("(") ? function(name, arguments(), line) : DataAttributes.variable(name, jinja, line);
+            default -> at("(") ? function(name, arguments(), line) : SharedName.variable(name, jinja, line);
         };
     }
 
@@ -293,7 +293,7 @@ final class ExpressionReader extends ExpressionParser {
                     ? part
                     : new Term(
                             Term.Kind.OTHER,
-                            "",
+                            Term.JOINED,
                             List.of(all, part),
                             line,
                             new ConcatenateExpression(all, part)::evaluate);
@@ -323,6 +323,12 @@ final class ExpressionReader extends ExpressionParser {
                         new Calls.Given(
                                 List.of(Term.literal(name(), line)), arguments().named()),
                         line);
+            } else if (value instanceof Term term
+                    && term.kind() == Term.Kind.VARIABLE
+                    && term.name().equals("suil")
+                    && (at("data") || at("builtin"))
+                    && tokens.peek().test(Token.Type.PUNCTUATION, "(")) {
+                value = SharedName.spelled(name().equals("data"), arguments(), jinja, line, tokens.getFilename());
             } else {
                 String name = name();
                 value = at("(")
@@ -341,7 +347,7 @@ final class ExpressionReader extends ExpressionParser {
         if (parts.size() == 2) {
             return DataAttributes.attribute(value, parts.get(1), jinja, line);
         }
-        return new Term(Term.Kind.OTHER, "", parts, line, (self, context) -> {
+        return new Term(Term.Kind.OTHER, Term.SLICE, parts, line, (self, context) -> {
             List<@Nullable Object> values = Term.values(parts, self, context);
             Object whole = DataAttributes.plain(values.get(0));
             return whole == null && !jinja

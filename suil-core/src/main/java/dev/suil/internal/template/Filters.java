@@ -1,6 +1,8 @@
 package dev.suil.internal.template;
 
 import dev.suil.internal.template.python.Builtin;
+import dev.suil.internal.template.python.Meanings;
+import dev.suil.internal.template.python.ValueSet;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.Quoting;
 import dev.suil.internal.text.Sha512Crypt;
@@ -109,8 +111,8 @@ final class Filters {
         on("redis", Messages.text("Filters.redis"), x -> words(x, Quoting::redis));
         on("haproxy", Messages.text("Filters.haproxy"), x -> words(x, Quoting::haproxy));
         on("logrotate", Messages.text("Filters.logrotate"), x -> words(x, Quoting::logrotate));
-        on("json", Messages.text("Filters.json"), JsonFilter::json);
-        on("yaml", Messages.text("Filters.yaml"), YamlWriter::fragment);
+        on("json", Messages.text("Filters.json"), x -> JsonFilter.json(some(Meanings.withBooleans(x))));
+        on("yaml", Messages.text("Filters.yaml"), x -> YamlWriter.fragment(Meanings.withBooleans(x)));
         on(
                 "b64encode",
                 Messages.text("Filters.base64"),
@@ -232,9 +234,10 @@ final class Filters {
     }
 
     private static List<?> unique(Object value) {
+        ValueSet seen = new ValueSet(List.of(), Comparison::equal);
         List<@Nullable Object> unique = new ArrayList<>();
         for (Object item : list(value)) {
-            if (!Comparison.contains(unique, item)) {
+            if (seen.add(item)) {
                 unique.add(item);
             }
         }
@@ -253,15 +256,14 @@ final class Filters {
     }
 
     private static Object without(Object value, Object other) {
-        Collection<?> leftOut = other instanceof Collection<?> items ? items : List.of(other);
+        ValueSet leftOut =
+                new ValueSet(other instanceof Collection<?> items ? items : List.of(other), Comparison::equal);
         if (value instanceof Map<?, ?> map) {
             Map<Object, @Nullable Object> left = new LinkedHashMap<>(map);
-            left.keySet().removeIf(key -> Comparison.contains(leftOut, key));
+            left.keySet().removeIf(leftOut::contains);
             return left;
         }
-        return list(value).stream()
-                .filter(item -> !Comparison.contains(leftOut, item))
-                .toList();
+        return list(value).stream().filter(item -> !leftOut.contains(item)).toList();
     }
 
     private static String lines(Object value, Arguments arguments) {

@@ -47,7 +47,9 @@ final class Jinja {
                     case "hostvars", "groups", "play_hosts", "ansible_play_hosts", "ansible_play_batch" ->
                         Messages.text("Jinja.otherNodes");
                     case "item" -> Messages.text("Jinja.itemNeedsEach");
-                    case "ansible_default_ipv4", "ansible_default_ipv6", "ansible_host" -> write("host.addresses");
+                    case "ansible_fqdn" -> write("host.fqdn");
+                    case "ansible_default_ipv4", "ansible_host" -> write("host.ipv4.address");
+                    case "ansible_default_ipv6" -> write("host.ipv6.address");
                     case "ansible_date_time", "template_run_date" -> Messages.text("Jinja.sameEachTime");
                     case "omit" -> Messages.text("Jinja.omit");
                     default ->

@@ -1,7 +1,7 @@
 package dev.suil.internal.template;
 
 import dev.suil.internal.template.python.Numbers;
-import dev.suil.internal.template.python.Undefined;
+import dev.suil.internal.template.python.Python;
 import io.pebbletemplates.pebble.lexer.Token;
 import io.pebbletemplates.pebble.node.expression.Expression;
 import java.math.BigDecimal;
@@ -54,7 +54,7 @@ final class Literals {
             List<@Nullable Object> values = Term.values(parts, self, context);
             Map<@Nullable Object, @Nullable Object> mapping = new LinkedHashMap<>();
             for (int i = 0; i < values.size(); i += 2) {
-                mapping.put(Undefined.used(DataAttributes.plain(values.get(i))), values.get(i + 1));
+                mapping.put(Python.asKey(DataAttributes.plain(values.get(i))), values.get(i + 1));
             }
             return mapping;
         });

@@ -13,6 +13,7 @@ import io.pebbletemplates.pebble.template.ScopeChain;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.AbstractMap;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,9 @@ record Loop(
     }
 
     private List<@Nullable Object> list(@Nullable Object value) {
-        if (!jinja && value instanceof String) {
+        if (Rendering.isUnknown(value)) {
+            return Python.list(Collections.singletonList(value));
+        } else if (!jinja && value instanceof String) {
             throw new IllegalArgumentException(Messages.text("Filters.expectedList", Python.kind(value)));
         }
         return Python.list(!jinja && value instanceof Map<?, ?> map ? map.entrySet() : value);

@@ -121,6 +121,7 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
                         .getTokens();
         TokenStream stream = new TokenStream(tokens, name);
         RootNode root = new TemplateParser(stream, jinja != null, this).parse(stream);
+        SharedName.findUses(root.getBody(), SharedName.Use.OTHER);
         Compiled template = new Compiled(
                 engine,
                 root,

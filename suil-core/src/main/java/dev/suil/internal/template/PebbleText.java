@@ -12,7 +12,9 @@ import io.pebbletemplates.pebble.node.expression.Expression;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -40,25 +42,33 @@ record PebbleText(
         if (only == null) {
             return render(variables);
         }
-        return attempt(variables, () -> Variables.Found.of(template.evaluate(only, variables.revealed())))
-                .revealed();
+        return attempt(variables, () -> template.evaluate(only, variables.revealed()));
     }
 
     @Override
     public Variables.Found find(Variables variables) {
         Expression<?> only = Objects.requireNonNull(template.expression());
-        return attempt(variables, () -> {
-            @Nullable Object open = template.evaluate(only, variables.open());
-            return variables.confidential()
-                    ? new Variables.Found(open, template.evaluate(only, variables.revealed()))
-                    : Variables.Found.of(open);
-        });
+        @Nullable Object open = attempt(variables, () -> template.evaluate(only, variables.open()));
+        return variables.confidential()
+                ? new Variables.Found(open, attempt(variables, () -> template.evaluate(only, variables.revealed())))
+                : Variables.Found.of(open);
     }
 
     @Override
     public boolean isTrue(Variables variables) {
         Expression<?> only = condition();
-        return attempt(variables.unbroken(), () -> Truth.ofObject(template.evaluate(only, variables.open())));
+        Variables known = variables.unbroken();
+        boolean open = attempt(known, () -> Truth.ofObject(template.evaluate(only, known.open())));
+        if (known.confidential()
+                && known.secrets().hasPlainText()
+                && !known.rules().expectsDigests()
+                && open != attempt(known, () -> Truth.ofObject(template.evaluate(only, known.revealed())))) {
+            throw new TemplateException(
+                    Problem.of(ProblemCode.MODULE_TEMPLATE, place, Messages.text("PebbleText.secretDecides"))
+                            .withOther(known.lastSecret())
+                            .withHint(Messages.text("Desired.plainDataHint")));
+        }
+        return open;
     }
 
     private Expression<?> condition() {
@@ -114,7 +124,47 @@ record PebbleText(
                         .toList();
     }
 
-    private <T> T attempt(Variables variables, Supplier<T> step) {
+    /** Warnings for the blocks that Jinja treats differently. */
+    List<Problem> blocks() {
+        return Blocks.differences(template.body()).stream()
+                .map(one -> Problem.of(
+                        ProblemCode.MODULE_TEMPLATE,
+                        errors.place(template.getName(), one.line(), place, one.word()),
+                        one.message()))
+                .toList();
+    }
+
+    /** Warnings for Ansible's names that suil does not supply, by variable. A guard would hide them. */
+    List<Map.Entry<String, Problem>> unsupplied() {
+        List<Map.Entry<String, Problem>> found = new ArrayList<>();
+        unsupplied(template.body(), found);
+        return found;
+    }
+
+    private void unsupplied(Node node, List<Map.Entry<String, Problem>> found) {
+        List<String> path = PathUses.keys(node);
+        if (path.isEmpty()) {
+            Nodes.below(node).forEach(one -> unsupplied(one, found));
+            return;
+        }
+        String name = path.get(0);
+        boolean free =
+                template.names().uses().stream().anyMatch(use -> use.name().equals(name));
+        Optional<String> missing = !AnsibleVariables.has(name)
+                ? AnsibleVariables.unsupplied(path).filter(one -> free)
+                : template.isJinja()
+                        ? AnsibleVariables.unsupplied(path)
+                        : Optional.of(name).filter(one -> free);
+        missing.ifPresent(one -> found.add(Map.entry(
+                name,
+                Problem.of(
+                                ProblemCode.MODULE_TEMPLATE,
+                                errors.place(template.getName(), ((Term) node).line(), place, name),
+                                Messages.text("PebbleText.unsupplied", one))
+                        .withHint(Jinja.variable(one, null).orElseGet(() -> Messages.text("Jinja.otherFact"))))));
+    }
+
+    private <T extends @Nullable Object> T attempt(Variables variables, Supplier<T> step) {
         List<Problem> unknown = new ArrayList<>();
         check(template, variables.names(), unknown);
         unknownCalls(unknown);
@@ -125,7 +175,7 @@ record PebbleText(
             throw new TemplateException(unknown.get(0));
         }
         try {
-            return Effort.limited(step);
+            return new Rendering(variables, (file, line) -> errors.place(file, line, place, null)).run(step);
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             throw errors.rendering(e, place, variables);
         }

@@ -67,12 +67,15 @@ public final class PlainValues {
             case TEXT -> scalar.text();
             case NULL -> null;
             case BOOLEAN -> scalar.isTrue();
-            case INTEGER, FLOAT -> number(scalar.text());
+            case INTEGER, FLOAT -> {
+                Object number = number(scalar.text());
+                yield number instanceof WrittenNumber written ? written.inData() : number;
+            }
         };
     }
 
     /** A {@link Long} if that prints the same text, otherwise a number that keeps its text. */
-    static Object number(String text) {
+    public static Object number(String text) {
         try {
             long plain = Long.parseLong(text);
             if (Long.toString(plain).equals(text)) {

@@ -23,6 +23,7 @@ record Printed(Expression<?> expression, boolean jinja, int line) implements Exp
     public String evaluate(PebbleTemplateImpl self, EvaluationContextImpl context) {
         try {
             Object value = expression.evaluate(self, context);
+            Rendering.prints(value);
             return jinja && value != null ? Python.str(value) : text(value);
         } catch (IllegalArgumentException e) {
             throw new MistakeException(

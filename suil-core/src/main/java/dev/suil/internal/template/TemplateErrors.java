@@ -71,10 +71,22 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
         } else if (e instanceof OutOfMemoryError) {
             return problem(place, Messages.text("TemplateErrors.outOfMemory"), null);
         } else if (deepest instanceof MistakeException mistake) {
-            return problem(place, message(mistake), mistake.hint());
+            Origin secret = variables.secrets().failedWith();
+            return secret == null
+                    ? problem(place, message(mistake), mistake.hint())
+                    : new TemplateException(Problem.of(
+                                    ProblemCode.MODULE_TEMPLATE,
+                                    place,
+                                    Messages.text("TemplateErrors.withSecret", message(mistake)))
+                            .withOther(secret)
+                            .withHint(mistake.hint()));
         } else if (deepest instanceof DataAttributes.UnknownPart unknown) {
-            return missing(place, String.valueOf(word), unknown.known());
-        } else if (deepest instanceof RootAttributeNotFoundException) {
+            return variables.isSecret(word)
+                            || unknown.known().stream().anyMatch(variables::isSecret)
+                            || variables.secrets().failedWith() != null
+                    ? missingInSecret(place, variables.lastSecret())
+                    : missing(place, String.valueOf(word), unknown.known());
+        } else if (deepest instanceof RootAttributeNotFoundException && !variables.isSecret(word)) {
             String name = String.valueOf(word);
             return variables
                     .names()
@@ -87,6 +99,14 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
                     place, Messages.text("TemplateErrors.cannotRender"), Messages.text("TemplateErrors.hiddenReason"));
         }
         return problem(place, deepest == null ? Messages.text("TemplateErrors.cannotRender") : message(deepest), null);
+    }
+
+    /** The error for a path without a value, whose names must not be shown. */
+    TemplateException missingInSecret(Origin place, @Nullable Origin secret) {
+        return new TemplateException(
+                Problem.of(ProblemCode.MODULE_TEMPLATE, place, Messages.text("TemplateErrors.missingInSecret"))
+                        .withOther(secret)
+                        .withHint(Messages.text("TemplateErrors.missingInSecretHint")));
     }
 
     /** The error for a known name that has no value. */

@@ -128,7 +128,7 @@ final class TemplateParser implements Parser {
         String name = String.valueOf(token.getValue());
         int line = token.getLineNumber();
         TokenParser ofPebble = OF_PEBBLE.get(name);
-        if (ofPebble != null && (!jinja || name.equals("block") || name.equals("extends"))) {
+        if (ofPebble != null && (!jinja || name.equals("extends"))) {
             return ofPebble.parse(token, this);
         }
         RenderableNode node = switch (reader.name()) {
@@ -141,6 +141,7 @@ final class TemplateParser implements Parser {
             case "include" -> include(line);
             case "macro" -> Macros.definition(reader.name(), reader.parseArguments(true), closedBy("endmacro"), line);
             case "call" -> call(line);
+            case "block" -> block(line);
             case "import", "from" -> imports(name.equals("from"), line);
             default ->
                 throw new ParserException(
@@ -206,6 +207,20 @@ final class TemplateParser implements Parser {
             values.put(name, reader.parseExpression());
         }
         return Statement.scoped(values, closedBy("endwith"), line);
+    }
+
+    private RenderableNode block(int line) {
+        String name = tokens.current().test(Token.Type.STRING)
+                ? tokens.expect(Token.Type.STRING).getValue()
+                : reader.name();
+        boolean scoped = reader.take("scoped");
+        pushBlockStack(name);
+        BodyNode body = closedBy("endblock");
+        popBlockStack();
+        if (tokens.current().test(Token.Type.STRING, name) || reader.at(name)) {
+            tokens.next();
+        }
+        return Blocks.of(name, body, scoped, line);
     }
 
     private RenderableNode call(int line) {

@@ -25,11 +25,17 @@ public final class Templates {
 
     private static final Pattern OR = Pattern.compile("\\bor\\b");
 
+    private static final Pattern OF_ANSIBLE =
+            Pattern.compile("ansible_|group|host(vars|s)|inventory_|playbook_|role_|template_");
+
     private final Function<String, Optional<String>> files;
     private final TemplateErrors errors;
     private final boolean jinja;
     /** The strings that may print an {@code or}. */
     private final List<PebbleText> withOr = Collections.synchronizedList(new ArrayList<>());
+
+    /** The strings and expressions that may use a name of Ansible. */
+    private final List<PebbleText> ofAnsible = Collections.synchronizedList(new ArrayList<>());
 
     private @Nullable Pebble pebble;
 
@@ -86,11 +92,16 @@ public final class Templates {
     public List<Problem> differences(List<String> names) {
         List<Problem> found = new ArrayList<>();
         List.copyOf(withOr).forEach(text -> found.addAll(text.differences(false, "")));
-        for (String name : jinja ? List.<String>of() : names) {
+        for (String name : names) {
             String source = files.apply(name).orElse("");
             boolean all = name.endsWith(".j2");
             try {
-                if ((all || OR.matcher(source).find()) && file(name) instanceof PebbleText text) {
+                if (jinja) {
+                    found.addAll(
+                            source.contains("block") && file(name) instanceof PebbleText text
+                                    ? text.blocks()
+                                    : List.of());
+                } else if ((all || OR.matcher(source).find()) && file(name) instanceof PebbleText text) {
                     found.addAll(text.differences(all, source));
                 }
             } catch (TemplateException e) {
@@ -98,6 +109,25 @@ public final class Templates {
             }
         }
         return found.stream().distinct().toList();
+    }
+
+    /**
+     * Warnings for Ansible's names that suil does not supply, each with its variable: in the strings compiled so far, and
+     * in the template files {@code names}.
+     */
+    public List<Map.Entry<String, Problem>> unsupplied(List<String> names) {
+        List<Map.Entry<String, Problem>> found = new ArrayList<>();
+        List.copyOf(ofAnsible).forEach(text -> found.addAll(text.unsupplied()));
+        for (String name : names) {
+            try {
+                if (OF_ANSIBLE.matcher(source(name)).find() && file(name) instanceof PebbleText text) {
+                    found.addAll(text.unsupplied());
+                }
+            } catch (TemplateException e) {
+                // reported where the file is used
+            }
+        }
+        return found;
     }
 
     /** The text of the template file {@code name}; empty if there is none. */
@@ -196,7 +226,7 @@ public final class Templates {
 
         @Override
         public boolean isTrue(Variables variables) {
-            return value.isTrue(variables);
+            return value.isTrue(variables.publicly()); // a secret is always true
         }
 
         @Override
@@ -217,8 +247,12 @@ public final class Templates {
 
     private PebbleText compiled(String source, Origin place, boolean inString) {
         try {
-            return new PebbleText(
+            PebbleText text = new PebbleText(
                     pebble().compile(source, TemplateErrors.IN_PLACE, inString), source, place, errors, pebble()::file);
+            if (OF_ANSIBLE.matcher(source).find()) {
+                ofAnsible.add(text);
+            }
+            return text;
         } catch (RuntimeException e) {
             throw errors.compiling(e, place);
         }
@@ -239,18 +273,21 @@ public final class Templates {
             variables.problem(keys.segments().get(0)).ifPresent(problem -> {
                 throw new TemplateException(problem);
             });
-            @Nullable Object open = find(variables.open());
+            @Nullable Object open = find(variables.open(), variables);
             return variables.confidential()
-                    ? new Variables.Found(open, find(variables.revealed()))
+                    ? new Variables.Found(open, find(variables.revealed(), variables))
                     : Variables.Found.of(open);
         }
 
-        private @Nullable Object find(Map<String, @Nullable Object> variables) {
-            @Nullable Object here = variables;
-            for (String key : keys.segments()) {
+        private @Nullable Object find(Map<String, @Nullable Object> values, Variables variables) {
+            if (!values.containsKey(keys.segments().get(0))) {
+                throw errors.noValue(place, keys.segments().get(0));
+            }
+            @Nullable Object here = first(values, variables);
+            for (String key : rest()) {
                 if (!DataAttributes.keys(here).contains(key)) {
-                    throw here == variables
-                            ? errors.noValue(place, key)
+                    throw variables.isSecret(here)
+                            ? errors.missingInSecret(place, null)
                             : errors.missing(place, key, DataAttributes.keys(here));
                 }
                 here = DataAttributes.child(here, key);
@@ -258,10 +295,19 @@ public final class Templates {
             return here;
         }
 
+        private @Nullable Object first(Map<String, @Nullable Object> values, Variables variables) {
+            return SharedName.first(
+                    values, keys.segments(), note -> variables.rules().warn(place, note.get()));
+        }
+
+        private List<String> rest() {
+            return keys.segments().subList(1, keys.segments().size());
+        }
+
         @Override
         public boolean isTrue(Variables variables) {
-            @Nullable Object here = variables.open();
-            for (String key : keys.segments()) {
+            @Nullable Object here = first(variables.open(), variables);
+            for (String key : rest()) {
                 here = DataAttributes.child(here, key);
             }
             return Truth.ofObject(here);

@@ -24,6 +24,11 @@ record Term(
         @Nullable Object constant,
         Rule rule) implements Expression<Object> {
 
+    /** The names of {@code x[a:b]}, and of strings that stand side by side. */
+    static final String SLICE = "[:]";
+
+    static final String JOINED = "''";
+
     enum Kind {
         LITERAL,
         VARIABLE,
@@ -80,6 +85,19 @@ record Term(
 
     @Override
     public @Nullable Object evaluate(PebbleTemplateImpl self, EvaluationContextImpl context) {
+        return Rendering.evaluate(this, self, context);
+    }
+
+    /** Whether its value is made from its operands. Other terms only hold or pass on values. */
+    boolean computes() {
+        return switch (kind) {
+            case ATTRIBUTE, FILTER, TEST, METHOD, OPERATOR, COMPARISON -> true;
+            default -> name.equals(SLICE) || name.equals(JOINED);
+        };
+    }
+
+    @Nullable
+    Object calculate(PebbleTemplateImpl self, EvaluationContextImpl context) {
         try {
             return rule.apply(self, context);
         } catch (IllegalArgumentException e) {

@@ -216,7 +216,10 @@ final class UsedNames {
                 && !(callable.contains(name) && part == null)
                 && !(jinja && AnsibleVariables.has(name))) {
             uses.add(new NameUse(
-                    name, part, optional || mayBeUnknown(guarded) || callable.contains(name), variable.line()));
+                    name,
+                    SharedName.meansData(variable) ? null : part,
+                    optional || mayBeUnknown(guarded) || callable.contains(name),
+                    variable.line()));
         }
     }
 

@@ -40,6 +40,13 @@ public record VariableNames(Map<String, Set<String>> parts) {
         return new VariableNames(all);
     }
 
+    /** Returns a copy without {@code some}. */
+    public VariableNames without(Collection<String> some) {
+        Map<String, Set<String>> all = new LinkedHashMap<>(parts);
+        all.keySet().removeAll(some);
+        return new VariableNames(all);
+    }
+
     /** The problem with {@code use}; empty if there is none. */
     Optional<Wrong> check(NameUse use) {
         Set<String> below = parts.get(use.name());

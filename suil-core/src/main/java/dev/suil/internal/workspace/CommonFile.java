@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param phases the phases in order
  * @param exports the exports by name
  * @param lookups which nodes lookups search, unless a run sets this itself
+ *
  */
 public record CommonFile(
         Layer layer,
@@ -48,7 +49,7 @@ public record CommonFile(
 
     /** The allowed keys. */
     public static final List<String> KEYS =
-            List.of("deployment", "hierarchy", "modules", "phases", "exports", "lookups");
+            List.of("deployment", "hierarchy", "modules", "phases", "exports", "lookups", Edition.KEY);
 
     /**
      * Reads the file. Reports problems and returns null if it is missing or cannot be used to locate nodes and roles.
@@ -86,6 +87,7 @@ public record CommonFile(
         List<PhaseRule> phases = PhaseReader.read(entries.get("phases"), problems);
         Map<String, Value> exports = exports(entries.get("exports"), problems);
         Run.Scope lookups = lookups(entries.get("lookups"), problems);
+        Edition.read(entries.get(Edition.KEY), problems);
         // If there are no problems, deployment is checked for each node, after it was merged with other layers.
         if (!problems.isEmpty() && entries.get("deployment") instanceof Mapping deployment) {
             problems.addAll(DeploymentReader.check(deployment));

@@ -1,8 +1,11 @@
 package dev.suil.internal.workspace;
 
+import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.data.LabelMap;
 import dev.suil.internal.text.Messages;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -28,6 +31,7 @@ public record LayerPattern(String text, Origin origin, List<String> placeholders
 
     private static final Set<String> PLAIN = Set.of("module", "role", "node");
     private static final String LABEL = "label.";
+    private static final int MOST_CHOICES = 100_000;
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}]*)}");
 
     public LayerPattern {
@@ -138,6 +142,13 @@ public record LayerPattern(String text, Origin origin, List<String> placeholders
             String name = label(placeholder);
             List<String> values = name == null ? null : LabelMap.list(labels, name);
             if (name != null && values != null) {
+                if (choices.size() * (long) values.size() > MOST_CHOICES) {
+                    throw new SuilException(List.of(Problem.of(
+                                    ProblemCode.WORKSPACE_HIERARCHY,
+                                    origin,
+                                    Messages.text("LayerPattern.tooManyChoices", text, MOST_CHOICES))
+                            .withHint(Messages.text("LayerPattern.tooManyChoicesHint"))));
+                }
                 choices = choices.stream()
                         .flatMap(choice -> with(choice, name, values).stream())
                         .toList();

@@ -28,7 +28,11 @@ import java.util.stream.Stream;
  * @param code the modules that the program passes as objects, by name: their folders have data, templates and files
  */
 public record ModuleHomes(
-        Revision revision, Surroundings surroundings, ModulesFile modules, Map<String, Module<?>> code) {
+        Revision revision,
+        Surroundings surroundings,
+        ModulesFile modules,
+        Map<String, Module<?>> code,
+        Edition edition) {
 
     private static final String MODULE = "module.yaml";
 
@@ -45,13 +49,28 @@ public record ModuleHomes(
     public ModuleHomes with(String name, Module<?> module) {
         Map<String, Module<?>> more = new LinkedHashMap<>(code);
         more.put(name, module);
-        return new ModuleHomes(revision, surroundings, modules, more);
+        return new ModuleHomes(revision, surroundings, modules, more, edition);
+    }
+
+    /** The ready modules that the edition offers without an entry in {@code modules.yaml}. */
+    public List<String> implied() {
+        return edition.hasReadyModules()
+                ? ReadyModules.names().stream().filter(this::isImplied).toList()
+                : List.of();
+    }
+
+    private boolean isImplied(String name) {
+        return edition.hasReadyModules()
+                && !modules.sources().containsKey(name)
+                && !code.containsKey(name)
+                && ReadyModules.folder(name).isPresent()
+                && !revision.files().isFolder("modules/" + name);
     }
 
     /** Returns a copy that reads all files again. */
     public ModuleHomes refreshed() {
         ModuleHomes now = read(workspace(), surroundings);
-        return new ModuleHomes(now.revision, surroundings, now.modules, code);
+        return new ModuleHomes(now.revision, surroundings, now.modules, code, now.edition);
     }
 
     /** Reads the module locations from {@code modules.yaml} in {@code workspace}. */
@@ -61,7 +80,8 @@ public record ModuleHomes(
 
     public static ModuleHomes read(Path workspace, Surroundings surroundings) {
         Revision revision = new Revision(workspace);
-        return new ModuleHomes(revision, surroundings, ModulesFile.read(revision.files()), Map.of());
+        return new ModuleHomes(
+                revision, surroundings, ModulesFile.read(revision.files()), Map.of(), Edition.of(revision.files()));
     }
 
     /**
@@ -79,7 +99,9 @@ public record ModuleHomes(
      * @param code the name of the module or of one of its versions; see {@link ModulesFile#code(String, String, Map)}
      */
     public Optional<Home> find(String code, Problems problems) {
-        ModuleSource source = modules.all().get(code);
+        ModuleSource source = isImplied(code)
+                ? new ModuleSource.Builtin(null, Origin.file(CommonFile.FILE))
+                : modules.all().get(code);
         String name = source == null ? code : ModulesFile.module(code);
         if (!Names.isModule(name)) {
             problems.add(Problem.of(ProblemCode.WORKSPACE_NAME, null, Messages.text("ModuleNames.invalidName", name)));
@@ -116,6 +138,7 @@ public record ModuleHomes(
                 find(name, new Problems()).ifPresent(home -> folders.put(name, home));
             }
         });
+        implied().forEach(name -> find(name, new Problems()).ifPresent(home -> folders.put(name, home)));
         return folders;
     }
 

@@ -6,6 +6,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.data.BareWords;
 import dev.suil.internal.data.Contents;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -208,7 +209,7 @@ final class BlockReader {
         }
         String plain = string(at, end);
         at = end;
-        return new Scalar(ScalarTypes.of(plain), plain, origin);
+        return new Scalar(ScalarTypes.of(plain), BareWords.of(plain), origin);
     }
 
     private Scalar quoted(byte quote) {
@@ -255,7 +256,7 @@ final class BlockReader {
         }
         String word = string(at, end);
         at = end;
-        return new Scalar(ScalarTypes.of(word), word, origin);
+        return new Scalar(ScalarTypes.of(word), BareWords.of(word), origin);
     }
 
     private static Scalar nothing(Origin origin) {

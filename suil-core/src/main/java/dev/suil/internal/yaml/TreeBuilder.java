@@ -3,6 +3,7 @@ package dev.suil.internal.yaml;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
+import dev.suil.internal.data.BareWords;
 import dev.suil.internal.data.Contents;
 import dev.suil.internal.data.Kinds;
 import dev.suil.internal.problem.Suggest;
@@ -146,7 +147,7 @@ final class TreeBuilder {
         }
         weight += 1 + text.length();
         height = 0;
-        return new Scalar(type, text, place);
+        return new Scalar(type, event.isPlain() && event.getTag().isEmpty() ? BareWords.of(text) : text, place);
     }
 
     private Written sequence(Origin place, int depth) {

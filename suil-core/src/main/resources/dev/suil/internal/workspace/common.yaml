@@ -7,6 +7,9 @@ deployment: {}
 # searches only the nodes of the run, so that a run of one role writes files without the others.
 lookups: workspace
 
+# The ready modules need no modules.yaml, and an unquoted no is false in every template.
+edition: 2
+
 # Which files below data/ make up the data of a node, lowest first. A missing file adds nothing.
 hierarchy:
   - os/{family}/{release}.yaml

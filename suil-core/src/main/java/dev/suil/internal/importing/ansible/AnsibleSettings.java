@@ -29,6 +29,7 @@ final class AnsibleSettings {
 
     /** The connection variables for which a setting is the default. */
     private static final Map<String, String> VARIABLES = Map.ofEntries(
+            Map.entry("defaults.ansible_managed", "ansible_managed"),
             Map.entry("defaults.remote_user", "ansible_user"),
             Map.entry("defaults.remote_port", "ansible_port"),
             Map.entry("defaults.private_key_file", "ansible_private_key_file"),
@@ -52,6 +53,9 @@ final class AnsibleSettings {
     private static final Pattern NOT_FOLLOWED = Pattern.compile("defaults\\.(vault_password_file|vault_identity_list"
             + "|vars_plugins|vars_plugins_enabled|precedence|yaml_valid_extensions|ask_pass|sudo|sudo_user"
             + "|(connection|become)_password_file)|privilege_escalation\\.become_ask_pass|\\w+_become_plugin\\..*");
+
+    /** What Ansible replaces in {@code ansible_managed} with the file, the user or the time. */
+    private static final Pattern FILLED_IN = Pattern.compile("[{%]");
 
     private final Path folder;
     private final Map<String, Scalar> settings = new LinkedHashMap<>();
@@ -98,7 +102,10 @@ final class AnsibleSettings {
         settings.forEach((key, value) -> {
             String name = VARIABLES.get(key);
             String text = value.text();
-            if (name == null || text.isEmpty()) {
+            if (name == null
+                    || text.isEmpty()
+                    || (name.equals("ansible_managed")
+                            && FILLED_IN.matcher(text).find())) {
                 return;
             } else if (key.endsWith("_file") && !text.matches("[~/$].*")) {
                 Path file = workspace.relativize(folder.resolve(text).normalize());
@@ -174,6 +181,8 @@ final class AnsibleSettings {
                     && list(key)
                             .anyMatch(name -> !folder.resolve(name).normalize().startsWith(inventory));
             if (otherInventory
+                    || (key.equals("defaults.ansible_managed")
+                            && FILLED_IN.matcher(value.text()).find())
                     || (NOT_FOLLOWED.matcher(key).matches() && !value.text().matches("(?i)|false|no|0"))) {
                 note.accept(value.origin(), KeyPath.of(key.split("\\.", 2)));
             }

@@ -28,7 +28,9 @@ record SchemaDefaults(Subschemas parts) {
             schema.path("properties").properties().forEach(property -> {
                 JsonNode value = property.getValue().path("default");
                 if (!value.isMissingNode()) {
-                    defaults.put(property.getKey(), JsonValues.ofJson(value.toString()));
+                    defaults.put(
+                            property.getKey(),
+                            value.isTextual() ? value.textValue() : JsonValues.ofJson(value.toString()));
                 } else if (!defaults.containsKey(property.getKey())) {
                     defaults.put(property.getKey(), null);
                 }

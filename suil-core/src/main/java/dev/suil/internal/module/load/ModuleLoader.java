@@ -16,6 +16,7 @@ import dev.suil.internal.module.yaml.YamlModules;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.template.Variables;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.YamlFiles;
 import dev.suil.internal.workspace.ModuleHomes;
@@ -350,7 +351,10 @@ public final class ModuleLoader {
         Optional<ConfigSchema> schema = schema(folder, problems);
         Configuration configuration =
                 schema.<Configuration>map(known -> known::problems).orElse(Configuration.any());
-        ModuleScope scope = new ModuleScope(ModuleScope.configurationKeys(folder, schema), schema.orElse(null));
+        ModuleScope scope = new ModuleScope(
+                ModuleScope.configurationKeys(folder, schema),
+                schema.orElse(null),
+                new Variables.Rules(homes.edition().wordsAreBooleans(), folder.ready(), Set.of(), null));
         @Nullable Module<?> own = homes.code().get(folder.name());
         JavaModules java = new JavaModules(homes.surroundings(), loading.types(), folder, digest, scope, configuration);
         Optional<LoadedModule> module;

@@ -66,7 +66,8 @@ record Definitions(
     private VariableNames withoutVars(Mapping configuration) {
         Set<String> names = new LinkedHashSet<>();
         facts.forEach(fact -> names.add(fact.name()));
-        return scope.names(configuration).with(ModuleScope.FACTS, names);
+        VariableNames known = scope.names(configuration);
+        return known.parts().containsKey(ModuleScope.FACTS) ? known : known.with(ModuleScope.FACTS, names);
     }
 
     /** Checks the definitions themselves for unknown names. */

@@ -6,6 +6,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.data.BareWords;
 import dev.suil.internal.data.Truth;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
@@ -82,7 +83,8 @@ final class KeyCheck {
                 values(typed, use.keys())
                         .filter(value -> value instanceof Scalar word
                                 && word.type() == Scalar.Type.TEXT
-                                && Boolean.FALSE.equals(Truth.ofWord(word.text())))
+                                && Boolean.FALSE.equals(Truth.ofWord(word.text()))
+                                && !(scope.rules().wordsAreBooleans() && BareWords.truth(word.text()) != null))
                         .forEach(value -> found.add(Problem.of(
                                         ProblemCode.MODULE_TEMPLATE,
                                         use.place().apply(use.keys().get(0)),

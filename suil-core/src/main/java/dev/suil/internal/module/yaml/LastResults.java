@@ -7,6 +7,7 @@ import dev.suil.data.Value;
 import dev.suil.internal.module.Configuration;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.plan.Declarations;
+import dev.suil.internal.secret.Masking;
 import dev.suil.internal.types.base.HostFacts;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -16,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -61,6 +61,28 @@ final class LastResults {
         }
     }
 
+    private static final class Watched implements Function<Secret, String>, Masking {
+        private final Function<Secret, String> reveal;
+        private boolean used;
+
+        Watched(Function<Secret, String> reveal) {
+            this.reveal = reveal;
+        }
+
+        @Override
+        public String apply(Secret secret) {
+            used = true;
+            return reveal.apply(secret);
+        }
+
+        @Override
+        public void mask(String text) {
+            if (reveal instanceof Masking masking) {
+                masking.mask(text);
+            }
+        }
+    }
+
     LastResults(ModuleFolder folder) {
         this.folder = folder;
     }
@@ -96,12 +118,9 @@ final class LastResults {
         if (known != null) {
             return known;
         }
-        AtomicBoolean secrets = new AtomicBoolean();
-        Declarations result = declare.apply(secret -> {
-            secrets.set(true);
-            return reveal.apply(secret);
-        });
-        if (!secrets.get()) {
+        Watched watched = new Watched(reveal);
+        Declarations result = declare.apply(watched);
+        if (!watched.used) {
             declared.keep(configuration, node, facts, result);
         }
         return result;
@@ -146,7 +165,7 @@ final class LastResults {
 
     /** Equal, and written at the same places: resources point to them. */
     @SuppressWarnings("ReferenceEquality") // nodes share most values
-    private static boolean same(Value one, Value other) {
+    static boolean same(Value one, Value other) {
         if (one == other) {
             return true;
         } else if (one instanceof Mapping a && other instanceof Mapping b) {

@@ -2,6 +2,7 @@ package dev.suil.internal.module.yaml;
 
 import dev.suil.SuilException;
 import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.data.Value;
 import dev.suil.internal.module.Configuration;
@@ -9,6 +10,7 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.LoadedModule.Rendering;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.Notifications;
 import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.module.Texts;
@@ -42,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A module that is written as a {@code module.yaml}. */
@@ -54,7 +57,8 @@ record YamlModule(
         KeyCheck keys,
         Definitions definitions,
         Configuration rules,
-        LastResults last)
+        LastResults last,
+        Surprises surprises)
         implements LoadedModule {
 
     @Override
@@ -114,6 +118,38 @@ record YamlModule(
             }
         }
         return warnings;
+    }
+
+    @Override
+    public List<Problem> warnings(Mapping configuration, NodeContext node) {
+        List<Problem> warnings = new ArrayList<>(warnings(configuration));
+        if (folder.ready()) {
+            return warnings;
+        }
+        Set<List<Object>> lines = warnings.stream().map(YamlModule::line).collect(Collectors.toSet());
+        ModuleScope scope = definitions.scope();
+        warnings.addAll(surprises.unsupplied(
+                name -> definitions.names(configuration).parts().containsKey(name)));
+        surprises
+                .of(configuration, (numberKeys, found) -> {
+                    Map<String, @Nullable Object> facts = standIns(true);
+                    with(
+                                    new ModuleScope(
+                                            scope.keys(),
+                                            scope.schema(),
+                                            scope.rules().warning(numberKeys, found)),
+                                    facts)
+                            .declare(configuration, Secret::digest, node, facts, new Problems());
+                })
+                .stream()
+                .filter(warning -> !lines.contains(line(warning)))
+                .forEach(warnings::add);
+        return warnings;
+    }
+
+    private static List<Object> line(Problem problem) {
+        Origin place = problem.place();
+        return place == null ? List.of() : List.of(place.file(), place.line());
     }
 
     @Override
@@ -191,6 +227,10 @@ record YamlModule(
 
     @Override
     public LoadedModule assuming(Map<String, @Nullable Object> facts) {
+        return with(definitions.scope(), facts);
+    }
+
+    private YamlModule with(ModuleScope scope, Map<String, @Nullable Object> facts) {
         return new YamlModule(
                 digest,
                 folder,
@@ -198,9 +238,10 @@ record YamlModule(
                 yaml,
                 names,
                 keys,
-                new Definitions(definitions.scope(), definitions.facts(), definitions.vars(), facts),
+                new Definitions(scope, definitions.facts(), definitions.vars(), facts),
                 rules,
-                last);
+                last,
+                surprises);
     }
 
     @Override

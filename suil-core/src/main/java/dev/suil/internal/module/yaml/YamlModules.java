@@ -28,6 +28,7 @@ public record YamlModules(ModuleFolder folder, String digest, ModuleScope scope,
                 new KeyCheck(templates, yaml, scope),
                 new Definitions(scope, yaml.facts(), yaml.vars(), null),
                 configuration,
-                new LastResults(folder));
+                new LastResults(folder),
+                new Surprises(folder, templates));
     }
 }

@@ -176,7 +176,16 @@ record YamlResources(
         Variables.Found found = each.find(variables);
         @Nullable Map<?, ?> open = entries(found.open());
         @Nullable Map<?, ?> revealed = entries(found.revealed());
-        if (open == null || revealed == null) {
+        if (open == null || revealed == null
+                ? variables.isSecret(found.open())
+                : !open.keySet().equals(revealed.keySet())) {
+            problems.add(
+                    Problem.of(ProblemCode.MODULE_RESOURCE, each.place(), Messages.text("YamlResources.secretDecides"))
+                            .withPath(RESOURCES.child("each"))
+                            .withOther(variables.lastSecret())
+                            .withHint(Messages.text("YamlResources.secretDecidesHint")));
+            return List.of();
+        } else if (open == null || revealed == null) {
             Optional<Value> value = each.path().flatMap(path -> ResolvedNode.at(configuration, path));
             String what = value.map(Kinds::one).orElse("this");
             problems.add(Problem.of(
@@ -190,12 +199,9 @@ record YamlResources(
             return List.of();
         }
         List<Map<String, Variables.Found>> rounds = new ArrayList<>();
-        var others = revealed.values().iterator();
-        open.forEach((key, value) -> rounds.add(Map.of(
-                "key",
-                Variables.Found.of(key),
-                "item",
-                new Variables.Found(value, others.hasNext() ? others.next() : null))));
+
+        open.forEach((key, value) -> rounds.add(
+                Map.of("key", Variables.Found.of(key), "item", new Variables.Found(value, revealed.get(key)))));
         return rounds;
     }
 

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -83,13 +84,13 @@ public final class Builtins {
         tests.add("defined", "", (x, args) -> !(x instanceof Undefined));
         tests.add("undefined", "", (x, args) -> x instanceof Undefined);
         tests.add("none", "", (x, args) -> x == null || x.equals(Undefined.EMPTY));
-        tests.add("boolean", "", (x, args) -> x instanceof Boolean);
-        tests.add("true", "", (x, args) -> Boolean.TRUE.equals(x));
-        tests.add("false", "", (x, args) -> Boolean.FALSE.equals(x));
-        tests.add("number", "", (x, args) -> Numbers.is(x));
-        tests.add("integer", "", (x, args) -> x instanceof Number && Numbers.isWhole(x));
-        tests.add("float", "", (x, args) -> x instanceof Number && !Numbers.isWhole(x));
-        tests.add("string", "", (x, args) -> x instanceof String);
+        tests.add("boolean", "", (x, args) -> Meanings.ask(x, Boolean.class::isInstance));
+        tests.add("true", "", (x, args) -> Meanings.ask(x, Boolean.TRUE::equals));
+        tests.add("false", "", (x, args) -> Meanings.ask(x, Boolean.FALSE::equals));
+        tests.add("number", "", (x, args) -> isOfKind(x, Numbers::is));
+        tests.add("integer", "", (x, args) -> isOfKind(x, one -> one instanceof Number && Numbers.isWhole(one)));
+        tests.add("float", "", (x, args) -> isOfKind(x, one -> one instanceof Number && !Numbers.isWhole(one)));
+        tests.add("string", "", (x, args) -> isOfKind(x, String.class::isInstance));
         tests.add("mapping", "", (x, args) -> x instanceof Map);
         tests.add("sequence", "", (x, args) -> hasItems(x));
         tests.add("iterable", "", (x, args) -> hasItems(Undefined.used(x)));
@@ -112,7 +113,7 @@ public final class Builtins {
             if (other != null && !(other instanceof Boolean)) {
                 throw new IllegalArgumentException(Messages.text("Builtins.sameAs"));
             }
-            return Objects.equals(x, other);
+            return Meanings.ask(x, one -> Objects.equals(one, other));
         });
         tests.add("eq equalto ==", "other", (x, args) -> Python.equal(x, args.required("other")));
         tests.add("ne !=", "other", (x, args) -> !Python.equal(x, args.required("other")));
@@ -131,13 +132,20 @@ public final class Builtins {
         return tests.all();
     }
 
+    private static boolean isOfKind(@Nullable Object value, Predicate<@Nullable Object> kind) {
+        Meanings.usedAsString(value);
+        if (Meanings.isStringInAnsible(value)) {
+            Meanings.usedAsNumber(value);
+        }
+        return Meanings.ask(value, kind::test);
+    }
+
     private static boolean hasItems(@Nullable Object value) {
         return value instanceof String || value instanceof Collection || value instanceof Map;
     }
 
     private static boolean hasAll(@Nullable Object all, @Nullable Object some) {
-        List<@Nullable Object> items = Python.list(all);
-        return Python.list(some).stream().allMatch(item -> Python.contains(items, item));
+        return Python.list(some).stream().allMatch(ValueSet.of(Python.list(all))::contains);
     }
 
     private static Object version(@Nullable Object value, Builtin.Arguments args) {

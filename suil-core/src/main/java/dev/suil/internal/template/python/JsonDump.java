@@ -28,7 +28,8 @@ record JsonDump(int indent, boolean sorted, boolean ascii, String comma, String 
     }
 
     String text(@Nullable Object given, int depth) {
-        Object value = Undefined.used(given);
+        Deadline.check();
+        Object value = Meanings.typed(Undefined.used(given));
         if (value instanceof Map<?, ?> map) {
             List<@Nullable Object> keys = Python.list(map);
             if (sorted) {
@@ -47,7 +48,9 @@ record JsonDump(int indent, boolean sorted, boolean ascii, String comma, String 
             return group("[", "]", depth, Python.each(value, item -> text(item, depth + 1)));
         } else if (value instanceof Number number) {
             String text = Numbers.text(number);
-            return text.matches("[-+]?0[\\dxo].*") ? quoted(text) : text.replaceFirst("^\\+", "");
+            return text.matches("[-+]?0[\\dxo].*") || Meanings.isStringInAnsible(number)
+                    ? quoted(text)
+                    : text.replaceFirst("^\\+", "");
         }
         return value == null || value instanceof Boolean ? String.valueOf(value) : quoted(Python.str(value));
     }

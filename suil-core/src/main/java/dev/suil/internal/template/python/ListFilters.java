@@ -9,7 +9,6 @@ import dev.suil.internal.text.Messages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -187,12 +186,10 @@ final class ListFilters {
 
     private static List<@Nullable Object> unique(
             List<@Nullable Object> items, Function<@Nullable Object, @Nullable Object> key) {
-        List<@Nullable Object> seen = new ArrayList<>();
+        ValueSet seen = ValueSet.of(List.of());
         List<@Nullable Object> unique = new ArrayList<>();
-        Set<String> texts = new HashSet<>();
         for (Object item : items) {
-            Object one = key.apply(item);
-            if (one instanceof String text ? texts.add(text) : !Python.contains(seen, one) && seen.add(one)) {
+            if (seen.add(key.apply(item))) {
                 unique.add(item);
             }
         }
@@ -201,7 +198,8 @@ final class ListFilters {
 
     private static List<@Nullable Object> among(@Nullable Object value, List<@Nullable Object> other, boolean wanted) {
         List<@Nullable Object> items = list(value);
-        items.removeIf(item -> Python.contains(other, item) != wanted);
+        ValueSet others = ValueSet.of(other);
+        items.removeIf(item -> others.contains(item) != wanted);
         return unique(items, item -> item);
     }
 
@@ -261,6 +259,7 @@ final class ListFilters {
     }
 
     private static List<@Nullable Object> flattened(@Nullable Object value, int levels, boolean skipNulls) {
+        Deadline.check();
         List<@Nullable Object> flat = new ArrayList<>();
         for (Object item : list(value)) {
             if (item instanceof List && levels > 0) {
@@ -318,7 +317,9 @@ final class ListFilters {
     }
 
     private static Object combined(List<@Nullable Object> low, List<@Nullable Object> high, String how) {
-        low.removeIf(item -> how.endsWith("_rp") && Python.contains(high, item));
+        if (how.endsWith("_rp")) {
+            low.removeIf(ValueSet.of(high)::contains);
+        }
         return switch (how) {
             case "replace" -> high;
             case "keep" -> low;

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ public final class Numbers {
         if (!(value instanceof Number number)) {
             throw Python.expected(Messages.text("Kinds.number"), value);
         }
+        Meanings.usedAsNumber(value);
         if (!isWhole(value)) {
             return new BigDecimal(finite(number.doubleValue()));
         }
@@ -101,7 +103,7 @@ public final class Numbers {
 
     /** A number as Python prints it. A whole number from the data keeps its text, because 0644 can be a mode. */
     public static String text(Number value) {
-        if (isWhole(value)) {
+        if (isWhole(value) || Meanings.isStringInAnsible(value)) {
             return value.toString();
         }
         double number = finite(value.doubleValue());
@@ -124,6 +126,7 @@ public final class Numbers {
     }
 
     private static double real(@Nullable Object value) {
+        Meanings.usedAsNumber(value);
         return value instanceof Number number
                 ? number.doubleValue()
                 : exact(value).doubleValue();
@@ -214,8 +217,12 @@ public final class Numbers {
     /** The filters for numbers. */
     static void addFilters(Builtin.Table filters) {
         filters.add("int", "default base", (x, args) -> {
-            Object number = integer(Undefined.used(x), args.number("base", 10));
-            return number != null ? number : args.given("default") ? args.get("default") : Long.valueOf(0);
+            Object number = Meanings.ask(
+                            Undefined.used(x),
+                            one -> Optional.ofNullable(integer(one, args.number("base", 10)))
+                                    .or(() -> args.given("default") ? Optional.empty() : Optional.of(0L)))
+                    .orElse(null);
+            return number != null ? number : args.get("default");
         });
         filters.add("float", "default", (x, args) -> {
             Double number =

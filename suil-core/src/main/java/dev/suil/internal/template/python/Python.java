@@ -50,7 +50,8 @@ public final class Python {
     }
 
     public static boolean isTrue(@Nullable Object value) {
-        return value instanceof String text ? !text.isEmpty() : Truth.ofObject(Undefined.used(value));
+        return Meanings.ask(
+                value, one -> one instanceof String text ? !text.isEmpty() : Truth.ofObject(Undefined.used(one)));
     }
 
     /** Any value as a string, like {@code str()}. */
@@ -72,7 +73,9 @@ public final class Python {
             return Numbers.text(number);
         } else if (value instanceof String text) {
             return quoted(text);
-        } else if (value instanceof Map<?, ?> map) {
+        }
+        Deadline.check();
+        if (value instanceof Map<?, ?> map) {
             StringJoiner all = new StringJoiner(", ", "{", "}");
             map.forEach((key, item) -> all.add(repr(key) + ": " + repr(item)));
             return all.toString();
@@ -159,9 +162,13 @@ public final class Python {
     public static boolean equal(@Nullable Object left, @Nullable Object right) {
         Object a = Undefined.used(left);
         Object b = Undefined.used(right);
-        if (Numbers.is(a) && Numbers.is(b)) {
+        if (a instanceof String || b instanceof String) {
+            return a instanceof String text ? equalsText(text, b) : equalsText(String.valueOf(b), a);
+        } else if (Numbers.is(a) && Numbers.is(b)) {
             return Numbers.exact(a).compareTo(Numbers.exact(b)) == 0;
-        } else if (a instanceof Map<?, ?> one && b instanceof Map<?, ?> other) {
+        }
+        Deadline.check();
+        if (a instanceof Map<?, ?> one && b instanceof Map<?, ?> other) {
             return one.size() == other.size()
                     && one.keySet().stream()
                             .allMatch(key -> other.containsKey(key) && equal(one.get(key), other.get(key)));
@@ -173,11 +180,32 @@ public final class Python {
         return Objects.equals(a, b);
     }
 
+    private static boolean equalsText(String text, @Nullable Object other) {
+        if (text.equals(other) || (Meanings.isStringInAnsible(other) && text.equals(String.valueOf(other)))) {
+            return true;
+        }
+        if (other instanceof Number && text.equals(other.toString())) {
+            Meanings.usedAsString(text);
+        }
+        return Meanings.ask(text, one -> one instanceof Boolean && equal(one, other));
+    }
+
+    /** A value for use as a key, which Java then compares without a time limit. */
+    public static @Nullable Object asKey(@Nullable Object value) {
+        if (value instanceof Map || value instanceof Collection) {
+            var unused = ValueSet.hash(value);
+        }
+        return Undefined.used(value);
+    }
+
     /** Compares like {@code compareTo}. */
     public static int compare(@Nullable Object a, @Nullable Object b) {
         if (Numbers.is(a) && Numbers.is(b)) {
             return Numbers.exact(a).compareTo(Numbers.exact(b));
         } else if (a instanceof String one && b instanceof String other) {
+            if (one.length() != other.length() && Meanings.isNumberKey(other)) {
+                Meanings.usedAsString(one);
+            }
             return Arrays.compare(one.codePoints().toArray(), other.codePoints().toArray());
         } else if (a instanceof List<?> one
                 && b instanceof List<?> other
@@ -203,7 +231,7 @@ public final class Python {
 
     /** The key under which {@code map} holds {@code key}; null if there is none. In data, all keys are strings. */
     public static @Nullable Object key(Map<?, ?> map, @Nullable Object wanted) {
-        Object key = Undefined.used(wanted);
+        Object key = asKey(wanted);
         if (key == null || map.containsKey(key)) {
             return key;
         } else if (key instanceof Number || key instanceof Boolean) {

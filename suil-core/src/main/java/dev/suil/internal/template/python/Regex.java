@@ -6,6 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,6 +23,9 @@ final class Regex {
             Pattern.DOTALL);
     private static final Pattern REFERENCE = Pattern.compile("\\\\(?:g<(\\w+)>|([1-9]\\d?)|(.))", Pattern.DOTALL);
     private static final int MOST_STEPS = 200_000_000;
+
+    /** Java's matcher needs a few hundred bytes of stack for each repetition of a group, as in {@code (.|\n)*}. */
+    private static final long LARGE_STACK = 256L * 1024 * 1024;
 
     private final Map<String, Integer> names = new HashMap<>();
     private final Pattern pattern;
@@ -90,8 +96,31 @@ final class Regex {
         });
     }
 
+    /** {@code rule}, repeated on a thread with a large stack if the usual one is too small. */
+    private static Builtin.Rule deep(Builtin.Rule rule) {
+        return (x, args) -> {
+            try {
+                return rule.apply(x, args);
+            } catch (StackOverflowError e) {
+                return onLargeStack(() -> rule.apply(x, args));
+            }
+        };
+    }
+
+    private static @Nullable Object onLargeStack(Supplier<@Nullable Object> search) {
+        CompletableFuture<@Nullable Object> result = CompletableFuture.supplyAsync(
+                search, task -> new Thread(null, task, "suil-regex", LARGE_STACK).start());
+        try {
+            return result.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : new IllegalArgumentException(Messages.text("Regex.tooDeep"));
+        }
+    }
+
     static void addFilters(Builtin.Table filters) {
-        filters.add("regex_replace", "pattern replacement ignorecase multiline count", (x, args) -> {
+        filters.add("regex_replace", "pattern replacement ignorecase multiline count", deep((x, args) -> {
             Regex regex = new Regex(args.text("pattern", ""), args);
             String replacement = args.text("replacement", "");
             int count = args.number("count", 0);
@@ -99,8 +128,8 @@ final class Regex {
             return regex.in(x)
                     .replaceAll(match -> Matcher.quoteReplacement(
                             count > 0 && done[0]++ >= count ? match.group() : regex.expanded(replacement, match)));
-        });
-        filters.add("regex_search", "regex *", (x, args) -> {
+        }));
+        filters.add("regex_search", "regex *", deep((x, args) -> {
             Regex regex = new Regex(args.text("regex"), args);
             Matcher match = regex.in(x);
             if (!match.find()) {
@@ -111,8 +140,8 @@ final class Regex {
                     : Python.each(
                             args.from(1),
                             name -> regex.group(match, Python.string(name).replaceAll("^\\\\(g<)?|>$", "")));
-        });
-        filters.add("regex_findall", "regex multiline ignorecase", (x, args) -> {
+        }));
+        filters.add("regex_findall", "regex multiline ignorecase", deep((x, args) -> {
             List<Object> all = new ArrayList<>();
             for (Matcher match = new Regex(args.text("regex"), args).in(x); match.find(); ) {
                 List<String> parts = new ArrayList<>();
@@ -122,7 +151,7 @@ final class Regex {
                 all.add(parts.size() == 1 ? parts.get(0) : new Tuple(parts));
             }
             return all;
-        });
+        }));
         filters.add(
                 "regex_escape",
                 "re_type",
@@ -141,11 +170,11 @@ final class Regex {
         tests.add(
                 "match",
                 parameters,
-                (x, args) -> new Regex(args.text("pattern"), args).in(x).lookingAt());
+                deep((x, args) -> new Regex(args.text("pattern"), args).in(x).lookingAt()));
         tests.add(
                 "search regex",
                 parameters,
-                (x, args) -> new Regex(args.text("pattern"), args).in(x).find());
+                deep((x, args) -> new Regex(args.text("pattern"), args).in(x).find()));
     }
 
     /** A string that stops a search which would not end. */
@@ -162,6 +191,8 @@ final class Regex {
         public char charAt(int index) {
             if (++steps > MOST_STEPS) {
                 throw new IllegalArgumentException(Messages.text("Regex.tooSlow"));
+            } else if (steps % 1_000_000 == 0) {
+                Deadline.check();
             }
             return text.charAt(index);
         }

@@ -63,9 +63,18 @@ final class YamlDump {
         return dump.out + (args.flag("explicit_end", false) ? "...\n" : "");
     }
 
+    /** Whether YAML 1.1 reads {@code text} without quotes as a string. */
+    static boolean isPlainString(String text) {
+        return !TYPED.matcher(text).matches();
+    }
+
     /** @param outer the indentation of the enclosing list or mapping; negative at the top */
     private void node(@Nullable Object given, int outer, boolean flow, boolean inMapping, boolean key) {
-        Object value = Undefined.used(given);
+        Deadline.check();
+        Object value = Meanings.typed(Undefined.used(given));
+        if (key) {
+            Meanings.usedAsString(value);
+        }
         int inner = outer < 0 ? step : outer + step;
         if (!(value instanceof Map || value instanceof Collection)) {
             scalar(value, inner, flow, key);

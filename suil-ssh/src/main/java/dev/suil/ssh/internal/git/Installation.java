@@ -5,6 +5,7 @@ import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.revision.Revision;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.workspace.Edition;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.ModuleSource;
 import dev.suil.internal.workspace.ModulesFile;
@@ -44,7 +45,7 @@ public final class Installation {
         }
         ModulesFile file = read(workspace);
         return new Installing(
-                        new ModuleHomes(new Revision(workspace), Surroundings.of(workspace, cache), file, Map.of()),
+                        new ModuleHomes(new Revision(workspace), Surroundings.of(workspace, cache), file, Map.of(), Edition.FIRST),
                         git)
                 .all();
     }

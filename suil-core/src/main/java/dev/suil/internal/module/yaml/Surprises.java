@@ -1,0 +1,109 @@
+package dev.suil.internal.module.yaml;
+
+import dev.suil.SuilException;
+import dev.suil.data.Mapping;
+import dev.suil.data.Scalar;
+import dev.suil.data.Secret;
+import dev.suil.data.Sequence;
+import dev.suil.data.Value;
+import dev.suil.internal.data.BareWords;
+import dev.suil.internal.data.WrittenNumber;
+import dev.suil.internal.module.ModuleFolder;
+import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.template.PlainValues;
+import dev.suil.internal.template.Templates;
+import dev.suil.problem.Problem;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what a module's templates make of a configuration, but their author hardly expects. Thread-safe. */
+final class Surprises {
+
+    private static final Pattern NUMBER = Pattern.compile("0|-?[1-9]\\d*");
+
+    private final ModuleFolder folder;
+    private final Templates templates;
+
+    private @Nullable List<Map.Entry<String, Problem>> unsupplied;
+    private boolean tried;
+    private @Nullable Mapping last;
+    private List<Problem> found = List.of();
+
+    /** Declares the module for a made-up host. */
+    interface Trial {
+        void run(Set<String> numberKeys, Consumer<Problem> warnings);
+    }
+
+    Surprises(ModuleFolder folder, Templates templates) {
+        this.folder = folder;
+        this.templates = templates;
+    }
+
+    /** The names of Ansible that are not {@code known} as keys or variables either. */
+    synchronized List<Problem> unsupplied(Predicate<String> known) {
+        if (unsupplied == null) {
+            try {
+                unsupplied = templates.unsupplied(folder.names("templates"));
+            } catch (IOException e) {
+                unsupplied = List.of(); // loading the module reports it
+            }
+        }
+        return unsupplied.stream()
+                .filter(one -> !known.test(one.getKey()))
+                .map(Map.Entry::getValue)
+                .distinct()
+                .toList();
+    }
+
+    /** The warnings of a trial. It runs once for the module's own values, and then only for data that can surprise. */
+    synchronized List<Problem> of(Mapping configuration, Trial trial) {
+        Set<String> numberKeys = new HashSet<>();
+        boolean doubtful = isDoubtful(configuration, numberKeys)
+                || !Collections.disjoint(configuration.entries().keys(), ModuleScope.RESERVED);
+        if (tried && !doubtful) {
+            return List.of();
+        }
+        if (last == null || !LastResults.same(last, configuration)) {
+            Set<Problem> warnings = new LinkedHashSet<>();
+            try {
+                trial.run(numberKeys, warnings::add);
+            } catch (SuilException e) {
+                // declaring the module reports it
+            }
+            tried = true;
+            last = configuration;
+            found = List.copyOf(warnings);
+        }
+        return found;
+    }
+
+    private boolean isDoubtful(Value value, Set<String> numberKeys) {
+        boolean doubtful = false;
+        if (value instanceof Mapping mapping) {
+            for (int i = 0; i < mapping.entries().size(); i++) {
+                String key = mapping.entries().key(i);
+                doubtful |= isDoubtful(mapping.entries().value(i), numberKeys);
+                if (templates.isJinja() && NUMBER.matcher(key).matches()) {
+                    doubtful |= numberKeys.add(key);
+                }
+            }
+        } else if (value instanceof Sequence list) {
+            for (Value item : list.items()) {
+                doubtful |= isDoubtful(item, numberKeys);
+            }
+        } else if (value instanceof Scalar scalar) {
+            return BareWords.truth(scalar.text()) != null
+                    || PlainValues.of(scalar, Secret::digest) instanceof WrittenNumber;
+        }
+        return doubtful;
+    }
+}

@@ -1,0 +1,62 @@
+package dev.suil.internal.workspace;
+
+import dev.suil.data.KeyPath;
+import dev.suil.data.Scalar;
+import dev.suil.data.Written;
+import dev.suil.internal.data.Contents;
+import dev.suil.internal.data.Kinds;
+import dev.suil.internal.problem.Problems;
+import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.revision.Revision;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.yaml.YamlReader;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** The key {@code edition} of {@code data/common.yaml}. A later edition has better defaults. */
+public enum Edition {
+    FIRST,
+    SECOND;
+
+    static final String KEY = "edition";
+
+    /** Whether an unquoted {@code no} is false wherever a template asks for truth. */
+    public boolean wordsAreBooleans() {
+        return this != FIRST;
+    }
+
+    /** Whether the ready modules need no entry in {@code modules.yaml}. */
+    public boolean hasReadyModules() {
+        return this != FIRST;
+    }
+
+    /** The edition of a folder, which need not be a workspace. {@link CommonFile} reports what is wrong with it. */
+    static Edition of(FileTree workspace) {
+        try {
+            return workspace
+                    .content(workspace.stored(CommonFile.FILE), Revision.LARGE)
+                    .map(bytes -> Contents.entries(YamlReader.readLayer(bytes.toArray(), CommonFile.FILE)
+                            .root()))
+                    .map(entries -> read(entries.get(KEY), new Problems()))
+                    .orElse(FIRST);
+        } catch (IOException e) {
+            return FIRST;
+        }
+    }
+
+    static Edition read(@Nullable Written value, Problems problems) {
+        if (value == null || value instanceof Scalar scalar && scalar.isNull()) {
+            return FIRST;
+        }
+        String word = value instanceof Scalar scalar ? scalar.text() : Kinds.one(value);
+        if (!word.equals("1") && !word.equals("2")) {
+            problems.add(
+                    Problem.of(ProblemCode.WORKSPACE_BAD_VALUE, value.origin(), Messages.text("Edition.unknown", word))
+                            .withPath(KeyPath.of(KEY))
+                            .withHint(Messages.text("Edition.unknownHint")));
+        }
+        return word.equals("2") ? SECOND : FIRST;
+    }
+}

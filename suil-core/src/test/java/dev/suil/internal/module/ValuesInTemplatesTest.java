@@ -1,0 +1,294 @@
+package dev.suil.internal.module;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.data.Mapping;
+import dev.suil.data.Secret;
+import dev.suil.internal.plan.Desired;
+import dev.suil.internal.secret.Age;
+import dev.suil.internal.secret.EncryptedValue;
+import dev.suil.internal.secret.Identities;
+import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.secret.Revealer;
+import dev.suil.problem.Problem;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the data says is what a template gets. */
+class ValuesInTemplatesTest {
+
+    private static final String JINJA = "templates: jinja\n";
+    private static final String WORDS =
+            "{debug: no, tls: yes, quoted: 'no', m: {b: no}, users: [{name: a, admin: yes}, {name: b, admin: no}]}";
+
+    @TempDir
+    private Path folder;
+
+    private final Age.NewKey key = Age.newKey();
+    private final Revealer revealer = new Revealer(Identities.parse(key.identity()));
+
+    private LoadedModule module(String yaml) {
+        return new Workspace(folder).file("modules/m/module.yaml", yaml).load("m");
+    }
+
+    private LoadedModule template(String head, String template) {
+        new Workspace(folder).file("modules/m/templates/t", template);
+        return module(head + "resources: [{thing: a, template: t}]");
+    }
+
+    private void secondEdition() {
+        new Workspace(folder).file("data/common.yaml", "edition: 2");
+    }
+
+    private List<ThingType.Thing> things(LoadedModule module, String data) {
+        Mapping configuration = Workspace.configuration(data);
+        return Desired.of(
+                        "m",
+                        module.declare(configuration, Secret::digest, Workspace.NODE, false),
+                        module.declare(configuration, revealer, Workspace.NODE, false))
+                .resources()
+                .stream()
+                .map(item -> (ThingType.Thing) item.applied())
+                .toList();
+    }
+
+    private String text(LoadedModule module, String data) {
+        return things(module, data).get(0).fieldValues().get("template");
+    }
+
+    private static List<String> warnings(LoadedModule module, String data) {
+        return Stream.concat(
+                        module.warnings().stream(),
+                        module.warnings(Workspace.configuration(data), Workspace.NODE).stream())
+                .map(one -> one.place() + " " + one.message())
+                .toList();
+    }
+
+    private String secret(String name, String text) {
+        return name + ": "
+                + EncryptedValue.write(
+                        Age.encrypt(text.getBytes(StandardCharsets.UTF_8), Recipients.parse(key.recipient())))
+                + "\n";
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '`',
+            value = {
+                "{{ users | selectattr('admin') | map(attribute='name') | join }}; ab; a",
+                "{{ debug | ternary('on', 'off') }}; on; off",
+                "{% if debug %}on{% else %}off{% endif %}; on; off",
+                "{{ tls == true }} {{ debug is false }}; False False; True True",
+                "{{ m | to_json }}; {\"b\": \"no\"}; {\"b\": false}"
+            })
+    void unquotedNoIsFalseOrWarnedAbout(String template, String first, String second) {
+        assertThat(text(template(JINJA, template), WORDS)).isEqualTo(first);
+        assertThat(warnings(template(JINJA, template), WORDS))
+                .isNotEmpty()
+                .allMatch(line -> line.startsWith("modules/m/templates/t:1"));
+        secondEdition();
+        assertThat(text(template(JINJA, template), WORDS)).isEqualTo(second);
+        assertThat(warnings(template(JINJA, template), WORDS)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", JINJA})
+    void wordDecidesInBothLanguagesAndPrintsAsWritten(String head) {
+        String yaml = head
+                + "vars: {own: [{name: c, admin: off}]}\nresources: [{thing: '{{ item.name }}', each: \"(users + own) | selectattr('admin')\"}]";
+        assertThat(things(module(yaml), WORDS)).hasSize(3);
+        assertThat(warnings(module(yaml), WORDS)).hasSize(2);
+        secondEdition();
+        assertThat(things(module(yaml), WORDS))
+                .extracting(ThingType.Thing::name)
+                .containsExactly("a");
+        assertThat(text(
+                        template(
+                                head,
+                                "{{ debug }} {{ 1 if debug == 'no' }} {{ [debug, quoted, debug | string] | json }}"),
+                        WORDS))
+                .isEqualTo("no 1 [false,\"no\",\"no\"]");
+    }
+
+    @Test
+    void numbersThatAnsibleReadsDifferentlyKeepTheirTextOrAreWarnedAbout() {
+        assertThat(text(template(JINJA, "{{ rev }} {{ rev | to_json }} {{ rev == '1234e56' }}"), "rev: 1234e56"))
+                .isEqualTo("1234e56 \"1234e56\" True");
+        assertThat(warnings(template(JINJA, "{% for p in ports %}\n{{ p == 443 }}{% endfor %}"), "ports: {443: https}"))
+                .containsExactly(
+                        "modules/m/templates/t:2:1 the key 443 counts as a string here, but as a number in Ansible");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '`',
+            value = {
+                "{{ host }}:{{ key }}:{{ item }}:{{ facts }}; db:k:i:f; 0",
+                "{{ node.size }} {{ os | upper }} {{ [host, key] | join('/') }}; 3 BSD db/k; 0",
+                "{{ host.hostname }}; web-01; 1",
+                "{{ node | length }}; 3; 1",
+                "{{ suil.builtin('host').hostname }} {{ suil.data('node').name }}; web-01 own; 0",
+                "{% for host in [1] %}{{ host }}{% endfor %}; 1; 0"
+            })
+    void builtInNameHidesNoKeyInSilence(String template, String expected, int warnings) {
+        String data = "{host: db, key: k, item: i, facts: f, os: bsd, node: {size: 3, name: own}}";
+        assertThat(text(template(JINJA, template), data)).isEqualTo(expected);
+        assertThat(warnings(template(JINJA, template), data)).hasSize(warnings);
+        assertThat(text(template("", template), data)).isEqualTo(expected);
+    }
+
+    @Test
+    void keyOfAnEachWinsWithAWarning() {
+        LoadedModule module = module("resources: [{thing: \"{{ key }}{{ suil.data('key') }}\", each: xs, when: host}]");
+        assertThat(things(module, "{key: k, xs: [a, b], host: db}"))
+                .extracting(ThingType.Thing::name)
+                .containsExactly("0k", "1k");
+        assertThat(warnings(module, "{key: k, xs: [a, b], host: db}"))
+                .singleElement()
+                .asString()
+                .contains("'key' is suil's own value");
+        assertThat(things(module, "{key: k, xs: [a, b], host: no}")).isEmpty();
+        assertThat(text(template(JINJA, "{{ host | default('localhost') }}"), "{}"))
+                .isEqualTo("localhost");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '`',
+            value = {
+                "aGVsbG8gd29ybGQ=; {{ s | b64decode }}; hello world",
+                "aaaa bbbb cccc; {{ s.split()[2] }}; cccc",
+                "pa$$word; {{ s | replace('$', '$$') }}; pa$$$$word",
+                "a<bcd>e; {% filter upper %}{{ s | e }}{% endfilter %}; `A&LT;BCD&GT;E`",
+                "pg://bob:s3cret@db/x; {{ s | urlsplit('password') }}; s3cret",
+                "{\"a\": {\"b\": \"deep\"}}; {% for v in (s | from_json).a.values() %}{{ v }}{% endfor %}; deep",
+                "one1:two2:six6; {% set a, b, c = s.split(':') %}{{ c }}; six6",
+                "YWJjZA==; {{ [s] | map('b64decode') | join }}; abcd"
+            })
+    void whatIsComputedFromASecretArrivesAndIsMasked(String plain, String template, String expected) {
+        for (String head : List.of("", JINJA)) {
+            assertThat(text(template(head, template), secret("s", plain))).isEqualTo(expected);
+            assertThat(Redactor.of(revealer.texts()).redact("[" + expected + "]"))
+                    .isEqualTo("[***]");
+        }
+    }
+
+    @Test
+    void valuesBesideASecretStayVisibleAndTheirMistakesAreFoundWithoutAKey() {
+        String data = "user:\n  name: alice\n  " + secret("pw", "aGVsbG8=");
+        assertThat(text(
+                        template(
+                                JINJA, "{{ [user] | map(attribute='name') | join | upper }}={{ user.pw | b64decode }}"),
+                        data))
+                .isEqualTo("ALICE=hello");
+        assertThat(Redactor.of(revealer.texts()).redact("alice ALICE hello")).isEqualTo("alice ALICE ***");
+        LoadedModule misspelt = template(JINJA, "{{ user.pw | b64decode }}\n{{ user.nme }}");
+        assertThat(Workspace.problems(
+                        () -> misspelt.declare(Workspace.configuration(data), Secret::digest, Workspace.NODE, false)))
+                .singleElement()
+                .extracting(Problem::hint)
+                .asString()
+                .contains("'name'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "each: s.splitlines()",
+                "each: s.split(':')",
+                "each: s | from_json",
+                "when: s == 'aaaa'  or s | length < 20",
+                "each: parts"
+            })
+    void secretThatDecidesAboutResourcesIsNamed(String line) {
+        LoadedModule module = module("vars: {parts: '{{ s.splitlines() }}'}\nresources:\n  - thing: a\n    " + line);
+        Problem problem = Workspace.problems(() -> things(module, "x: 1\n" + secret("s", "[1,\n2,\n3]")))
+                .get(0);
+        assertThat(problem.message()).startsWith("a secret decides");
+        assertThat(problem.toString()).contains("data/nodes/n.yaml:2:4");
+    }
+
+    @Test
+    void errorShowsNothingThatComesFromASecret() {
+        LoadedModule module = template(JINJA, "{% if s[0] == 'H' %}{{ {'a': 1}[s | lower] }}{% endif %}");
+        assertThat(Workspace.problems(() -> things(module, secret("s", "Hunter22")))
+                        .toString())
+                .contains("secret")
+                .doesNotContainIgnoringCase("hunter");
+    }
+
+    @Test
+    void ansibleNameThatSuilLacksIsReportedBehindAGuard() {
+        LoadedModule module = template(JINJA, """
+            {{ groups['db'] | default([]) }}{% if ansible_eth0 is defined %}{% endif %}
+            {{ ansible_default_ipv4.mtu | default(1) }}{{ ansible_facts['lsb'] | default(1) }}
+            {{ ansible_fqdn }}{{ ansible_default_ipv6.address | default(1) }}{{ ansible_own | default(1) }}""");
+        assertThat(warnings(module, "ansible_own: 1"))
+                .map(line -> line.replaceAll(".*Ansible's '|'.*", ""))
+                .containsExactly("groups", "ansible_eth0", "ansible_default_ipv4.mtu", "ansible_lsb");
+    }
+
+    @Test
+    void blockKeepsWhatItSets() {
+        assertThat(text(
+                        template(JINJA, "{% set x = 1 %}{% block b %}{% set x = 2 %}{{ x }}{% endblock b %}{{ x }}"),
+                        "{}"))
+                .isEqualTo("21");
+        assertThat(warnings(
+                        template(
+                                JINJA,
+                                "{% for x in [1] %}{% block a scoped %}{{ x }}{% endblock %}\n{% block b %}{{ x }}{% endblock %}{% endfor %}\n{% macro m() %}{% block c %}{% endblock %}{% endmacro %}"),
+                        "{}"))
+                .map(line -> line.split(":", -1)[1])
+                .containsExactly("2", "3");
+    }
+
+    @Test
+    void regularExpressionRepeatsAGroupOverALongText() {
+        assertThat(text(
+                        template(
+                                JINJA,
+                                "{{ ('BEGIN' ~ 'x\\n' * 20000 ~ 'END') | regex_replace('BEGIN(.|\\n)*END', 'x') }}"),
+                        "{}"))
+                .isEqualTo("x");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "difference(ys); 30000",
+                "intersect(ys); 30000",
+                "union(ys); 90000",
+                "unique; 60000",
+                "without(ys); 30000"
+            })
+    void listFiltersFinishLongListsWithinTheLimit(String filter, String length) {
+        String template = "{% set ys = range(30000, 90000, 1) %}{{ range(0, 60000, 1) | " + filter + " | length }}";
+        assertThat(text(template("", template), "{}")).isEqualTo(length);
+        assertThat(text(template(JINJA, template), "{}")).isEqualTo(length);
+    }
+
+    @Test
+    @Tag("lengthy")
+    void comparisonEndsAtTheTimeLimit() {
+        LoadedModule module = template(
+                JINJA,
+                "{% set a = [1] %}{% set b = [1] %}" + "{% set a = [a, a] %}{% set b = [b, b] %}".repeat(40)
+                        + "{{ a == b }}");
+        assertThat(Workspace.problems(() -> things(module, "{}")).get(0).message())
+                .contains("longer than 10 seconds");
+    }
+}
