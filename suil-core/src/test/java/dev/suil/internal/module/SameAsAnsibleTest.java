@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.suil.SuilException;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
+import dev.suil.internal.host.Machine;
+import dev.suil.internal.host.Sections;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.Identities;
@@ -16,6 +18,7 @@ import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.template.RandomTemplates;
+import dev.suil.resource.NodeContext;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +33,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,15 +100,27 @@ class SameAsAnsibleTest {
     private final List<String> wrong = new ArrayList<>();
     private final Map<String, Integer> counts = new TreeMap<>();
 
-    @Test
-    void everyCaseIsEqualWarnedAboutOrRefused() throws IOException, InterruptedException {
-        assumeTrue(
-                Files.isExecutable(Path.of(PYTHON))
-                        && new ProcessBuilder(PYTHON, "-c", "import ansible")
-                                        .start()
-                                        .waitFor()
-                                == 0,
-                "needs ansible-core");
+    @BeforeAll
+static void needsAnsible() throws IOException, InterruptedException {
+ assumeTrue(Files.isExecutable(Path.of(PYTHON)) && new ProcessBuilder(PYTHON, "-c", "import ansible").start().waitFor() == 0, "needs ansible-core");
+}
+
+@Test
+void defaultRouteOfThisMachineIsTheOneThatAnsibleFinds() throws IOException {
+  Process setup = new ProcessBuilder(PYTHON, "-m", "ansible.modules.setup", "{\"ANSIBLE_MODULE_ARGS\": {\"gather_subset\": [\"!all\", \"!min\", \"network\"]}}").redirectError(ProcessBuilder.Redirect.DISCARD).start();
+  JsonNode route = new ObjectMapper().readTree(setup.getInputStream()).at("/ansible_facts/ansible_default_ipv4");
+  assumeTrue(route.has("gateway"), "needs a default route");
+  Process probe = new ProcessBuilder("sh", "-c", Sections.script("m", Machine.sections())).start();
+  Map<String, Object> host = Machine.parse(Sections.answers("m", Machine.sections(), probe.getInputStream().readAllBytes())).host();
+  NodeContext node = new NodeContext("n", "r", Workspace.NODE.os(), host);
+  for (String name : List.of("address", "interface", "gateway", "netmask", "network", "prefix")) {
+    LoadedModule module = new Workspace(folder).file("modules/m/module.yaml", "templates: jinja\nresources: [{thing: '{{ ansible_default_ipv4." + name + " }}'}]").load("m");
+    assertThat(module.declare(Workspace.configuration("{}"), Secret::digest, node, false).resources().get(0).resource().id().name()).isEqualTo(route.path(name).asText());
+  }
+}
+
+@Test
+    void everyCaseIsEqualWarnedAboutOrRefused() throws IOException {
         RandomTemplates random = new RandomTemplates(FORMS);
         List<String> sources = Stream.generate(random::next)
                 .limit(Integer.getInteger("suil.cases", 400))

@@ -291,4 +291,13 @@ class ValuesInTemplatesTest {
         assertThat(Workspace.problems(() -> things(module, "{}")).get(0).message())
                 .contains("longer than 10 seconds");
     }
+
+
+@Test
+void defaultOfASchemaIsAWordToo() {
+  new Workspace(folder).file("modules/m/schema.yaml", "properties: {debug: {type: boolean, default: no}}");
+  assertThat(warnings(template(JINJA, "{{ 1 if debug else 0 }}"), "{}")).hasSize(1);
+  secondEdition();
+  assertThat(text(template(JINJA, "{{ 1 if debug else 0 }}"), "{}")).isEqualTo("0");
+}
 }

@@ -10,15 +10,18 @@ import dev.suil.internal.data.BareWords;
 import dev.suil.internal.data.WrittenNumber;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.config.ConfigSchema;
 import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.template.Templates;
 import dev.suil.problem.Problem;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -34,7 +37,11 @@ final class Surprises {
     private final Templates templates;
 
     private @Nullable List<Map.Entry<String, Problem>> unsupplied;
-    private boolean tried;
+    /** The values that the module itself brings. */
+ private final List<Value> own = new ArrayList<>();
+
+ private final boolean defaults;
+
     private @Nullable Mapping last;
     private List<Problem> found = List.of();
 
@@ -43,10 +50,17 @@ final class Surprises {
         void run(Set<String> numberKeys, Consumer<Problem> warnings);
     }
 
-    Surprises(ModuleFolder folder, Templates templates) {
+    Surprises(ModuleFolder folder, Templates templates, ModuleYaml yaml, @Nullable ConfigSchema schema) {
         this.folder = folder;
         this.templates = templates;
-    }
+ this.defaults = schema != null && schema.tree().findValues("default").stream().anyMatch(value -> BareWords.truth(value.textValue()) != null);
+ yaml.vars().forEach(one -> own.add(one.value()));
+ yaml.items().forEach(this::addWritten); }
+
+ private void addWritten(YamlItem item) {
+   Optional.ofNullable(item.common().each()).map(YamlItem.Each::written).ifPresent(written -> own.add(written.value()));
+   if (item instanceof YamlItem.Group group) { group.items().forEach(this::addWritten); }
+ }
 
     /** The names of Ansible that are not {@code known} as keys or variables either. */
     synchronized List<Problem> unsupplied(Predicate<String> known) {
@@ -64,12 +78,12 @@ final class Surprises {
                 .toList();
     }
 
-    /** The warnings of a trial. It runs once for the module's own values, and then only for data that can surprise. */
+    /** The warnings of a trial. It runs only if there is a value that can surprise. */
     synchronized List<Problem> of(Mapping configuration, Trial trial) {
         Set<String> numberKeys = new HashSet<>();
         boolean doubtful = isDoubtful(configuration, numberKeys)
                 || !Collections.disjoint(configuration.entries().keys(), ModuleScope.RESERVED);
-        if (tried && !doubtful) {
+        for (Value value : own) { doubtful |= isDoubtful(value, numberKeys); } if (!doubtful && !defaults) {
             return List.of();
         }
         if (last == null || !LastResults.same(last, configuration)) {
@@ -79,7 +93,7 @@ final class Surprises {
             } catch (SuilException e) {
                 // declaring the module reports it
             }
-            tried = true;
+            
             last = configuration;
             found = List.copyOf(warnings);
         }

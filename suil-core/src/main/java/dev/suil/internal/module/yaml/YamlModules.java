@@ -29,6 +29,6 @@ public record YamlModules(ModuleFolder folder, String digest, ModuleScope scope,
                 new Definitions(scope, yaml.facts(), yaml.vars(), null),
                 configuration,
                 new LastResults(folder),
-                new Surprises(folder, templates));
+                new Surprises(folder, templates, yaml, scope.schema()));
     }
 }
