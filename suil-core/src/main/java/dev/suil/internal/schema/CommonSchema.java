@@ -43,6 +43,8 @@ final class CommonSchema {
                                             Run.Scope.RUN.word()));
                         case "nix_plan" ->
                             described(Messages.text("CommonSchema.nixPlan"), Json.of("{'type': ['string', 'null']}"));
+                        case "edition" ->
+                            described(Messages.text("CommonSchema.edition"), Json.of("{'enum': [1, 2, null]}"));
                         default -> throw new IllegalStateException(key);
                     });
         }

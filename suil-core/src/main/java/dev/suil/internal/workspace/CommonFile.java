@@ -50,7 +50,7 @@ public record CommonFile(
 
     /** The allowed keys. */
     public static final List<String> KEYS =
-            List.of("deployment", "hierarchy", "modules", "phases", "exports", "lookups", "nix_plan");
+            List.of("deployment", "hierarchy", "modules", "phases", "exports", "lookups", Edition.KEY, "nix_plan");
 
     /**
      * Reads the file. Reports problems and returns null if it is missing or cannot be used to locate nodes and roles.
@@ -99,6 +99,7 @@ public record CommonFile(
                             place));
         }
         Run.Scope lookups = lookups(entries.get("lookups"), problems);
+        Edition.read(entries.get(Edition.KEY), problems);
         // If there are no problems, deployment is checked for each node, after it was merged with other layers.
         if (!problems.isEmpty() && entries.get("deployment") instanceof Mapping deployment) {
             problems.addAll(DeploymentReader.check(deployment));
