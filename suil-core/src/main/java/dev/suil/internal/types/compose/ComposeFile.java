@@ -1,9 +1,13 @@
 package dev.suil.internal.types.compose;
 
+import static dev.suil.internal.types.compose.ComposeYaml.at;
+import static dev.suil.internal.types.compose.ComposeYaml.items;
+import static dev.suil.internal.types.compose.ComposeYaml.keys;
+import static dev.suil.internal.types.compose.ComposeYaml.text;
+
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
-import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.yaml.ReadFile;
@@ -19,7 +23,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A compose file, and the little that a plan needs to know of it. The host's compose program decides what the rest
@@ -31,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param unsupervised the services that have no restart policy for a reboot
  */
 record ComposeFile(
-        Bytes content, Map<String, String> services, Set<String> jobs, Set<String> ports, Set<String> unsupervised) {
+        Bytes content, Map<String, String> services, Set<String> jobs, Set<String> ports, Set<String> unsupervised, List<ComposePart> parts, List<ComposeLimit> limits) {
 
     static final Pattern SERVICE = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]*");
 
@@ -39,7 +44,7 @@ record ComposeFile(
     private static final Pattern PORT =
             Pattern.compile("(?:(.*):)?([0-9]{1,5}(?:-[0-9]{1,5})?):[0-9-]+(?:/(tcp|udp))?");
 
-    static ComposeFile of(Bytes content) {
+    static ComposeFile of(ComposeProject project, Bytes content) {
         ReadFile read = YamlReader.readPlain(content.toArray(), "compose.yaml");
         if (!read.problems().isEmpty()) {
             Origin place = read.problems().get(0).place();
@@ -50,6 +55,11 @@ record ComposeFile(
         if (keys(listed).isEmpty() && at(root, "include") == null) {
             throw new BadResource(Messages.text("ComposeFile.noServices"));
         }
+        Set<String> built = keys(listed).stream()
+                .filter(name -> at(at(listed, name), "build") != null)
+                .flatMap(name -> Stream.of(text(at(listed, name), "image"), project.name() + "-" + name, project.name() + "_" + name))
+                .map(ComposeFile::withTag)
+                .collect(Collectors.toSet());
         Map<String, String> services = new TreeMap<>();
         Set<String> jobs = new TreeSet<>();
         Set<String> ports = new TreeSet<>();
@@ -66,7 +76,7 @@ record ComposeFile(
                     .filter(other -> SERVICE.matcher(other).matches())
                     .forEach(jobs::add);
             if (isStarted(service)) {
-                services.put(name, image(service));
+                services.put(name, built.contains(withTag(image(service))) ? "" : image(service));
                 items(at(service, "ports")).forEach(port -> ports.addAll(published(port)));
                 if (!text(service, "restart").matches("always|unless-stopped")) {
                     unsupervised.add(name);
@@ -78,7 +88,7 @@ record ComposeFile(
                 Collections.unmodifiableMap(services),
                 Collections.unmodifiableSet(jobs),
                 Collections.unmodifiableSet(ports),
-                Collections.unmodifiableSet(unsupervised));
+                Collections.unmodifiableSet(unsupervised), ComposeParts.of(project, root), ComposeLimit.of(root, services.keySet()));
     }
 
     private static boolean isStarted(Value service) {
@@ -95,6 +105,10 @@ record ComposeFile(
         return pulled && IMAGE.matcher(image).matches() ? image : "";
     }
 
+    private static String withTag(String image) {
+        return image.matches(".*[:@][^/]*") ? image : image + ":latest";
+    }
+
     private static List<String> published(Value port) {
         String protocol = text(port, "protocol");
         Matcher parts = PORT.matcher(
@@ -107,21 +121,5 @@ record ComposeFile(
             ports.add(parts.group(2) + "/" + (parts.group(3) == null ? "tcp" : parts.group(3)));
         }
         return ports;
-    }
-
-    private static @Nullable Value at(@Nullable Value parent, String key) {
-        return parent instanceof Mapping mapping ? mapping.entries().get(key) : null;
-    }
-
-    private static String text(@Nullable Value parent, String key) {
-        return at(parent, key) instanceof Scalar scalar && !scalar.isNull() ? scalar.text() : "";
-    }
-
-    private static List<String> keys(@Nullable Value value) {
-        return value instanceof Mapping mapping ? mapping.entries().keys() : List.of();
-    }
-
-    private static List<Value> items(@Nullable Value value) {
-        return value instanceof Sequence sequence ? sequence.items() : List.of();
     }
 }

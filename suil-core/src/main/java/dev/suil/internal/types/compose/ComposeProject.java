@@ -31,6 +31,10 @@ record ComposeProject(String name, String folder, String engine) {
         return new Fact<>(ComposeStates.INSTANCE, new ComposeStates.Key(name, engine));
     }
 
+    Fact<ComposeStates.Key, ComposeLimit.Program> program() {
+        return new Fact<>(ComposePrograms.INSTANCE, new ComposeStates.Key(name, engine));
+    }
+
     String file() {
         return folder + "/compose.yaml";
     }
@@ -85,11 +89,14 @@ record ComposeProject(String name, String folder, String engine) {
         return controlFunctions() + Bundled.script(ComposeProject.class, "compose-crashing.sh");
     }
 
-    /** The functions in the {@link #control} script. If their text changes, every host with an application has a change. */
+    /** The functions in the {@link #control} script. If their text changes, {@link ComposeBoot} must know the released one. */
     String controlFunctions() {
         return "name=" + name + " engine=" + engine + "\n" + FolderScripts.STAGE
                 + Bundled.script(ComposeProject.class, "compose-read.sh")
+                + Bundled.script(ComposeProject.class, "compose-program.sh")
+                + Bundled.script(ComposeProject.class, "compose-inputs.sh")
                 + Bundled.script(ComposeProject.class, "compose-change.sh")
+                + Bundled.script(ComposeProject.class, "compose-renew.sh")
                 + Bundled.script(ComposeProject.class, "compose-back.sh");
     }
 

@@ -14,7 +14,6 @@ import dev.suil.internal.types.compose.ComposeState.Engine;
 import dev.suil.internal.types.compose.ComposeState.Service;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.network.PlannedPorts;
-import dev.suil.internal.types.service.SystemdServiceResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
@@ -28,12 +27,14 @@ import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
+import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * An application of containers: its compose file, the containers that the host's compose program makes of it, and a
@@ -44,26 +45,6 @@ import java.util.TreeSet;
 record ComposeResource(
         ComposeProject project, ComposeFile file, ComposeSettings settings, boolean systemd, boolean secret)
         implements BuiltInResource, GoesBack {
-
-    /** Podman restarts only some containers at boot, and Docker only those with a restart policy. */
-    private static final String UNIT = """
-            # Managed by suil.
-            [Unit]
-            Description=Containers of %1$s
-            Wants=network-online.target
-            After=network-online.target docker.service podman.socket podman.service podman-restart.service
-
-            [Service]
-            Type=oneshot
-            RemainAfterExit=yes
-            KillMode=process
-            ExecStart=/bin/sh -e %2$s start
-            ExecReload=/bin/sh -e %2$s reload
-            ExecStop=/bin/sh -e %2$s stop
-
-            [Install]
-            WantedBy=multi-user.target
-            """;
 
     /** Docker's program is often a plugin, outside the search path. */
     private static final Fact<CommandCheck, Boolean> PROGRAM = CommandChecks.holds(
@@ -80,7 +61,11 @@ record ComposeResource(
     @Override
     public Set<Fact<?, ?>> reads() {
         Set<Fact<?, ?>> reads = Parts.reads(List.of(project.directory(), composeFile()));
-        reads.addAll(systemd ? Parts.reads(List.of(control(), unit(), service())) : Set.of());
+        reads.addAll(systemd ? boot().reads() : Set.of());
+        reads.add(inputs().fact());
+        if (!file.limits().isEmpty()) {
+            reads.add(project.program());
+        }
         reads.add(project.state());
         file.ports().forEach(port -> reads.add(PlannedPorts.of(port)));
         return reads;
@@ -104,6 +89,11 @@ record ComposeResource(
         List<Need> needs = new ArrayList<>(project.needs());
         needs.add(Need.of(PROGRAM, there -> there, Messages.text("ComposeResource.noProgram"))
                 .orBroughtBy(Needs.program("docker-compose", "podman-compose").mayBring()));
+        for (ComposeLimit limit : file.limits()) {
+            if (limit.refused()) {
+                needs.add(Need.of(project.program(), is -> !limit.programs().contains(is), limit.message()));
+            }
+        }
         return needs;
     }
 
@@ -121,9 +111,14 @@ record ComposeResource(
     public List<String> warnings(Facts facts) {
         Set<String> stopping = new TreeSet<>(file.unsupervised());
         settings.jobs().forEach(stopping::remove);
-        return systemd || stopping.isEmpty()
-                ? List.of()
-                : List.of(Messages.text("ComposeResource.notAtBoot", String.join(", ", stopping)));
+        List<String> warnings = new ArrayList<>(systemd ? boot().warnings(facts) : List.of());
+        if (!systemd && !stopping.isEmpty()) {
+            warnings.add(Messages.text("ComposeResource.notAtBoot", String.join(", ", stopping)));
+        }
+        file.limits().stream()
+                .filter(limit -> facts.has(project.program()) && limit.programs().contains(facts.get(project.program())))
+                .forEach(limit -> warnings.add(limit.message()));
+        return warnings;
     }
 
     @Override
@@ -137,20 +132,23 @@ record ComposeResource(
                 .add("folder", project.directory())
                 .add("", composeFile())
                 .plan();
-        List<Change> changes = differences(state, !files.changes().isEmpty());
+        boolean newFile = !files.changes().isEmpty();
+        List<Change> changes = differences(state, newFile, inputs().changed(facts));
         Parts parts = new Parts(facts, force);
-        if (!changes.isEmpty() || !files.operations().isEmpty()) {
+        boolean changing = !changes.isEmpty() || !files.operations().isEmpty();
+        if (changing) {
+            Map<Fact<?, ?>, Object> then = Map.of(project.state(), after(state), inputs().fact(), inputs().after(facts));
             parts.add("", new Plan(List.of(), List.of(prepare()), Map.of()))
                     .add("", files)
-                    .add("", new Plan(changes, List.of(up()), Map.of(project.state(), after(state))));
+                    .add("", new Plan(changes, List.of(up()), then));
         }
-        Plan plan = parts.add("", systemd ? boot(facts, force) : Plan.nothing()).plan();
+        Plan plan = parts.add("", systemd ? boot().plan(facts, force, changing) : Plan.nothing()).plan();
         return plan.operations().isEmpty()
                 ? plan
-                : new Plan(plan.changes(), plan.operations(), plan.predicted(), true, risks(state, plan));
+                : new Plan(plan.changes(), plan.operations(), plan.predicted(), true, risks(facts, plan, newFile));
     }
 
-    private List<Change> differences(ComposeState state, boolean newFile) {
+    private List<Change> differences(ComposeState state, boolean newFile, Set<String> edited) {
         List<Change> changes = new ArrayList<>();
         Set<String> names = new TreeSet<>(state.services().keySet());
         names.addAll(file.services().keySet());
@@ -170,6 +168,16 @@ record ComposeResource(
             }
         }
         Applied applied = state.applied();
+        if (!newFile && applied.inForce()) {
+            for (String subject : edited) {
+                String[] word = subject.split(" ", 2);
+                String what = (word[1].equals(ComposePart.ALL) ? "" : word[1] + " ") + (word[0].equals("build") ? "build" : "files");
+                Change change = new Change.Attribute(what, "outdated", "current");
+                if (!changes.contains(change)) {
+                    changes.add(change);
+                }
+            }
+        }
         boolean current = applied.inForce() && applied.settings().equals(settings.line(project.folder()));
         if (!current && !newFile && changes.isEmpty()) {
             changes.add(new Change.Attribute("containers", "outdated", "current"));
@@ -191,11 +199,17 @@ record ComposeResource(
                 && !found.endsWith("/library/" + image.replaceFirst("^docker\\.io/", ""));
     }
 
-    private List<String> risks(ComposeState state, Plan plan) {
+    private List<String> risks(Facts facts, Plan plan, boolean newFile) {
+        ComposeState state = facts.get(project.state());
         List<String> risks = new ArrayList<>(plan.risks());
         Boolean irreversible = settings.irreversible();
+        // Services can share a built image.
+        Set<String> rebuilt = state.services().entrySet().stream()
+                .filter(service -> inputs().rebuilds(service.getKey(), facts, newFile))
+                .map(service -> service.getValue().image())
+                .collect(Collectors.toSet());
         state.services().forEach((name, is) -> {
-            if ((hasOtherImage(name, is) || is.status().equals("other-image"))
+            if ((hasOtherImage(name, is) || is.status().equals("other-image") || rebuilt.contains(is.image()))
                     && (irreversible == null ? is.writes() : irreversible)) {
                 risks.add(Messages.text("ComposeResource.irreversible", project.name(), name));
             }
@@ -228,46 +242,34 @@ record ComposeResource(
                 .filter(image -> !image.isEmpty())
                 .distinct()
                 .toList();
+        String limits = file.limits().stream()
+                .filter(ComposeLimit::refused)
+                .flatMap(limit -> limit.programs().stream().sorted().map(program -> program + " " + limit.message()))
+                .collect(Collectors.joining("\n"));
         return project.operation(
                 Messages.text("ComposeResource.pull", project.name()),
                 settings,
-                "images=" + ComposeSettings.words(images) + "\n"
+                "images=" + ComposeSettings.words(images) + " limits=" + Sh.quote(limits) + "\n"
                         + Bundled.script(ComposeResource.class, "compose-prepare.sh"));
     }
 
+    /** The parts are its input, because their digests may depend on a secret. */
     private Operation up() {
         return project.operation(
                 Messages.text("ComposeResource.up", project.name()),
                 settings,
-                "suil_find_program\nsuil_stop_crashing\nsuil_up\n");
+                "parts=$(cat)\nsuil_find_program\nsuil_stop_crashing\nsuil_up\n").withInput(Bytes.of(ComposePart.lines(file.parts())));
     }
 
-    private Plan boot(Facts facts, boolean force) {
-        Plan plan = new Parts(facts, force)
-                .add("", control())
-                .add("", unit())
-                .add("", service())
-                .plan();
-        Change change = new Change.Attribute("unit", null, project.unit());
-        return plan.changes().isEmpty() ? plan : new Plan(List.of(change), plan.operations(), plan.predicted());
+    private ComposeBoot boot() {
+        return new ComposeBoot(project);
+    }
+
+    private ComposeEdits inputs() {
+        return new ComposeEdits(project.name(), file.parts());
     }
 
     private FileResource composeFile() {
         return FileResource.of(project.file(), file.content(), new Attributes(null, null, secret ? "0600" : null));
-    }
-
-    private FileResource control() {
-        ComposeProject any = new ComposeProject(project.name(), project.folder(), "");
-        String script = any.controlFunctions() + Bundled.script(ComposeResource.class, "compose-control.sh");
-        return FileResource.of(project.control(), Bytes.of(script), Attributes.ANY);
-    }
-
-    private FileResource unit() {
-        return FileResource.of(
-                project.unitFile(), Bytes.of(UNIT.formatted(project.name(), project.control())), Attributes.ANY);
-    }
-
-    private SystemdServiceResource service() {
-        return new SystemdServiceResource(project.unit(), true, true, null);
     }
 }

@@ -90,15 +90,35 @@ suil_back_to() {
   suil_find_program
   # A tag that now names another image gets the old one while the containers are created.
   moved=$(suil_image_ids "$1/containers" | awk 'FILENAME != "-" { id[$5] = $4; next } id[$1] != $2' "$1/containers" -)
-  # shellcheck disable=SC2064 # the value is needed now
-  [ -z "$moved" ] || trap "echo '$moved' | suil_tag" EXIT
+  back_to=$1
+  trap suil_return_new EXIT
   printf '%s\n' "$moved" | awk 'FILENAME != "-" { id[$5] = $4; next } NF { print $1, id[$1] }' "$1/containers" - | suil_tag
+  # So does a file that has changed, such as a config. It is not the application's own, so it must not stay old.
+  suil_kept_files "$1" | while read -r number sum path; do
+    if [ -e "$1/files/$number" ] && [ -f "$path" ] && [ ! -L "$path" ] && [ "$(sha256sum <"$path")" != "$sum  -" ]; then
+      [ -e "$1/new-$number" ] || cp -p "$path" "$1/new-$number"
+      suil_restore_file "$1/files/$number" "$path"
+    fi
+  done
   suil_up
+  trap - EXIT
+  suil_return_new
+}
+suil_return_new() {
+  [ -z "$moved" ] || printf '%s\n' "$moved" | suil_tag
+  suil_kept_files "$back_to" | while read -r number _ path; do
+    [ ! -e "$back_to/new-$number" ] || suil_restore_file "$back_to/new-$number" "$path"
+  done
 }
 
 suil_remove_unit() {
   unit=suil-compose-$name.service
   if [ -e "/etc/systemd/system/$unit" ]; then
+    # The script of suil 0.2.0 would wait for podman's socket until systemd's limit.
+    if [ "$engine" = podman ] && ! suil_has podman-compose && ! grep -qs suil_stop_application "$state/control"; then
+      rm -f "$state/control"
+      : >"$state/control"
+    fi
     systemctl --no-ask-password -q disable --now "$unit" || :
     rm -f "/etc/systemd/system/$unit"
     systemctl daemon-reload

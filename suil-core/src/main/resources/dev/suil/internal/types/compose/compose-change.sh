@@ -1,4 +1,5 @@
-# Changes the containers of the application $name. Needs compose-read.sh. No command here deletes a volume.
+# Changes the containers of the application $name. No command here deletes a volume.
+# Needs compose-program.sh and compose-inputs.sh.
 # shellcheck disable=SC2154,SC2086 # set earlier: $state and the settings; lists of names
 # shellcheck shell=sh
 # With this, podman would leave its containers in the unit that runs the script.
@@ -15,12 +16,8 @@ suil_start_engine() {
 }
 suil_find_program() {
   suil_start_engine
-  if [ "$engine" = podman ] && suil_has podman-compose; then program='podman-compose'
-  elif "$engine" compose version >/dev/null 2>&1; then program="$engine compose"
-  elif [ "$engine" = docker ] && suil_has docker-compose; then program='docker-compose'
-  elif suil_has docker-compose; then program='env DOCKER_HOST=unix:///run/podman/podman.sock docker-compose'
-  else suil_stop_with "$engine has no compose program: install $engine-compose"
-  fi
+  suil_choose_program
+  [ -n "$program" ] || suil_stop_with "$engine has no compose program: install $engine-compose"
   # Docker's programs reach podman through its socket.
   [ "$engine" = docker ] || [ "$program" = podman-compose ] || ! suil_has_systemd ||
     systemctl --no-ask-password start podman.socket
@@ -29,7 +26,7 @@ suil_find_program() {
 suil_compose() (
   cd "$folder" || exit 1
   limit=
-  [ "$program" != podman-compose ] || limit="timeout $((wait + 60))"
+  [ "$program" != podman-compose ] || [ "$1" = build ] || limit="timeout $((wait + 60))"
   PODMAN_COMPOSE_WARNING_LOGS=false $limit $program -p "$name" -f compose.yaml "$@" </dev/null
 )
 
@@ -46,6 +43,20 @@ suil_note_data() {
 suil_stop_containers() {
   ids=$(suil_ids)
   [ -z "$ids" ] || "$engine" stop $ids >/dev/null
+}
+# Stops each service before those that it depends on. With podman, Docker's programs would start its service. That
+# start waits until the application's unit has stopped, so only the engine is used then.
+suil_stop_application() {
+  if [ "$engine" = docker ] || suil_has podman-compose; then
+    suil_choose_program
+    [ -z "$program" ] || suil_compose stop || :
+  else
+    suil_parts project stop | while read -r _ group; do
+      names=$(suil_containers | awk -v group=" $group " 'index(group, " " $1 " ") { print $2 }')
+      [ -z "$names" ] || "$engine" stop $names >/dev/null || :
+    done
+  fi
+  suil_stop_containers
 }
 suil_remove_containers() {
   suil_note_data
@@ -82,39 +93,67 @@ suil_stale_services() {
   [ -n "$ids" ] && [ -s "$state/unfinished" ] || return 0
   "$engine" container inspect $ids \
     --format '{{index .Config.Labels "com.docker.compose.service"}}{{range .Mounts}} {{.Source}} {{end}}' |
-    awk 'FILENAME != "-" { changed["/secrets/" $0 " "]; next }
+    awk 'FILENAME != "-" { if (NF == 1) changed["/secrets/" $0 " "]; else if ($1 == "service") edited[$2]; next }
+      $1 in edited || "+" in edited { print $1 }
       { for (path in changed) if (index($0, path) || index($0, "/secrets ")) print $1 }' "$state/unfinished" -
 }
 
 # Brings the containers in line with the files. With the argument "all", it replaces every container.
 suil_up() {
   if [ "$program" = podman-compose ]; then suil_compose ps; else suil_compose config -q; fi >/dev/null
+  idle=$(suil_idle_services)
+  # Going back takes the old images, and builds none.
+  if [ -n "${back_to:-}" ]; then inputs=$(cat "$back_to/inputs" 2>/dev/null) || :; else inputs=$(suil_inputs); fi
+  edits=$(suil_changed_parts "$inputs" 'text|file|folder|recipe')
+  if [ -z "${back_to:-}" ]; then
+    suil_refuse_changes "$edits"
+    suil_build "$edits"
+  fi
   [ ! -d "$state/previous" ] || : >"$state/previous/replaced"
   changed=${1:-}
   suil_files_are_applied || changed=${changed:-files}
   [ ! -d "$state/applied" ] || [ "$(suil_use_settings "$state/applied"; printf %s "$folder")" = "$folder" ] || changed=all
   suil_note_secrets
+  { printf '%s\n' "$edits"; suil_open_networks | sed 's/^/network /'; } | sed -nE '/^(service|network|project) /p' \
+    >>"$state/unfinished"
   suil_note_data
-  stale=$(suil_stale_services | sort -u)
-  if [ "$program" = podman-compose ]; then
-    # It cannot replace a single container, and its exit status says nothing about them.
-    if [ -n "$changed$stale" ] || suil_services | grep -q ' undeclared '; then
-      [ -z "$(suil_ids)" ] || suil_compose stop >/dev/null 2>&1 || :
-      suil_remove_containers
-    fi
-    suil_compose up -d >/dev/null || :
-  elif [ "$changed" = all ]; then
-    suil_compose up -d --remove-orphans --force-recreate || suil_fail_with_logs
-  else
-    named=
-    for service in $stale; do
-      ! suil_compose config --services | grep -qxF -e "$service" || named="$named $service"
-    done
-    [ -z "$named" ] || suil_compose up -d --remove-orphans --force-recreate $named || suil_fail_with_logs
-    suil_compose up -d --remove-orphans || suil_fail_with_logs
-  fi
+  if [ "$program" = podman-compose ]; then suil_up_with_podman_compose; else suil_up_with_docker_compose; fi
   suil_await
+  for network in $(suil_open_networks); do suil_stop_with "the network $network is not internal: remove it, and apply again"; done
   suil_record
+}
+# It cannot replace a single container, and its exit status says nothing about them.
+suil_up_with_podman_compose() {
+  if [ -n "$changed$(suil_stale_services)" ] || [ -s "$state/unfinished" ] || suil_services | grep -q ' undeclared '; then
+    [ -z "$(suil_ids)" ] || suil_compose stop >/dev/null 2>&1 || :
+    suil_remove_containers
+  fi
+  # Old versions ignore profiles.
+  named=
+  [ -z "$idle" ] || [ -n "$(suil_parts project includes)" ] ||
+    for service in $(suil_parts service known | cut -d ' ' -f 1); do
+      suil_is_in "$service" "$idle" || named="$named $service"
+    done
+  if [ -z "$jobs" ]; then
+    suil_compose up -d $named || :
+  else
+    # `up` starts each container twice, which repeats a job that has ended by then.
+    suil_compose up -d --no-start $named || :
+    suil_compose start $named || :
+  fi >/dev/null
+}
+# Only the last command starts containers, so that a job runs once.
+suil_up_with_docker_compose() {
+  suil_remove_idle_containers
+  suil_remove_stale_networks
+  if [ "$changed" = all ]; then
+    suil_compose up -d --remove-orphans --force-recreate || suil_fail_with_logs
+    return 0
+  fi
+  named=$(suil_stale_services | sort -u)
+  [ -z "$named" ] || named=$(suil_compose config --services | grep -xF -e "$named") || :
+  [ -z "$named" ] || suil_compose up --no-start --no-deps --remove-orphans --force-recreate $named || suil_fail_with_logs
+  suil_compose up -d --remove-orphans || suil_fail_with_logs
 }
 
 # Reads containers. Prints service, status and container for each one that is not as it should be.
@@ -172,9 +211,29 @@ suil_snapshot() {
   for file in $files; do cp -p "$folder/$file" "$1/$file"; done
   (cd "$1" && sha256sum $files >sums)
 }
+# Adds the parts and their digests to the folder $1, and copies of the small files that the containers were made from.
+suil_record_inputs() (
+  if [ -n "${back_to:-}" ]; then
+    for kept in parts inputs files; do [ ! -e "$back_to/$kept" ] || cp -pR "$back_to/$kept" "$1/"; done
+    touch -r "$back_to/sums" "$1/sums"
+    exit 0
+  fi
+  printf '%s\n' "$parts" >"$1/parts"
+  printf '%s\n' "$inputs" >"$1/inputs"
+  mkdir "$1/files"
+  suil_kept_files "$1" | while read -r number _ path; do
+    [ -z "$(find "$path" -prune -type f -size -2048)" ] || cp -p "$path" "$1/files/$number"
+  done
+)
+# Prints a number, the digest and the path of each file in the inputs of the folder $1, except those of builds.
+suil_kept_files() {
+  [ ! -e "$1/inputs" ] ||
+    awk '$1 != "build" && $3 == "file" { sub(/^[^ ]* [^ ]* file /, ""); if (!seen[$0]++) print NR, $0 }' "$1/inputs"
+}
 suil_record() {
   suil_note_data
   suil_snapshot "$state/next"
+  suil_record_inputs "$state/next"
   rm -rf "$state/applied"
   mv "$state/next" "$state/applied"
   for secret in $secrets; do printf '%s\n' "$folder/secrets/$secret"; done >"$state/next"
@@ -187,4 +246,5 @@ suil_record() {
 suil_use_settings() {
   IFS= read -r settings <"$1/settings"
   eval "$settings"
+  parts=$(cat "$1/parts" 2>/dev/null) || :
 }

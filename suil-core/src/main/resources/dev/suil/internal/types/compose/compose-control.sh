@@ -19,8 +19,7 @@ case $1 in
   stop)
     suil_find_engine
     suil_engine_runs || exit 0
-    (suil_find_program && suil_compose stop) || :
-    suil_stop_containers
+    suil_stop_application
     ;;
   reload)
     suil_find_program

@@ -1,8 +1,9 @@
 # Asks the engine about the application $name. These functions change nothing. The folder $state holds:
 #   engine      docker or podman
-#   applied/    the last version that worked: its settings, containers, files, and the digests of the files
+#   applied/    the last version that worked: its settings, containers, files, the digests of the files, and its
+#               parts with their digests (inputs) and with copies (files/)
 #   previous/   a copy of that from the start of this apply
-#   unfinished  exists while the containers may differ from applied/. It lists the secrets that have changed
+#   unfinished  exists while the containers may differ from applied/. It lists the secrets and parts that have changed
 #   data        the volumes and host paths to which the containers could ever write
 #   secrets     the files that suil wrote for secrets
 # shellcheck disable=SC2154 # set earlier: $name, $engine

@@ -11,6 +11,7 @@ import dev.suil.resource.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,8 @@ final class ComposeCases implements TypeCases {
                     new Service("undeclared", "db", true, true)),
             List.of("shop_data"),
             List.of("/srv/shop/secrets/key"));
+
+    private static final ComposeInputs.Found EDITED = new ComposeInputs.Found(Set.of("build web"), Map.of("/srv/my shop/.env", "ab"), Map.of("web", "cd"));
 
     @Override
     public List<Good> good() {
@@ -64,6 +67,7 @@ final class ComposeCases implements TypeCases {
     @Override
     public List<Sample<?, ?>> samples() {
         ComposeStates.Key key = new ComposeStates.Key("shop", "");
+        ComposeInputs.Key inputs = new ComposeInputs.Key("shop", List.of());
         String output = """
                 engine podman
                 own yes
@@ -79,6 +83,8 @@ final class ComposeCases implements TypeCases {
                 """;
         return List.of(
                 new Sample<>(ComposeStates.INSTANCE, List.of(key), output, Map.of(key, USED)),
+                new Sample<>(ComposeInputs.INSTANCE, List.of(inputs), "changed build web\nfile ab /srv/my shop/.env\nbuild web cd\nend\n", Map.of(inputs, EDITED)),
+                new Sample<>(ComposePrograms.INSTANCE, List.of(key), "PODMAN_COMPOSE\n", Map.of(key, ComposeLimit.Program.PODMAN_COMPOSE)),
                 new Sample<>(PlannedPorts.of("80/tcp").source(), List.of("80/tcp"), "end\n", Map.of("80/tcp", true)));
     }
 
@@ -87,6 +93,11 @@ final class ComposeCases implements TypeCases {
         if (fact.source() instanceof PlannedPorts) {
             return true;
         }
+        if (fact.source() instanceof ComposeInputs) {
+            return ComposeInputs.Found.NOTHING;
+        } else if (fact.source() instanceof ComposePrograms) {
+            return ComposeLimit.Program.OTHER;
+        }
         return fact.source() instanceof ComposeStates ? ComposeState.NONE : null;
     }
 
@@ -94,6 +105,11 @@ final class ComposeCases implements TypeCases {
     public @Nullable Arbitrary<?> states(Fact<?, ?> fact) {
         if (fact.source() instanceof PlannedPorts) {
             return Arbitraries.just(true);
+        }
+        if (fact.source() instanceof ComposeInputs) {
+            return Arbitraries.of(ComposeInputs.Found.NOTHING, EDITED);
+        } else if (fact.source() instanceof ComposePrograms) {
+            return Arbitraries.of(ComposeLimit.Program.class);
         }
         return fact.source() instanceof ComposeStates ? Arbitraries.of(ComposeState.NONE, USED) : null;
     }

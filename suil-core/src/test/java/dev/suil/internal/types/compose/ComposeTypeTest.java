@@ -16,12 +16,14 @@ import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,7 +50,7 @@ final class ComposeTypeTest {
 
     @Test
     void fileNamesWhatRunsAndWhatOthersCanReach() {
-        ComposeFile file = ComposeFile.of(Bytes.of(FILE));
+        ComposeFile file = ComposeFile.of(PROJECT, Bytes.of(FILE));
 
         assertThat(file.services()).isEqualTo(Map.of("web", "shop:1", "migrate", "", "db", ""));
         assertThat(file.jobs()).containsExactly("migrate");
@@ -97,6 +99,29 @@ final class ComposeTypeTest {
         assertThat(plan.changes()).containsExactly(new Change.Attribute("key content", null, "(not shown)"));
         assertThat(both.get(1).plan(facts.with(plan.predicted()), false).changes())
                 .containsExactly(new Change.Attribute("containers", "outdated", "current"));
+    }
+
+    @Test
+    void secretInAConfigReachesNoScript() {
+        String file = "{services: {web: {image: shop, configs: [key]}}, configs: {key: {content: %s}}}";
+        Facts facts = applied(ComposeCases.declare(Map.of("content", file.formatted("old"))));
+
+        assertThat(Stream.of("one", "two")
+                        .map(value -> ComposeCases.declare(Map.of("content", file.formatted(value))).get(0))
+                        .map(resource -> resource.plan(facts, true).operations().stream().map(Operation::script).toList())
+                        .distinct())
+                .hasSize(1);
+    }
+
+    @Test
+    void dockerfileThatAnEarlierResourceChangesIsABuildAndARisk() {
+        Facts facts = with("db", new Service("running", "postgres", true, false))
+                .with(Fixtures.file(PROJECT.folder() + "/Dockerfile", Fixtures.regular(0644, "FROM new")));
+
+        Plan plan = shop.plan(facts, false);
+
+        assertThat(plan.changes()).containsExactly(new Change.Attribute("db build", "outdated", "current"));
+        assertThat(plan.risks()).singleElement().asString().contains("the service db gets another image");
     }
 
     @Test

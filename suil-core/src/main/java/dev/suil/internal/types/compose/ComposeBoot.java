@@ -1,0 +1,98 @@
+package dev.suil.internal.types.compose;
+
+import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.CommandCheck;
+import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.service.SystemdServiceResource;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Change;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Plan;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+
+/** The unit that starts an application once at boot, and its script. */
+record ComposeBoot(ComposeProject project) {
+
+    /** Podman restarts only some containers at boot, and Docker only those with a restart policy. */
+    private static final String UNIT = """
+            # Managed by suil.
+            [Unit]
+            Description=Containers of %1$s
+            Wants=network-online.target
+            After=network-online.target docker.service podman.socket podman.service podman-restart.service
+
+            [Service]
+            Type=oneshot
+            RemainAfterExit=yes
+            KillMode=process
+            ExecStart=/bin/sh -e %2$s start
+            ExecReload=/bin/sh -e %2$s reload
+            ExecStop=/bin/sh -e %2$s stop
+
+            [Install]
+            WantedBy=multi-user.target
+            """;
+
+    /** The digest of the script that suil 0.2.0 wrote, without its first line. */
+    private static final String RELEASED = "1bef3ee6a7932f71fc8f57ce15cb78d200e4f1f00aba490cc8a41aa63b0ba781";
+
+    private static final Fact<CommandCheck, Boolean> PODMAN_COMPOSE =
+            CommandChecks.holds(Messages.text("Needs.installed", "podman-compose"), "command -v podman-compose");
+
+    Set<Fact<?, ?>> reads() {
+        Set<Fact<?, ?>> reads = Parts.reads(List.of(control(), unit(), service()));
+        reads.add(PODMAN_COMPOSE);
+        return reads;
+    }
+
+    /** @param changing whether the application changes. Until it does, it keeps the script of an earlier release */
+    Plan plan(Facts facts, boolean force, boolean changing) {
+        boolean released = !force && hasReleasedScript(facts);
+        Plan plan = new Parts(facts, force)
+                .add("", released && !changing ? Plan.nothing() : control().plan(facts, force))
+                .add("", unit())
+                .add("", service())
+                .plan();
+        Change change = new Change.Attribute("unit", null, project.unit());
+        return plan.changes().isEmpty() ? plan : new Plan(List.of(change), plan.operations(), plan.predicted());
+    }
+
+    List<String> warnings(Facts facts) {
+        return hasReleasedScript(facts) && facts.get(project.state()).engine().name().equals("podman") && !facts.get(PODMAN_COMPOSE)
+                ? List.of(Messages.text("ComposeBoot.slowStop", project.unit()))
+                : List.of();
+    }
+
+    private boolean hasReleasedScript(Facts facts) {
+        Fact<FileKey, FileState> file = new Fact<>(FilesSource.INSTANCE, FileKey.content(project.control(), null));
+        Bytes content = facts.get(file).content();
+        String script = content == null ? "" : new String(content.toArray(), StandardCharsets.UTF_8);
+        String first = "name=" + project.name() + " engine=\n";
+        return script.startsWith(first) && Bytes.of(script.substring(first.length())).sha256().equals(RELEASED);
+    }
+
+    private FileResource control() {
+        ComposeProject any = new ComposeProject(project.name(), project.folder(), "");
+        String script = any.controlFunctions() + Bundled.script(ComposeBoot.class, "compose-control.sh");
+        return FileResource.of(project.control(), Bytes.of(script), Attributes.ANY);
+    }
+
+    private FileResource unit() {
+        return FileResource.of(
+                project.unitFile(), Bytes.of(UNIT.formatted(project.name(), project.control())), Attributes.ANY);
+    }
+
+    private SystemdServiceResource service() {
+        return new SystemdServiceResource(project.unit(), true, true, null);
+    }
+}
