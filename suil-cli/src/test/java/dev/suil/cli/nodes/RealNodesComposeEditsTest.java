@@ -168,7 +168,7 @@ final class RealNodesComposeEditsTest {
         use(node, program);
         apply(0, IMAGE, IMAGE, "");
 
-        apply(0, IMAGE, IMAGE + "profiles: [debug]", "");
+        assertThat(apply(0, IMAGE, IMAGE + "profiles: [debug]", "")).contains("other: present -> absent");
 
         assertThat(get(8080, "version") + get(8081, "version")).isEqualTo("1closed");
         assertNothingToDo();

@@ -63,7 +63,7 @@ record ComposeBoot(ComposeProject project) {
                 .add("", unit())
                 .add("", service())
                 .plan();
-        Change change = new Change.Attribute("unit", null, project.unit());
+        Change change = released && changing ? new Change.Attribute("unit", "outdated", "current") : new Change.Attribute("unit", null, project.unit());
         return plan.changes().isEmpty() ? plan : new Plan(List.of(change), plan.operations(), plan.predicted());
     }
 

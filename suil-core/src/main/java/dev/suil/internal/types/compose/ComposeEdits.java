@@ -4,6 +4,7 @@ import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.compose.ComposeInputs.Found;
+import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.HashMap;
@@ -20,8 +21,17 @@ record ComposeEdits(String name, List<ComposePart> parts) {
         return new Fact<>(ComposeInputs.INSTANCE, new ComposeInputs.Key(name, onHost));
     }
 
+    List<Change> changes(Facts facts) {
+        return changed(facts).stream()
+                .map(subject -> subject.split(" ", 2))
+                .map(word -> (word[1].equals(ComposePart.ALL) ? "" : word[1] + " ") + (word[0].equals("build") ? "build" : "files"))
+                .distinct()
+                .<Change>map(what -> new Change.Attribute(what, "outdated", "current"))
+                .toList();
+    }
+
     /** The {@link ComposePart#subject subjects} whose files have changed, or are changed by an earlier resource. */
-    Set<String> changed(Facts facts) {
+    private Set<String> changed(Facts facts) {
         Found found = found(facts);
         Set<String> changed = new TreeSet<>(found.changed());
         Map<String, String> planned = files(facts);
@@ -37,6 +47,14 @@ record ComposeEdits(String name, List<ComposePart> parts) {
         String before = found(facts).builds().get(service);
         return changed(facts).contains("build " + service)
                 || newFile && before != null && !parts.contains(new ComposePart("build", service, "text", before));
+    }
+
+    /** Whether {@code service} must have no container. Only the compose program knows if {@code .env} names its profile. */
+    boolean isIdle(String service, Facts facts) {
+        boolean mayActivate = parts.stream()
+                .anyMatch(part -> part.kind().equals("project") && files(facts).containsKey(part.value()));
+        return parts.contains(new ComposePart("service", service, "idle", "count"))
+                || !mayActivate && parts.contains(new ComposePart("service", service, "idle", "profile"));
     }
 
     /** The fact once the containers are up to date. */

@@ -133,7 +133,7 @@ record ComposeResource(
                 .add("", composeFile())
                 .plan();
         boolean newFile = !files.changes().isEmpty();
-        List<Change> changes = differences(state, newFile, inputs().changed(facts));
+        List<Change> changes = differences(facts, newFile);
         Parts parts = new Parts(facts, force);
         boolean changing = !changes.isEmpty() || !files.operations().isEmpty();
         if (changing) {
@@ -148,7 +148,8 @@ record ComposeResource(
                 : new Plan(plan.changes(), plan.operations(), plan.predicted(), true, risks(facts, plan, newFile));
     }
 
-    private List<Change> differences(ComposeState state, boolean newFile, Set<String> edited) {
+    private List<Change> differences(Facts facts, boolean newFile) {
+        ComposeState state = facts.get(project.state());
         List<Change> changes = new ArrayList<>();
         Set<String> names = new TreeSet<>(state.services().keySet());
         names.addAll(file.services().keySet());
@@ -160,6 +161,8 @@ record ComposeResource(
             if (is != null && newFile && hasOtherImage(name, is)) {
                 changes.add(new Change.Attribute(
                         name + " image", is.image(), file.services().get(name)));
+            } else if (newFile && !status.equals("missing") && is != null && inputs().isIdle(name, facts)) {
+                changes.add(new Change.Attribute(name, "present", "absent"));
             } else if (!declared && status.equals("undeclared")) {
                 changes.add(new Change.Attribute(name, "undeclared", "absent"));
             } else if (!status.matches("running|starting") && !status.equals(goal(name))) {
@@ -169,14 +172,7 @@ record ComposeResource(
         }
         Applied applied = state.applied();
         if (!newFile && applied.inForce()) {
-            for (String subject : edited) {
-                String[] word = subject.split(" ", 2);
-                String what = (word[1].equals(ComposePart.ALL) ? "" : word[1] + " ") + (word[0].equals("build") ? "build" : "files");
-                Change change = new Change.Attribute(what, "outdated", "current");
-                if (!changes.contains(change)) {
-                    changes.add(change);
-                }
-            }
+            changes.addAll(inputs().changes(facts));
         }
         boolean current = applied.inForce() && applied.settings().equals(settings.line(project.folder()));
         if (!current && !newFile && changes.isEmpty()) {

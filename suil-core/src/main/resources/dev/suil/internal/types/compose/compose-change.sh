@@ -138,7 +138,7 @@ suil_up_with_podman_compose() {
     suil_compose up -d $named || :
   else
     # `up` starts each container twice, which repeats a job that has ended by then.
-    suil_compose up -d --no-start $named || :
+    suil_compose up --no-start $named || :
     suil_compose start $named || :
   fi >/dev/null
 }
@@ -211,7 +211,8 @@ suil_snapshot() {
   for file in $files; do cp -p "$folder/$file" "$1/$file"; done
   (cd "$1" && sha256sum $files >sums)
 }
-# Adds the parts and their digests to the folder $1, and copies of the small files that the containers were made from.
+# Adds the parts and their digests to the folder $1. For going back, it also copies the files that the containers were
+# made from, if they are small and in root's folders.
 suil_record_inputs() (
   if [ -n "${back_to:-}" ]; then
     for kept in parts inputs files; do [ ! -e "$back_to/$kept" ] || cp -pR "$back_to/$kept" "$1/"; done
@@ -222,7 +223,9 @@ suil_record_inputs() (
   printf '%s\n' "$inputs" >"$1/inputs"
   mkdir "$1/files"
   suil_kept_files "$1" | while read -r number _ path; do
-    [ -z "$(find "$path" -prune -type f -size -2048)" ] || cp -p "$path" "$1/files/$number"
+    if [ -n "$(find "$path" -prune -type f -size -2048)" ] && suil_alone "$path" '' 2>/dev/null; then
+      cp -p "$path" "$1/files/$number"
+    fi
   done
 )
 # Prints a number, the digest and the path of each file in the inputs of the folder $1, except those of builds.

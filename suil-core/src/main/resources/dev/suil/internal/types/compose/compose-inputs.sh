@@ -57,7 +57,7 @@ suil_changed_parts() {
 suil_only_services_differ() {
   # shellcheck disable=SC2016 # for awk
   rest='/^[^ #]/ { skip = /^services:/ } !skip'
-  [ -e "$state/applied/compose.yaml" ] &&
+  [ -e "$state/applied/compose.yaml" ] && [ -e "$folder/compose.yaml" ] &&
     [ "$(awk "$rest" "$state/applied/compose.yaml")" = "$(awk "$rest" "$folder/compose.yaml")" ]
 }
 # Suil 0.2.0 kept no digests. There, a file has changed if it is newer than the last apply and the start of the unit.
