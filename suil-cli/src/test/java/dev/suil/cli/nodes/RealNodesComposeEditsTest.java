@@ -66,10 +66,15 @@ final class RealNodesComposeEditsTest {
         assumeTrue((node + " " + program).matches(System.getProperty("suil.compose", ".*")));
         host = node + ".example.com";
         engine = node.startsWith("vm-") ? "docker" : "podman";
-        if (!RealNodes.orSkip(host).shell(host, "cat /srv/program 2>/dev/null || :").equals(program)) {
+        if (!RealNodes.orSkip(host)
+                .shell(host, "cat /srv/program 2>/dev/null || :")
+                .equals(program)) {
             nodes.reset(host);
-            String packages = engine.equals("docker") ? "docker.io" : "podman crun netavark aardvark-dns iptables nftables";
-            nodes.shell(host, "apt-get -q update && apt-get -q -y --no-install-recommends install " + packages + " " + program);
+            String packages =
+                    engine.equals("docker") ? "docker.io" : "podman crun netavark aardvark-dns iptables nftables";
+            nodes.shell(
+                    host,
+                    "apt-get -q update && apt-get -q -y --no-install-recommends install " + packages + " " + program);
             nodes.script("past", host, "container-images");
             nodes.shell(host, "! command -v dockerd || systemctl enable --now docker");
             nodes.shell(host, engine + " import -c 'CMD [\"sh\", \"/run.sh\"]' /srv/images/1.tar localhost/shop:1");
@@ -89,7 +94,8 @@ final class RealNodesComposeEditsTest {
         String configs = "configs: {inline: {content: %s}, page: {file: ./page}}";
         files.put("page", "one");
         if (program.equals("podman-compose") || node.equals("web-01")) {
-            assertThat(apply(1, web, IMAGE, configs.formatted("one"))).contains("ignores the configs of the service web");
+            assertThat(apply(1, web, IMAGE, configs.formatted("one")))
+                    .contains("ignores the configs of the service web");
             assertThat(nodes.shell(host, "ls " + FOLDER)).isEqualTo("app");
             return;
         }
@@ -207,7 +213,8 @@ final class RealNodesComposeEditsTest {
     @MethodSource("programs")
     void jobRunsFirstAndOnceOrIsRefused(String node, String program) {
         use(node, program);
-        String job = IMAGE + "env_file: ./job.env, volumes: ['/srv/edits:/log'], command: [sh, -c, 'echo ran >>/log/runs; exit $$STATUS']";
+        String job = IMAGE
+                + "env_file: ./job.env, volumes: ['/srv/edits:/log'], command: [sh, -c, 'echo ran >>/log/runs; exit $$STATUS']";
         String web = IMAGE + "depends_on: {other: {condition: service_completed_successfully}}";
         files.put("job.env", "STATUS=0");
         if (program.equals("podman-compose")) {
@@ -224,7 +231,11 @@ final class RealNodesComposeEditsTest {
         assertThat(nodes.shell(host, "cat /srv/edits/runs")).isEqualTo("ran\nran");
 
         files.put("job.env", "STATUS=1");
-        apply(1, web + ", command: [sh, -c, 'echo new >/log/web; exec sh /run.sh'], volumes: ['/srv/edits:/log']", job, "");
+        apply(
+                1,
+                web + ", command: [sh, -c, 'echo new >/log/web; exec sh /run.sh'], volumes: ['/srv/edits:/log']",
+                job,
+                "");
         assertThat(nodes.shell(host, "ls /srv/edits")).isEqualTo("runs");
         assertThat(get(8080, "version")).isEqualTo("1");
     }
@@ -246,7 +257,8 @@ final class RealNodesComposeEditsTest {
 
     private void declare(String web, String other, String rest, String... fields) {
         StringBuilder module = new StringBuilder("resources:\n");
-        files.forEach((name, content) -> module.append("  - file: " + FOLDER + name + "\n    content: |\n" + content.indent(6)));
+        files.forEach((name, content) ->
+                module.append("  - file: " + FOLDER + name + "\n    content: |\n" + content.indent(6)));
         module.append("  - compose: edits\n" + String.join("", fields) + "    content: |\n")
                 .append(FILE.formatted(web, other, rest).indent(6));
         site.file("modules/edits/module.yaml", module.toString());
@@ -282,6 +294,7 @@ final class RealNodesComposeEditsTest {
 
     /** What this machine gets from a port of the host; {@code closed} if it gets nothing. */
     private String get(int port, String page) {
-        return nodes.outside(host, "curl -fs -m 10 --noproxy '*' http://$ADDRESS:%d/%s || echo closed".formatted(port, page));
+        return nodes.outside(
+                host, "curl -fs -m 10 --noproxy '*' http://$ADDRESS:%d/%s || echo closed".formatted(port, page));
     }
 }

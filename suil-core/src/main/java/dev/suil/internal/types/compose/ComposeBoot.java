@@ -63,12 +63,16 @@ record ComposeBoot(ComposeProject project) {
                 .add("", unit())
                 .add("", service())
                 .plan();
-        Change change = released && changing ? new Change.Attribute("unit", "outdated", "current") : new Change.Attribute("unit", null, project.unit());
+        Change change = released && changing
+                ? new Change.Attribute("unit", "outdated", "current")
+                : new Change.Attribute("unit", null, project.unit());
         return plan.changes().isEmpty() ? plan : new Plan(List.of(change), plan.operations(), plan.predicted());
     }
 
     List<String> warnings(Facts facts) {
-        return hasReleasedScript(facts) && facts.get(project.state()).engine().name().equals("podman") && !facts.get(PODMAN_COMPOSE)
+        return hasReleasedScript(facts)
+                        && facts.get(project.state()).engine().name().equals("podman")
+                        && !facts.get(PODMAN_COMPOSE)
                 ? List.of(Messages.text("ComposeBoot.slowStop", project.unit()))
                 : List.of();
     }
@@ -78,7 +82,8 @@ record ComposeBoot(ComposeProject project) {
         Bytes content = facts.get(file).content();
         String script = content == null ? "" : new String(content.toArray(), StandardCharsets.UTF_8);
         String first = "name=" + project.name() + " engine=\n";
-        return script.startsWith(first) && Bytes.of(script.substring(first.length())).sha256().equals(RELEASED);
+        return script.startsWith(first)
+                && Bytes.of(script.substring(first.length())).sha256().equals(RELEASED);
     }
 
     private FileResource control() {

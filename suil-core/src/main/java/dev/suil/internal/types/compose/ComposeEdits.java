@@ -24,7 +24,8 @@ record ComposeEdits(String name, List<ComposePart> parts) {
     List<Change> changes(Facts facts) {
         return changed(facts).stream()
                 .map(subject -> subject.split(" ", 2))
-                .map(word -> (word[1].equals(ComposePart.ALL) ? "" : word[1] + " ") + (word[0].equals("build") ? "build" : "files"))
+                .map(word -> (word[1].equals(ComposePart.ALL) ? "" : word[1] + " ")
+                        + (word[0].equals("build") ? "build" : "files"))
                 .distinct()
                 .<Change>map(what -> new Change.Attribute(what, "outdated", "current"))
                 .toList();
@@ -37,7 +38,8 @@ record ComposeEdits(String name, List<ComposePart> parts) {
         Map<String, String> planned = files(facts);
         parts.stream()
                 .filter(part -> part.mark().equals("file") && planned.containsKey(part.value()))
-                .filter(part -> !planned.getOrDefault(part.value(), "").equals(found.files().get(part.value())))
+                .filter(part -> !planned.getOrDefault(part.value(), "")
+                        .equals(found.files().get(part.value())))
                 .forEach(part -> changed.add(part.subject()));
         return changed;
     }
@@ -67,7 +69,9 @@ record ComposeEdits(String name, List<ComposePart> parts) {
         Map<String, String> files = new HashMap<>(found(facts).files());
         for (ComposePart part : parts) {
             Fact<FileKey, FileState> file = new Fact<>(FilesSource.INSTANCE, FileKey.content(part.value(), null));
-            String digest = part.mark().equals("file") && facts.has(fact()) && facts.has(file) ? facts.get(file).sha256() : null;
+            String digest = part.mark().equals("file") && facts.has(fact()) && facts.has(file)
+                    ? facts.get(file).sha256()
+                    : null;
             if (digest != null) {
                 files.put(part.value(), digest);
             }

@@ -36,7 +36,13 @@ import java.util.stream.Stream;
  * @param unsupervised the services that have no restart policy for a reboot
  */
 record ComposeFile(
-        Bytes content, Map<String, String> services, Set<String> jobs, Set<String> ports, Set<String> unsupervised, List<ComposePart> parts, List<ComposeLimit> limits) {
+        Bytes content,
+        Map<String, String> services,
+        Set<String> jobs,
+        Set<String> ports,
+        Set<String> unsupervised,
+        List<ComposePart> parts,
+        List<ComposeLimit> limits) {
 
     static final Pattern SERVICE = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]*");
 
@@ -57,7 +63,8 @@ record ComposeFile(
         }
         Set<String> built = keys(listed).stream()
                 .filter(name -> at(at(listed, name), "build") != null)
-                .flatMap(name -> Stream.of(text(at(listed, name), "image"), project.name() + "-" + name, project.name() + "_" + name))
+                .flatMap(name -> Stream.of(
+                        text(at(listed, name), "image"), project.name() + "-" + name, project.name() + "_" + name))
                 .map(ComposeFile::withTag)
                 .collect(Collectors.toSet());
         Map<String, String> services = new TreeMap<>();
@@ -88,7 +95,9 @@ record ComposeFile(
                 Collections.unmodifiableMap(services),
                 Collections.unmodifiableSet(jobs),
                 Collections.unmodifiableSet(ports),
-                Collections.unmodifiableSet(unsupervised), ComposeParts.of(project, root), ComposeLimit.of(root, services.keySet()));
+                Collections.unmodifiableSet(unsupervised),
+                ComposeParts.of(project, root),
+                ComposeLimit.of(root, services.keySet()));
     }
 
     private static boolean isStarted(Value service) {

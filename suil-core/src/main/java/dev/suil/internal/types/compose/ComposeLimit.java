@@ -36,7 +36,8 @@ record ComposeLimit(Set<Program> programs, String message, boolean refused) {
         for (String name : started) {
             Value service = at(at(root, "services"), name);
             if (!items(at(service, "configs")).isEmpty()) {
-                limits.add(new ComposeLimit(PODMAN, Messages.text("ComposeLimit.configs", "podman-compose", name), true));
+                limits.add(
+                        new ComposeLimit(PODMAN, Messages.text("ComposeLimit.configs", "podman-compose", name), true));
                 limits.add(new ComposeLimit(
                         Set.of(Program.OLD_DOCKER_COMPOSE),
                         Messages.text("ComposeLimit.configs", "docker-compose 1", name),
@@ -61,7 +62,8 @@ record ComposeLimit(Set<Program> programs, String message, boolean refused) {
 
     private static boolean waits(@Nullable Value service, String condition) {
         Value needed = at(service, "depends_on");
-        return keys(needed).stream().anyMatch(other -> text(at(needed, other), "condition").equals(condition));
+        return keys(needed).stream()
+                .anyMatch(other -> text(at(needed, other), "condition").equals(condition));
     }
 
     private static boolean hasOptions(@Nullable Value network) {

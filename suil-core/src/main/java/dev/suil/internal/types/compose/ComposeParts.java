@@ -86,7 +86,8 @@ final class ComposeParts {
     /** The service, and those in this file that it extends. */
     private List<Value> withExtended(@Nullable Value service) {
         List<Value> layers = new ArrayList<>();
-        for (Value layer = service; layer != null && layers.size() <= keys(services).size(); ) {
+        for (Value layer = service;
+                layer != null && layers.size() <= keys(services).size(); ) {
             layers.add(layer);
             Value base = at(layer, "extends");
             layer = at(base, "file") == null ? at(services, shortOr(base, "service")) : null;
@@ -102,7 +103,10 @@ final class ComposeParts {
             return;
         }
         String image = first(layers, "image");
-        definition("build", name, image + builds.stream().map(ComposeYaml::canonical).toList());
+        definition(
+                "build",
+                name,
+                image + builds.stream().map(ComposeYaml::canonical).toList());
         file("build", name, ".env");
         String written = builds.stream()
                 .map(build -> shortOr(build, "context"))
@@ -171,7 +175,8 @@ final class ComposeParts {
                 .anyMatch(joined -> joined == null
                         ? network.equals("default")
                         : keys(joined).contains(network)
-                                || items(joined).stream().anyMatch(one -> text(one).equals(network)));
+                                || items(joined).stream()
+                                        .anyMatch(one -> text(one).equals(network)));
     }
 
     private void volumes() {
@@ -207,7 +212,8 @@ final class ComposeParts {
                 needed.addAll(keys(others));
                 items(others).forEach(other -> needed.add(text(other)));
             }
-            List<String> free = rest.stream().filter(name -> !needed.contains(name)).toList();
+            List<String> free =
+                    rest.stream().filter(name -> !needed.contains(name)).toList();
             if (free.isEmpty()) {
                 return;
             }
@@ -260,7 +266,9 @@ final class ComposeParts {
     }
 
     private static List<Value> all(List<Value> layers, String key) {
-        return layers.stream().flatMap(layer -> Stream.ofNullable(at(layer, key))).toList();
+        return layers.stream()
+                .flatMap(layer -> Stream.ofNullable(at(layer, key)))
+                .toList();
     }
 
     private static String first(List<Value> layers, String key) {

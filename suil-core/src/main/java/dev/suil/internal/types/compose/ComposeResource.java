@@ -116,7 +116,8 @@ record ComposeResource(
             warnings.add(Messages.text("ComposeResource.notAtBoot", String.join(", ", stopping)));
         }
         file.limits().stream()
-                .filter(limit -> facts.has(project.program()) && limit.programs().contains(facts.get(project.program())))
+                .filter(limit ->
+                        facts.has(project.program()) && limit.programs().contains(facts.get(project.program())))
                 .forEach(limit -> warnings.add(limit.message()));
         return warnings;
     }
@@ -137,12 +138,14 @@ record ComposeResource(
         Parts parts = new Parts(facts, force);
         boolean changing = !changes.isEmpty() || !files.operations().isEmpty();
         if (changing) {
-            Map<Fact<?, ?>, Object> then = Map.of(project.state(), after(state), inputs().fact(), inputs().after(facts));
+            Map<Fact<?, ?>, Object> then =
+                    Map.of(project.state(), after(state), inputs().fact(), inputs().after(facts));
             parts.add("", new Plan(List.of(), List.of(prepare()), Map.of()))
                     .add("", files)
                     .add("", new Plan(changes, List.of(up()), then));
         }
-        Plan plan = parts.add("", systemd ? boot().plan(facts, force, changing) : Plan.nothing()).plan();
+        Plan plan = parts.add("", systemd ? boot().plan(facts, force, changing) : Plan.nothing())
+                .plan();
         return plan.operations().isEmpty()
                 ? plan
                 : new Plan(plan.changes(), plan.operations(), plan.predicted(), true, risks(facts, plan, newFile));
@@ -252,9 +255,10 @@ record ComposeResource(
     /** The parts are its input, because their digests may depend on a secret. */
     private Operation up() {
         return project.operation(
-                Messages.text("ComposeResource.up", project.name()),
-                settings,
-                "parts=$(cat)\nsuil_find_program\nsuil_stop_crashing\nsuil_up\n").withInput(Bytes.of(ComposePart.lines(file.parts())));
+                        Messages.text("ComposeResource.up", project.name()),
+                        settings,
+                        "parts=$(cat)\nsuil_find_program\nsuil_stop_crashing\nsuil_up\n")
+                .withInput(Bytes.of(ComposePart.lines(file.parts())));
     }
 
     private ComposeBoot boot() {

@@ -77,7 +77,8 @@ record ComposeType(
         if (absent) {
             return List.of(new ComposeAbsent(project));
         }
-        ComposeFile file = ComposeFile.of(project, 
+        ComposeFile file = ComposeFile.of(
+                project,
                 content.bytes(files).orElseThrow(() -> new BadResource(Messages.text("ComposeType.missingFile"))));
         Set<String> ending = new TreeSet<>(file.jobs());
         for (String job : jobs.orElse(List.of())) {

@@ -31,7 +31,8 @@ final class ComposeCases implements TypeCases {
             List.of("shop_data"),
             List.of("/srv/shop/secrets/key"));
 
-    private static final ComposeInputs.Found EDITED = new ComposeInputs.Found(Set.of("build web"), Map.of("/srv/my shop/.env", "ab"), Map.of("web", "cd"));
+    private static final ComposeInputs.Found EDITED =
+            new ComposeInputs.Found(Set.of("build web"), Map.of("/srv/my shop/.env", "ab"), Map.of("web", "cd"));
 
     @Override
     public List<Good> good() {
@@ -83,8 +84,16 @@ final class ComposeCases implements TypeCases {
                 """;
         return List.of(
                 new Sample<>(ComposeStates.INSTANCE, List.of(key), output, Map.of(key, USED)),
-                new Sample<>(ComposeInputs.INSTANCE, List.of(inputs), "changed build web\nfile ab /srv/my shop/.env\nbuild web cd\nend\n", Map.of(inputs, EDITED)),
-                new Sample<>(ComposePrograms.INSTANCE, List.of(key), "PODMAN_COMPOSE\n", Map.of(key, ComposeLimit.Program.PODMAN_COMPOSE)),
+                new Sample<>(
+                        ComposeInputs.INSTANCE,
+                        List.of(inputs),
+                        "changed build web\nfile ab /srv/my shop/.env\nbuild web cd\nend\n",
+                        Map.of(inputs, EDITED)),
+                new Sample<>(
+                        ComposePrograms.INSTANCE,
+                        List.of(key),
+                        "PODMAN_COMPOSE\n",
+                        Map.of(key, ComposeLimit.Program.PODMAN_COMPOSE)),
                 new Sample<>(PlannedPorts.of("80/tcp").source(), List.of("80/tcp"), "end\n", Map.of("80/tcp", true)));
     }
 

@@ -54,7 +54,8 @@ final class ComposePartsTest {
                 .contains("service worker file /srv/db.env", "build web folder /srv/shop", "build web skip data")
                 .containsSubsequence("project + stop web worker", "project + stop db")
                 .noneMatch(line -> line.contains("$"));
-        assertThat(file(FILE.replace("./data:", ".:")).parts()).noneMatch(part -> part.mark().equals("folder"));
+        assertThat(file(FILE.replace("./data:", ".:")).parts())
+                .noneMatch(part -> part.mark().equals("folder"));
     }
 
     @Test
@@ -68,7 +69,10 @@ final class ComposePartsTest {
     void onlyProgramsThatIgnoreAPartRefuseTheFile() {
         List<ComposeLimit> limits = file(FILE).limits();
 
-        assertThat(limits).flatMap(ComposeLimit::programs).doesNotContain(Program.OTHER).hasSize(3);
+        assertThat(limits)
+                .flatMap(ComposeLimit::programs)
+                .doesNotContain(Program.OTHER)
+                .hasSize(3);
         assertThat(file(FILE.replace("configs: [page], ", "")).limits()).isEmpty();
     }
 }

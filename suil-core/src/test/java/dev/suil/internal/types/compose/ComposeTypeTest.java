@@ -107,8 +107,11 @@ final class ComposeTypeTest {
         Facts facts = applied(ComposeCases.declare(Map.of("content", file.formatted("old"))));
 
         assertThat(Stream.of("one", "two")
-                        .map(value -> ComposeCases.declare(Map.of("content", file.formatted(value))).get(0))
-                        .map(resource -> resource.plan(facts, true).operations().stream().map(Operation::script).toList())
+                        .map(value -> ComposeCases.declare(Map.of("content", file.formatted(value)))
+                                .get(0))
+                        .map(resource -> resource.plan(facts, true).operations().stream()
+                                .map(Operation::script)
+                                .toList())
                         .distinct())
                 .hasSize(1);
     }
