@@ -7,7 +7,9 @@ import dev.suil.cli.SuilCommand;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -51,7 +53,7 @@ final class RealNodesComposeEditsTest {
 
     private String host = "";
     private String engine = "";
-    private ExampleSite site;
+    private @Nullable ExampleSite site;
 
     static Stream<Arguments> programs() {
         return Stream.of(
@@ -124,7 +126,7 @@ final class RealNodesComposeEditsTest {
 
         files.putAll(Map.of("web.env", "WORD=two", "a key", "two"));
         declare(web, IMAGE, secret.formatted("a key"));
-        assertThat(site.suil().run("apply", "--all", "--dry-run").all()).contains("web files: outdated -> current");
+        assertThat(site().suil().run("apply", "--all", "--dry-run").all()).contains("web files: outdated -> current");
         apply(0);
         assertThat(get(8080, "word") + get(8080, "run/secrets/key")).isEqualTo("twotwo");
 
@@ -136,7 +138,7 @@ final class RealNodesComposeEditsTest {
         assertThat(apply(1, web, IMAGE, secret.formatted("b"))).contains("old containers");
         assertThat(get(8080, "word")).isEqualTo("two");
         assertThat(nodes.shell(host, "cat " + FOLDER + "web.env")).isEqualTo("WORD=bad");
-        assertThat(site.suil().run("apply", "--all", "--dry-run").all()).contains("web files: outdated -> current");
+        assertThat(site().suil().run("apply", "--all", "--dry-run").all()).contains("web files: outdated -> current");
     }
 
     @ParameterizedTest
@@ -255,13 +257,17 @@ final class RealNodesComposeEditsTest {
         assertThat(get(8080, "version") + get(8081, "version")).isEqualTo("11");
     }
 
+    private ExampleSite site() {
+        return Objects.requireNonNull(site);
+    }
+
     private void declare(String web, String other, String rest, String... fields) {
         StringBuilder module = new StringBuilder("resources:\n");
         files.forEach((name, content) ->
                 module.append("  - file: " + FOLDER + name + "\n    content: |\n" + content.indent(6)));
         module.append("  - compose: edits\n" + String.join("", fields) + "    content: |\n")
                 .append(FILE.formatted(web, other, rest).indent(6));
-        site.file("modules/edits/module.yaml", module.toString());
+        site().file("modules/edits/module.yaml", module.toString());
     }
 
     private String apply(int exit, String web, String other, String rest) {
@@ -270,13 +276,13 @@ final class RealNodesComposeEditsTest {
     }
 
     private String apply(int exit) {
-        SuilCommand.Result result = site.suil().run(ExampleSite.applyArguments("--all"));
+        SuilCommand.Result result = site().suil().run(ExampleSite.applyArguments("--all"));
         assertThat(result.exit()).as(result.all()).isEqualTo(exit);
         return result.all().replaceAll("\\s+", " ");
     }
 
     private void assertNothingToDo() {
-        SuilCommand.Result result = site.suil().run("apply", "--all", "--dry-run", "--detailed-exit-code");
+        SuilCommand.Result result = site().suil().run("apply", "--all", "--dry-run", "--detailed-exit-code");
         assertThat(result.exit()).as(result.all()).isZero();
     }
 
