@@ -39,7 +39,9 @@ final class ComposeInputsOnNodeTest {
     @BeforeEach
     void createFiles() throws IOException {
         ComposeProject project = new ComposeProject("shop", folder.resolve(APP).toString(), "");
-        key = new ComposeEdits("shop", ComposeFile.of(project, Bytes.of(FILE)).parts()).fact().key();
+        key = new ComposeEdits("shop", ComposeFile.of(project, Bytes.of(FILE)).parts())
+                .fact()
+                .key();
         for (String file : List.of("db.env", APP + "Dockerfile", APP + "src/run", "shop/applied/sums")) {
             write(file, "one");
         }
@@ -78,7 +80,10 @@ final class ComposeInputsOnNodeTest {
 
     private Set<String> changed(LocalNode node) {
         String script = ComposeInputs.INSTANCE.script(List.of(key)).replace("/var/lib/suil/compose", folder.toString());
-        return Objects.requireNonNull(ComposeInputs.INSTANCE.parse(run(node, script), List.of(key)).get(key)).changed();
+        return Objects.requireNonNull(ComposeInputs.INSTANCE
+                        .parse(run(node, script), List.of(key))
+                        .get(key))
+                .changed();
     }
 
     private static byte[] run(LocalNode node, String script) {
