@@ -174,17 +174,16 @@ class AnsibleProjectTest {
         return nodes.node(node).orElseThrow().get(path, Value.class).toJava();
     }
 
+    @Test
+    void ansibleManagedIsImported() throws IOException {
+        project.file("ansible.cfg", "[defaults]\nansible_managed = Do not edit\n");
+        assertThat(value(imported(), "w1", "vars.ansible_managed")).isEqualTo("Do not edit");
+    }
 
-@Test
-void ansibleManagedIsImported() throws IOException {
-  project.file("ansible.cfg", "[defaults]\nansible_managed = Do not edit\n");
-  assertThat(value(imported(), "w1", "vars.ansible_managed")).isEqualTo("Do not edit");
-}
-
-@Test
-void ansibleManagedWithPlaceholdersIsListed() throws IOException {
-  project.file("ansible.cfg", "[defaults]\nansible_managed = From {file} on %Y-%m-%d\n");
-  imported();
-  assertThat(noted()).containsExactly("defaults.ansible_managed");
-}
+    @Test
+    void ansibleManagedWithPlaceholdersIsListed() throws IOException {
+        project.file("ansible.cfg", "[defaults]\nansible_managed = From {file} on %Y-%m-%d\n");
+        imported();
+        assertThat(noted()).containsExactly("defaults.ansible_managed");
+    }
 }

@@ -271,13 +271,14 @@ class WorkspaceDiffTest {
                 .hasMessageContaining("modules/m/templates/t");
     }
 
-
-@Test
-void theEditionAndTheQuotesOfAWordAreChanges() throws IOException {
-  files.put("data/roles/web.yaml", "modules: [m]\nm: {debug: no}");
-  files.put("modules/m/module.yaml", "resources: [{file: /etc/m, content: '{{ debug | to_json }}'}]");
-  assertThat(diff("data/common.yaml", "lookups: workspace\nedition: 2")).containsExactly("changed file /etc/m [a, b] [data/common.yaml:2]");
-  files.put("data/common.yaml", "edition: 2");
-  assertThat(diff("data/nodes/b.yaml", "role: web\nm: {debug: 'no'}")).containsExactly("changed file /etc/m [b] [data/nodes/b.yaml:2]");
-}
+    @Test
+    void theEditionAndTheQuotesOfAWordAreChanges() throws IOException {
+        files.put("data/roles/web.yaml", "modules: [m]\nm: {debug: no}");
+        files.put("modules/m/module.yaml", "resources: [{file: /etc/m, content: '{{ debug | to_json }}'}]");
+        assertThat(diff("data/common.yaml", "lookups: workspace\nedition: 2"))
+                .containsExactly("changed file /etc/m [a, b] [data/common.yaml:2]");
+        files.put("data/common.yaml", "edition: 2");
+        assertThat(diff("data/nodes/b.yaml", "role: web\nm: {debug: 'no'}"))
+                .containsExactly("changed file /etc/m [b] [data/nodes/b.yaml:2]");
+    }
 }

@@ -67,7 +67,8 @@ final class SnippetsTest {
 
     @Test
     void readyModuleNeedsOnlyItsName() throws IOException {
- SuilCommand suil = in(shop().role("web", Pages.block("reference/ready-modules.md", "modules: [nginx]\n")).file("data/common.yaml", "edition: 2"));
+        SuilCommand suil = in(shop().role("web", Pages.block("reference/ready-modules.md", "modules: [nginx]\n"))
+                .file("data/common.yaml", "edition: 2"));
 
         assertThat(printed(suil, "suil config --all nginx.ports")).contains("443");
     }

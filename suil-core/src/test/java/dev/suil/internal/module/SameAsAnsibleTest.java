@@ -33,6 +33,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -101,25 +102,49 @@ class SameAsAnsibleTest {
     private final Map<String, Integer> counts = new TreeMap<>();
 
     @BeforeAll
-static void needsAnsible() throws IOException, InterruptedException {
- assumeTrue(Files.isExecutable(Path.of(PYTHON)) && new ProcessBuilder(PYTHON, "-c", "import ansible").start().waitFor() == 0, "needs ansible-core");
-}
+    static void needsAnsible() throws IOException, InterruptedException {
+        assumeTrue(
+                Files.isExecutable(Path.of(PYTHON))
+                        && new ProcessBuilder(PYTHON, "-c", "import ansible")
+                                        .start()
+                                        .waitFor()
+                                == 0,
+                "needs ansible-core");
+    }
 
-@Test
-void defaultRouteOfThisMachineIsTheOneThatAnsibleFinds() throws IOException {
-  Process setup = new ProcessBuilder(PYTHON, "-m", "ansible.modules.setup", "{\"ANSIBLE_MODULE_ARGS\": {\"gather_subset\": [\"!all\", \"!min\", \"network\"]}}").redirectError(ProcessBuilder.Redirect.DISCARD).start();
-  JsonNode route = new ObjectMapper().readTree(setup.getInputStream()).at("/ansible_facts/ansible_default_ipv4");
-  assumeTrue(route.has("gateway"), "needs a default route");
-  Process probe = new ProcessBuilder("sh", "-c", Sections.script("m", Machine.sections())).start();
-  Map<String, Object> host = Machine.parse(Sections.answers("m", Machine.sections(), probe.getInputStream().readAllBytes())).host();
-  NodeContext node = new NodeContext("n", "r", Workspace.NODE.os(), host);
-  for (String name : List.of("address", "interface", "gateway", "netmask", "network", "prefix")) {
-    LoadedModule module = new Workspace(folder).file("modules/m/module.yaml", "templates: jinja\nresources: [{thing: '{{ ansible_default_ipv4." + name + " }}'}]").load("m");
-    assertThat(module.declare(Workspace.configuration("{}"), Secret::digest, node, false).resources().get(0).resource().id().name()).isEqualTo(route.path(name).asText());
-  }
-}
+    @Test
+    void defaultRouteOfThisMachineIsTheOneThatAnsibleFinds() throws IOException {
+        Process setup = new ProcessBuilder(
+                        PYTHON,
+                        "-m",
+                        "ansible.modules.setup",
+                        "{\"ANSIBLE_MODULE_ARGS\": {\"gather_subset\": [\"!all\", \"!min\", \"network\"]}}")
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        JsonNode route = new ObjectMapper().readTree(setup.getInputStream()).at("/ansible_facts/ansible_default_ipv4");
+        assumeTrue(route.has("gateway"), "needs a default route");
+        Process probe = new ProcessBuilder("sh", "-c", Sections.script("m", Machine.sections())).start();
+        Map<String, Object> host = Machine.parse(Sections.answers(
+                        "m", Machine.sections(), probe.getInputStream().readAllBytes()))
+                .host();
+        NodeContext node = new NodeContext("n", "r", Workspace.NODE.os(), host);
+        for (String name : List.of("address", "interface", "gateway", "netmask", "network", "prefix")) {
+            LoadedModule module = new Workspace(folder)
+                    .file(
+                            "modules/m/module.yaml",
+                            "templates: jinja\nresources: [{thing: '{{ ansible_default_ipv4." + name + " }}'}]")
+                    .load("m");
+            assertThat(module.declare(Workspace.configuration("{}"), Secret::digest, node, false)
+                            .resources()
+                            .get(0)
+                            .resource()
+                            .id()
+                            .name())
+                    .isEqualTo(route.path(name).asText());
+        }
+    }
 
-@Test
+    @Test
     void everyCaseIsEqualWarnedAboutOrRefused() throws IOException {
         RandomTemplates random = new RandomTemplates(FORMS);
         List<String> sources = Stream.generate(random::next)
@@ -143,12 +168,12 @@ void defaultRouteOfThisMachineIsTheOneThatAnsibleFinds() throws IOException {
         }
         System.out.println(counts);
         assertThat(wrong).isEmpty();
-        assertThat(counts.get("equal")).isGreaterThan(sources.size() / 2);
+        assertThat(counts.getOrDefault("equal", 0)).isGreaterThan(sources.size() / 2);
         assertThat(counts.getOrDefault("refused", 0)).isLessThan(sources.size() / 25);
         assertThat(counts.getOrDefault("refused if encrypted", 0)).isLessThan(sources.size() / 50);
     }
 
-    private void judge(LoadedModule module, String source, String yaml, String encrypted, String expected) {
+    private void judge(LoadedModule module, String source, String yaml, String encrypted, @Nullable String expected) {
         Mapping data = Workspace.configuration(yaml);
         String text;
         try {
@@ -186,7 +211,7 @@ void defaultRouteOfThisMachineIsTheOneThatAnsibleFinds() throws IOException {
         } catch (SuilException e) {
             counts.merge("refused if encrypted", 1, Integer::sum);
             findLeak(source, e.problems().toString());
-            if (!e.getMessage().contains("secret")) {
+            if (!String.valueOf(e.getMessage()).contains("secret")) {
                 wrong.add(source + " is refused if encrypted: " + e.getMessage());
             }
         }
@@ -213,7 +238,7 @@ void defaultRouteOfThisMachineIsTheOneThatAnsibleFinds() throws IOException {
                         .get(0)
                         .resource())
                 .fieldValues()
-                .get("template");
+                .getOrDefault("template", "");
     }
 
     private static String yaml(UnaryOperator<String> secret) throws IOException {

@@ -62,7 +62,7 @@ class ValuesInTemplatesTest {
     }
 
     private String text(LoadedModule module, String data) {
-        return things(module, data).get(0).fieldValues().get("template");
+        return things(module, data).get(0).fieldValues().getOrDefault("template", "");
     }
 
     private static List<String> warnings(LoadedModule module, String data) {
@@ -292,12 +292,11 @@ class ValuesInTemplatesTest {
                 .contains("longer than 10 seconds");
     }
 
-
-@Test
-void defaultOfASchemaIsAWordToo() {
-  new Workspace(folder).file("modules/m/schema.yaml", "properties: {debug: {type: boolean, default: no}}");
-  assertThat(warnings(template(JINJA, "{{ 1 if debug else 0 }}"), "{}")).hasSize(1);
-  secondEdition();
-  assertThat(text(template(JINJA, "{{ 1 if debug else 0 }}"), "{}")).isEqualTo("0");
-}
+    @Test
+    void defaultOfASchemaIsAWordToo() {
+        new Workspace(folder).file("modules/m/schema.yaml", "properties: {debug: {type: boolean, default: no}}");
+        assertThat(warnings(template(JINJA, "{{ 1 if debug else 0 }}"), "{}")).hasSize(1);
+        secondEdition();
+        assertThat(text(template(JINJA, "{{ 1 if debug else 0 }}"), "{}")).isEqualTo("0");
+    }
 }

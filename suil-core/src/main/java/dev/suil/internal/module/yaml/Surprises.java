@@ -38,9 +38,9 @@ final class Surprises {
 
     private @Nullable List<Map.Entry<String, Problem>> unsupplied;
     /** The values that the module itself brings. */
- private final List<Value> own = new ArrayList<>();
+    private final List<Value> own = new ArrayList<>();
 
- private final boolean defaults;
+    private final boolean defaults;
 
     private @Nullable Mapping last;
     private List<Problem> found = List.of();
@@ -53,14 +53,21 @@ final class Surprises {
     Surprises(ModuleFolder folder, Templates templates, ModuleYaml yaml, @Nullable ConfigSchema schema) {
         this.folder = folder;
         this.templates = templates;
- this.defaults = schema != null && schema.tree().findValues("default").stream().anyMatch(value -> BareWords.truth(value.textValue()) != null);
- yaml.vars().forEach(one -> own.add(one.value()));
- yaml.items().forEach(this::addWritten); }
+        this.defaults = schema != null
+                && schema.tree().findValues("default").stream()
+                        .anyMatch(value -> BareWords.truth(value.textValue()) != null);
+        yaml.vars().forEach(one -> own.add(one.value()));
+        yaml.items().forEach(this::addWritten);
+    }
 
- private void addWritten(YamlItem item) {
-   Optional.ofNullable(item.common().each()).map(YamlItem.Each::written).ifPresent(written -> own.add(written.value()));
-   if (item instanceof YamlItem.Group group) { group.items().forEach(this::addWritten); }
- }
+    private void addWritten(YamlItem item) {
+        Optional.ofNullable(item.common().each())
+                .map(YamlItem.Each::written)
+                .ifPresent(written -> own.add(written.value()));
+        if (item instanceof YamlItem.Group group) {
+            group.items().forEach(this::addWritten);
+        }
+    }
 
     /** The names of Ansible that are not {@code known} as keys or variables either. */
     synchronized List<Problem> unsupplied(Predicate<String> known) {
@@ -83,7 +90,10 @@ final class Surprises {
         Set<String> numberKeys = new HashSet<>();
         boolean doubtful = isDoubtful(configuration, numberKeys)
                 || !Collections.disjoint(configuration.entries().keys(), ModuleScope.RESERVED);
-        for (Value value : own) { doubtful |= isDoubtful(value, numberKeys); } if (!doubtful && !defaults) {
+        for (Value value : own) {
+            doubtful |= isDoubtful(value, numberKeys);
+        }
+        if (!doubtful && !defaults) {
             return List.of();
         }
         if (last == null || !LastResults.same(last, configuration)) {
@@ -93,7 +103,7 @@ final class Surprises {
             } catch (SuilException e) {
                 // declaring the module reports it
             }
-            
+
             last = configuration;
             found = List.copyOf(warnings);
         }

@@ -45,7 +45,12 @@ public final class Installation {
         }
         ModulesFile file = read(workspace);
         return new Installing(
-                        new ModuleHomes(new Revision(workspace), Surroundings.of(workspace, cache), file, Map.of(), Edition.FIRST),
+                        new ModuleHomes(
+                                new Revision(workspace),
+                                Surroundings.of(workspace, cache),
+                                file,
+                                Map.of(),
+                                Edition.FIRST),
                         git)
                 .all();
     }
