@@ -99,7 +99,13 @@ public record MariadbDatabaseType(
                 + collation.map(one -> " COLLATE " + one).orElse("") + ";";
         edit.create("CREATE DATABASE IF NOT EXISTS " + database + ";");
         charset.ifPresent(one -> edit.set("charset", List.of(one), alter));
-        collation.ifPresent(one -> edit.set("collation", List.of(one), alter));
+        collation.ifPresent(one -> edit.set("collation", List.of(asStored(one, facts.get(fact()))), alter));
         return edit.plan();
+    }
+
+    /** A collation such as {@code uca1400_ai_ci} fits several character sets. The server puts the name of the set first. */
+    private String asStored(String wanted, Entry is) {
+        String full = charset.orElse(is.get("charset")) + "_" + wanted;
+        return full.equals(is.get("collation")) ? full : wanted;
     }
 }

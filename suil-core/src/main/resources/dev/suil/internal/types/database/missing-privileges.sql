@@ -28,7 +28,7 @@ WITH role AS (
   UNION ALL SELECT 'FOREIGN DATA WRAPPER ' || quote_ident(fdwname), fdwowner, fdwacl FROM pg_foreign_data_wrapper
 ), kinds(letter, thing, wanted) AS (
   VALUES ('n', 'SCHEMAS', '@schemas@'), ('S', 'SEQUENCES', '@sequences@'), ('r', 'TABLES', '@tables@'),
-    ('f', 'ROUTINES', NULL), ('T', 'TYPES', NULL)
+    ('f', 'ROUTINES', NULL), ('T', 'TYPES', NULL), ('L', 'LARGE OBJECTS', NULL)
 ), owners AS (
   SELECT DISTINCT owner FROM present WHERE thing NOT LIKE 'SCHEMA %'
 ), every(prefix, part, thing, owner, acl, wanted) AS (
