@@ -23,7 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RealNodesFamiliesTest {
 
     private static final String HOST = "web-02.example.com";
-    private static final String[] TOOLS = {"dnf", "rpm", "createrepo-c", "zypper", "pacman-package-manager"};
+    private static final String[] TOOLS = {
+        "dnf", "rpm", "createrepo-c", "gpg", "gpg-agent", "zypper", "pacman-package-manager"
+    };
     private static final String CONF = "/etc/dnf/dnf.conf";
     private static final Path SCRIPTS = Path.of("src/test/resources/nodes/families");
 
@@ -66,6 +68,27 @@ final class RealNodesFamiliesTest {
         applied("{package: [suil-other, suil-tool], absent: yes}", "");
         applied("{package: never-heard-of, absent: yes}", "");
         refused("no-such-thing", "no-such-thing");
+    }
+
+    @Test
+    void dnfAcceptsTheKeyOfASignedIndexWithoutTrustingItForPackages() {
+        become("ID=rocky\nVERSION_ID=9\n");
+        nodes.shell(HOST, """
+                set -e
+                cp -a /srv/repo /srv/signed
+                export GNUPGHOME=$(mktemp -d)
+                gpg -q --batch --passphrase '' --quick-generate-key signed@example.com rsa2048
+                gpg --armor --export >/srv/signed/key
+                gpg --armor --detach-sign /srv/signed/repodata/repomd.xml
+                printf '%s\\n' '[signed]' baseurl=file:///srv/signed gpgkey=file:///srv/signed/key repo_gpgcheck=1 gpgcheck=0 \\
+                  >/etc/yum.repos.d/signed.repo
+                rpm -i /srv/repo/suil-tool-1.0-1.noarch.rpm
+                """);
+        try {
+            applied("{upgrade: all}", "suil-tool-1.1-1.noarch", false);
+        } finally {
+            nodes.shell(HOST, "rm /etc/yum.repos.d/signed.repo; rpm -e suil-tool");
+        }
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Sh;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,14 +36,21 @@ public record MembershipRemoval(String user, String group) implements Removable 
 
     @Override
     public Set<Fact<?, ?>> reads() {
-        return Set.of(UsersSource.of(user, false));
+        Set<Fact<?, ?>> reads = new HashSet<>(GroupNames.reads(group));
+        reads.add(UsersSource.of(user, false));
+        return reads;
     }
 
     @Override
     public Optional<String> note(Facts facts) {
-        return facts.get(UsersSource.of(user, false)).groups().contains(group)
+        return facts.get(UsersSource.of(user, false)).groups().contains(GroupNames.of(group, facts))
                 ? Optional.of("member")
                 : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> identity(Facts facts) {
+        return Optional.of(claim(user, GroupNames.of(group, facts)).toString());
     }
 
     @Override
@@ -53,15 +61,16 @@ public record MembershipRemoval(String user, String group) implements Removable 
     @Override
     public Verdict prune(Past past, Facts facts) {
         boolean declared = past.declared().contains(Claim.user(user).toString());
-        if (SuilLogin.is(user, facts) && (!declared || group.matches(FOR_LOGIN))) {
+        String named = GroupNames.of(group, facts);
+        if (SuilLogin.is(user, facts) && (!declared || named.matches(FOR_LOGIN))) {
             return SuilLogin.refusal();
         }
         return Verdict.remove(new Plan(
-                List.of(new Change.Attribute("group", group, null)),
+                List.of(new Change.Attribute("group", named, null)),
                 List.of(Operation.of(
-                        Messages.text("MembershipRemoval.remove", user, group),
-                        Sh.words(List.of("gpasswd", "-d", user, group)) + "\n")),
-                UsersSource.known(user, facts, is -> is.withoutGroup(group))));
+                        Messages.text("MembershipRemoval.remove", user, named),
+                        Sh.words(List.of("gpasswd", "-d", user, named)) + "\n")),
+                UsersSource.known(user, facts, is -> is.withoutGroup(named))));
     }
 
     @Override

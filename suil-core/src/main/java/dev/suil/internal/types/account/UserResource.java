@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the login name
  * @param group the primary group, by name or number
- * @param groups the other groups the user must be in, by name
+ * @param groups the other groups the user must be in, by name or number
  * @param exact true to remove the user from all other groups
  * @param password as in {@code /etc/shadow}: a crypt hash, or {@code *} if no password is valid
  * @param create the options for a new user
@@ -157,6 +158,10 @@ public record UserResource(
         Set<Fact<?, ?>> reads = new HashSet<>(expiry.reads(name));
         reads.add(fact());
         reads.add(UsersSource.of(name, false));
+        Stream.concat(groups.stream(), spared.stream()).forEach(other -> reads.addAll(GroupNames.reads(other)));
+        if (group != null) {
+            reads.add(Accounts.of(Accounts.Kind.GROUP, group));
+        }
         return reads;
     }
 
@@ -205,7 +210,26 @@ public record UserResource(
 
     @Override
     public Plan plan(Facts facts, boolean force) {
-        return UserRemoval.isClosed(facts.get(fact())) ? reopening(facts, force) : plan(facts, force, false);
+        UserResource named = withGroupNames(facts);
+        return UserRemoval.isClosed(facts.get(fact()))
+                ? named.reopening(facts, force)
+                : named.plan(facts, force, false);
+    }
+
+    private UserResource withGroupNames(Facts facts) {
+        return new UserResource(
+                name,
+                uid,
+                group == null ? null : GroupNames.primary(group, facts.get(fact()), facts),
+                GroupNames.of(groups, facts),
+                exact,
+                comment,
+                home,
+                shell,
+                password,
+                create,
+                expiry,
+                GroupNames.of(spared, facts));
     }
 
     /** Opens an account that pruning has closed. It is then like a new one, with its old ID and home. */

@@ -24,7 +24,7 @@ record UserType(
                 + " the user.")
         Optional<String> group,
 
-        @Description("Other groups that the user must be in, by name. Default: none.")
+        @Description("Other groups that the user must be in, by name or number. Default: none.")
         Optional<List<String>> groups,
 
         @Description("Remove the user from all groups except `group` and `groups`. Default: no.")

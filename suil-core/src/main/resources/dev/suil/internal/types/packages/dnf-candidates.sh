@@ -2,7 +2,8 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # set earlier: $names, $age
 # shellcheck disable=SC2086 # split into words on purpose
-suil_ask() { "$dnf" --setopt=color=never --setopt=skip_if_unavailable=False "$@" $names </dev/null 2>/dev/null; }
+# Without -y, they refuse the key of a signed index. They keep it beside the index, and do not trust it for packages.
+suil_ask() { "$dnf" -y --setopt=color=never --setopt=skip_if_unavailable=False "$@" $names </dev/null 2>/dev/null; }
 suil_newer() {
   dnf=$(command -v dnf || command -v dnf5 || command -v yum) || return
   # Only check-update obeys priorities and version locks. With -q, some versions of yum print nothing.
