@@ -12,6 +12,8 @@ vars:
     {% endif %}
     {% endfor %}
   certificates: /var/lib/dehydrated/certs
+  # dehydrated renews a certificate about 30 days before it expires. After half of that time, something is wrong.
+  days: "{{ [14, (((acme.settings.RENEW_DAYS | default(30)) | int) / 2) | int] | min }}"
   port_filter: "sport = :{{ ports.http }} or sport = :{{ ports.https }}"
   cut: >-
     {% import "macros" %}{{ comments(settings) | trim }}
@@ -161,6 +163,18 @@ resources:
         creates: "{{ certificates }}/{{ key }}/cert.pem"
         triggers: "{{ item.names | merge([acme.directory]) }}"
         optional: yes
+      # The timer's failures reach nobody. The check comes first, because a dry run cannot know what a command leaves.
+      - each: sites
+        when: item.tls == "acme" and not item.absent
+        optional: yes
+        resources:
+          - certificate: "{{ certificates }}/{{ key }}/fullchain.pem"
+            days: "{{ days }}"
+          - command: dehydrated --cron --accept-terms --domain {{ [key] | merge(item.names) | join(" ") | sh }}
+            name: "renew the certificate of {{ key }}"
+            only_if: >-
+              cd {{ certificates }}/{{ key }} && test -e cert.pem &&
+              ! openssl x509 -noout -checkend $(({{ days }} * 86400)) -in fullchain.pem
 
   - file: /etc/dehydrated/domains.txt
     content: "{{ domains }}"

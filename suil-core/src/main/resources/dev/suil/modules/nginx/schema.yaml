@@ -95,7 +95,9 @@ properties:
       http: {description: The port without TLS., $ref: "#/$defs/port"}
       https: {description: The port with TLS., $ref: "#/$defs/port"}
   acme:
-    description: How to get certificates for the sites with `tls` set to `acme`.
+    description: >-
+      How to get certificates for the sites with `tls` set to `acme`. A timer renews them. If one has less than 14 days left,
+      or half of `RENEW_DAYS` in `acme.settings` if that is less, every run warns and every apply tries to renew it.
     type: object
     additionalProperties: false
     properties:
