@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests hosts that disconnect, stop responding or refuse sessions. */
 @Timeout(60)
@@ -64,6 +65,22 @@ class UnreachableTest {
         }
         hangsUp.join();
         assertThat(accepted).hasValue(4);
+    }
+
+    @Test
+    void rejectedLoginEndsWithTheBannerAsPlainText(@TempDir Path folder) throws Exception {
+        assumeTrue(OpenSshServer.isAvailable(), "sshd is not installed");
+        Path banner =
+                Files.writeString(folder.resolve("banner"), "x".repeat(2000) + "\u001b[2J\nAsk the\r\nhelp desk\n");
+        try (OpenSshServer server = OpenSshServer.start("Banner " + banner, "DenyUsers *")) {
+            TransportException refused = refused(TestSettings.of(server.deployment()));
+            assertThat(refused.kind()).isEqualTo(Kind.AUTHENTICATION);
+            assertThat(refused.getMessage())
+                    .contains("the server says: ...")
+                    .endsWith("help desk")
+                    .doesNotContain("\u001b", "\n")
+                    .hasSizeLessThan(800);
+        }
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.remote.Elevation;
 import dev.suil.ssh.internal.remote.Reading;
+import dev.suil.ssh.internal.transport.Banner;
 import dev.suil.ssh.internal.transport.Penalties;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
@@ -84,7 +85,11 @@ public final class NodeLink implements AutoCloseable {
     /** Opens the bootstrap login, or throws {@code refusal} if that is not to be tried. */
     private void bootstrap(Deployment to, TransportException refusal) throws TransportException {
         @Nullable Deployment fresh = to.bootstrap();
-        if (fresh == null || proven || !NOT_IN.contains(refusal.kind()) || interruption.asked()) {
+        if (fresh == null
+                || proven
+                || !NOT_IN.contains(refusal.kind())
+                || Banner.isBooting(refusal)
+                || interruption.asked()) {
             throw refusal;
         }
         SshLogin next = transport.login(to).orElseThrow(() -> refusal);

@@ -11,7 +11,8 @@ import java.util.function.LongSupplier;
  */
 public final class Penalties {
 
-    private static final long FAILED_LOGIN = Duration.ofSeconds(5).toNanos();
+    /** What one failed login counts. Logins that are this far apart are never blocked. */
+    static final Duration FAILED_LOGIN = Duration.ofSeconds(5);
 
     /** The highest count at which one more failure is safe. */
     private static final long SAFE = Duration.ofSeconds(9).toNanos();
@@ -27,9 +28,9 @@ public final class Penalties {
 
     /** Counts a failed attempt to connect. A host that was not reached has counted nothing. */
     public synchronized void count(TransportException failure) {
-        if (failure.kind() != TransportException.Kind.UNREACHABLE) {
+        if (failure.kind() != TransportException.Kind.UNREACHABLE || Banner.isBooting(failure)) {
             long now = clock.getAsLong();
-            clearAt = now + Math.max(0, clearAt - now) + FAILED_LOGIN;
+            clearAt = now + Math.max(0, clearAt - now) + FAILED_LOGIN.toNanos();
         }
     }
 

@@ -49,6 +49,9 @@ final class Attempt {
     /** The host's disconnect message. */
     volatile @Nullable String farewell;
 
+    /** The end of the text that the host has sent during the login. */
+    volatile String banner = "";
+
     /** The remaining authentication methods, if the host requires one of them after accepting a key. */
     volatile List<String> wanted = List.of();
 

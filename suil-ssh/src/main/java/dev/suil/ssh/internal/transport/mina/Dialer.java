@@ -5,6 +5,7 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.Banner;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.config.SshAddress;
 import dev.suil.ssh.internal.transport.config.SshConfig;
@@ -216,14 +217,17 @@ final class Dialer {
             throws TransportException {
         if (password != null) {
             session.setPasswordIdentityProvider(password);
-            session.setUserInteraction(password);
         }
+        session.setUserInteraction(new LoginDialogue(attempt, password));
         Duration timeout = attempt.target.deployment().connectTimeout();
         Duration limit = timeout.compareTo(MIN_AUTHENTICATION) > 0 ? timeout : MIN_AUTHENTICATION;
         try {
             session.auth().verify(limit);
         } catch (IOException | RuntimeException e) {
-            throw Failures.authentication(attempt, session, attempt.methods.size() > 1, e, limit);
+            throw new Banner(attempt.banner)
+                    .explain(
+                            Failures.authentication(attempt, session, attempt.methods.size() > 1, e, limit),
+                            session.getUsername() + "@" + attempt.target.label());
         }
     }
 

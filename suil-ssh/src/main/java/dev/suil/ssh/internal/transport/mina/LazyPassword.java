@@ -4,9 +4,7 @@ import dev.suil.internal.workspace.Deployment.Credential;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.sshd.client.auth.keyboard.UserInteraction;
 import org.apache.sshd.client.auth.password.PasswordIdentityProvider;
-import org.apache.sshd.client.session.ClientSession;
 import org.apache.sshd.common.session.SessionContext;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A password or passphrase that is decrypted once, when it is first needed. MINA asks for it on its own threads, where
  * an exception would be lost. So the exception is stored, and {@link #check} throws it. Thread-safe.
  */
-final class LazyPassword implements Supplier<@Nullable String>, PasswordIdentityProvider, UserInteraction {
+final class LazyPassword implements Supplier<@Nullable String>, PasswordIdentityProvider {
 
     private final @Nullable Credential credential;
     private final Function<Credential, String> decrypt;
@@ -58,23 +56,5 @@ final class LazyPassword implements Supplier<@Nullable String>, PasswordIdentity
             String password = get();
             return (password == null ? List.<String>of() : List.of(password)).iterator();
         };
-    }
-
-    @Override
-    public boolean isInteractionAllowed(ClientSession session) {
-        return true;
-    }
-
-    /** Handles {@code keyboard-interactive} authentication. Responds only to a single prompt with echo turned off. */
-    @Override
-    public String @Nullable [] interactive(
-            ClientSession session, String name, String instruction, String language, String[] prompts, boolean[] echo) {
-        String password = prompts.length != 1 || echo[0] ? null : get();
-        return password == null ? null : new String[] {password};
-    }
-
-    @Override
-    public @Nullable String getUpdatedPassword(ClientSession session, String prompt, String language) {
-        return null;
     }
 }

@@ -4,7 +4,7 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.LoginRetries;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.config.SshConfig;
@@ -82,18 +82,15 @@ public final class MinaConnector implements Transport {
         LazyPassword passphrase = new LazyPassword(deployment.keyPassword(), reveal);
         Deployment.Credential secretKey = deployment.secretKey();
         String key = secretKey == null ? null : reveal.apply(secretKey);
-        for (int failed = 0; ; failed++) {
+        LoginRetries retries = new LoginRetries(deployment);
+        while (true) {
             try {
                 return new MinaConnection(
                         deployment.node(), dialer.dial(deployment, same, new Dialer.Login(password, passphrase, key)));
             } catch (TransportException e) {
                 password.check();
                 passphrase.check();
-                // retrying cannot fix a wrong key, and may lock the account
-                if (e.kind() != Kind.UNREACHABLE || failed >= deployment.connectRetries()) {
-                    throw e;
-                }
-                pause(deployment.retryDelay(failed), e);
+                pause(retries.after(e).orElseThrow(() -> e), e);
             }
         }
     }

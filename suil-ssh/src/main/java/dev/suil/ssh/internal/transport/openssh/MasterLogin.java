@@ -8,6 +8,7 @@ import dev.suil.internal.workspace.FileTrees;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.Banner;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import dev.suil.ssh.internal.transport.mina.Failures;
@@ -221,7 +222,7 @@ final class MasterLogin implements AutoCloseable {
         int last = route.size() - 1;
         if (stuck != null) {
             int asker = stuck.isEmpty() ? last : Integer.parseInt(stuck);
-            return log(asker).rejected(route.get(asker), prompts);
+            return withBanner(log(asker).rejected(route.get(asker), prompts), route.get(asker));
         } else if (running) {
             // a banner may say what the host is waiting for
             String output = new SshLog(folder.resolve("output")).errors();
@@ -266,7 +267,7 @@ final class MasterLogin implements AutoCloseable {
         TransportException failure = (log.errors().isEmpty() ? output : log).failure(hop, trusts.get(index), prompts);
         String proxy = hop.config().proxyCommand();
         if (index > 0 || proxy == null || !Failures.isHungUp(failure)) {
-            return failure;
+            return log.errors().isEmpty() ? failure : withBanner(failure, hop);
         }
         String why = output.errors().isEmpty() ? "" : " (" + output.errors() + ")";
         return new TransportException(
@@ -274,6 +275,12 @@ final class MasterLogin implements AutoCloseable {
                 Messages.text("ProxyCommand.cannotConnect", hop.label(), proxy, why),
                 Messages.text("Dialer.proxyCommandHint"),
                 null);
+    }
+
+    /** ssh prints a banner, and does not log it. */
+    private TransportException withBanner(TransportException failure, Hop hop) throws IOException {
+        return new Banner(new SshLog(folder.resolve("output")).errors())
+                .explain(failure, hop.config().user() + "@" + hop.label());
     }
 
     private Path logFile(int hop) {

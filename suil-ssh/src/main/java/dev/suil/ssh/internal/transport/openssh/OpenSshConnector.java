@@ -6,6 +6,7 @@ import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.LoginRetries;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.config.SshAddress;
@@ -128,14 +129,12 @@ public final class OpenSshConnector implements Transport {
         SshConfig first = route.get(0).config();
         ConnectionLimiter limiter =
                 limiters.computeIfAbsent(first.host() + " " + first.port(), address -> new ConnectionLimiter());
-        for (int failed = 0; ; failed++) {
+        LoginRetries retries = new LoginRetries(node.deployment());
+        while (true) {
             try {
                 return keep(limiter.connect(() -> attempt(route, ordinary, seen, reveal)));
             } catch (TransportException e) {
-                // retrying cannot fix a wrong key, and may lock the account
-                if (e.kind() != Kind.UNREACHABLE
-                        || failed >= node.deployment().connectRetries()
-                        || closesWithin(node.deployment().retryDelay(failed))) {
+                if (closesWithin(retries.after(e).orElseThrow(() -> e))) {
                     throw e;
                 }
             }
