@@ -18,6 +18,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.HostFacts;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent.Step;
@@ -76,7 +77,10 @@ public final class Inspector {
                     .warnings()
                     .forEach(warning -> session.notice(Messages.text("RunEngine.warning", warning)));
         }
-        timeline.step(Step.FACTS, () -> session.reader().facts(asked(declared.desired())));
+        Facts facts = timeline.step(Step.FACTS, () -> session.reader().facts(asked(declared.desired())));
+        if (session.link().elevation().sudo()) { // with 'connector: local', sudo may only have started suil itself
+            SudoLog.warning(facts).ifPresent(session::notice);
+        }
         return new Inspection(declared, deployment, prepared.build(), modules, scope(), changedCode(touched, probe));
     }
 
@@ -120,6 +124,7 @@ public final class Inspector {
         if (!context.applies() && !asked.isEmpty()) {
             asked.addAll(HostObstacles.STATE.reads());
         }
+        asked.addAll(SudoLog.reads(desired));
         return asked;
     }
 
