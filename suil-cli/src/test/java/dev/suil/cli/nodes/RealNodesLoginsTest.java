@@ -64,7 +64,9 @@ final class RealNodesLoginsTest {
     void runWithSecretsWarnsIfSudoRecordsItAndTheDocumentedRuleEndsThat() {
         nodes.reset(OLDER);
         nodes.logCommands(OLDER);
-        nodes.shell(OLDER, "echo 'Defaults log_input, log_output, requiretty\nDefaults:deploy !requiretty' >/etc/sudoers.d/audit");
+        nodes.shell(
+                OLDER,
+                "echo 'Defaults log_input, log_output, requiretty\nDefaults:deploy !requiretty' >/etc/sudoers.d/audit");
         ExampleSite site = site(OLDER, "deploy");
         assertThat(site.apply("--all").all()).doesNotContain("sudo records");
 
