@@ -8,7 +8,6 @@ import dev.suil.cli.SuilCommand;
 import dev.suil.cli.nodes.TypeSteps.Step;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,11 +48,7 @@ final class RealNodesTypesTest {
                 .file("data/common.yaml", "# every layer is where it is by default\n");
         HOSTS.forEach(host -> site.node(nodes.host(host), "types", "deploy"));
         for (String type : types.keySet()) {
-            Path module = Files.createDirectories(site.folder().resolve("modules/" + type));
-            Process copy = new ProcessBuilder(
-                            "cp", "-a", TypeSteps.FILES + "/files", TypeSteps.FILES + "/templates", module.toString())
-                    .start();
-            assertThat(copy.waitFor()).isZero();
+            TypeSteps.copyFiles(site.folder().resolve("modules/" + type));
         }
     }
 

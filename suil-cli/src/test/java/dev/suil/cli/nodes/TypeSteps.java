@@ -60,6 +60,18 @@ record TypeSteps(List<Step> steps, Set<String> fields, List<String> remains, Str
         return all;
     }
 
+    /** Gives a module the files and templates that the steps use. */
+    static void copyFiles(Path module) throws IOException, InterruptedException {
+        Process copy = new ProcessBuilder(
+                        "cp",
+                        "-a",
+                        FILES + "/files",
+                        FILES + "/templates",
+                        Files.createDirectories(module).toString())
+                .start();
+        assertThat(copy.waitFor()).isZero();
+    }
+
     private static TypeSteps of(String type, String text) {
         Map<String, Node> file = read(text);
         assertThat(Set.of("steps", "remains", "before_example")).containsAll(file.keySet());

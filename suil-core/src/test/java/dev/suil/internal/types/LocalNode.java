@@ -53,6 +53,16 @@ public record LocalNode(String name, List<String> shell, String searchPath) {
                 });
     }
 
+    /** This node without one program. Links to the others are created in {@code folder}. */
+    public LocalNode without(String program, Path folder) {
+        String link = "IFS=:; for from in $PATH; do ln -s \"$from\"/* \"$1\"; done; rm \"$1/$2\"";
+        Output done = start(List.of("/bin/sh", "-c", link, "sh", folder.toString(), program), new byte[0], searchPath);
+        if (done.status() != 0) {
+            throw new AssertionError("cannot leave out " + program + ": " + done);
+        }
+        return new LocalNode(name, shell, folder.toString());
+    }
+
     /** Reads the facts for the resources in a real shell. */
     public Facts read(Resource... resources) {
         Set<Fact<?, ?>> facts = new LinkedHashSet<>();

@@ -6,6 +6,7 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Sh;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How an archive is unpacked, and which files are extracted.
@@ -28,8 +29,10 @@ public record Unpacking(String format, long strip, List<String> include, List<St
     }
 
     List<Need> needs() {
-        String program = format.equals("zip") ? "unzip" : program();
-        return program.equals("cat") ? List.of() : List.of(Needs.program(program));
+        return (format.equals("zip") ? Stream.of("unzip") : Stream.of(program(), "tar"))
+                .filter(program -> !program.equals("cat"))
+                .map(Needs::program)
+                .toList();
     }
 
     /** The options, one per line. If they change, the archive must be unpacked again. */

@@ -62,6 +62,11 @@ class JoinedFilesTest {
     }
 
     @OnEveryNode
+    void hostWithoutTarGetsTheSameFiles(LocalNode node, @TempDir Path programs) throws IOException {
+        joinedWriteGivesTheSameFilesAsSeparateWrites(node.without("tar", programs));
+    }
+
+    @OnEveryNode
     void nothingIsWrittenIfTheDirectoryIsMissing(LocalNode node) {
         LocalNode.Output output = node.run(joined(node, List.of(file("no/a", "1", "0644"), file("no/b", "2", "0644")))
                 .get(0));
