@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 
 final class LoginRetriesTest {
 
-    private static final TransportException CLOSED = new TransportException(Kind.LOST, "closed", "", null);
+    private final TransportException closed = new TransportException(Kind.LOST, "closed", "", null);
 
     @Test
     void bootingHostGetsAMinuteAndThenTheRetriesAtAPaceThatSshdAllows() {
-        TransportException booting = new Banner("System is booting up.").explain(CLOSED, "ann@web");
+        TransportException booting = new Banner("System is booting up.").explain(closed, "ann@web");
 
         assertThat(booting).hasMessageContaining("still booting");
         assertThat(delays(booting)).hasSize(12 + 2).containsOnly(Duration.ofSeconds(5));
@@ -26,7 +26,7 @@ final class LoginRetriesTest {
 
     @Test
     void otherRefusalIsNotRetried() {
-        assertThat(delays(new Banner("Closed until noon").explain(CLOSED, "ann@web")))
+        assertThat(delays(new Banner("Closed until noon").explain(closed, "ann@web")))
                 .isEmpty();
     }
 
