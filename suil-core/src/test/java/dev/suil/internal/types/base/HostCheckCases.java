@@ -46,6 +46,8 @@ final class HostCheckCases implements TypeCases {
             return Arbitraries.of(true, false);
         } else if (fact.source() instanceof CommandOutput) {
             return Arbitraries.of("same\n", "").map(CommandOutput.Output::new);
+        } else if (fact.key() instanceof Accounts.Key) {
+            return Arbitraries.of(Accounts.Entry.NONE, new Accounts.Entry("staff", "50"));
         }
         return null;
     }
