@@ -172,6 +172,19 @@ final class RealNodesComposeEditsTest {
 
     @ParameterizedTest
     @MethodSource("programs")
+    void argumentThatOnlyEnvUsesArrives(String node, String program) {
+        use(node, program);
+        String web = "build: {context: ./app, args: {A: %s}}, command: [sh, -c, 'echo $$WORD >/word; exec sh /run.sh']";
+        files.put("app/Dockerfile", "FROM localhost/shop:1\nARG A\nENV WORD=$A\n");
+        apply(0, web.formatted("one"), IMAGE, "");
+
+        apply(0, web.formatted("two"), IMAGE, "");
+
+        assertThat(get(8080, "word")).isEqualTo("two");
+    }
+
+    @ParameterizedTest
+    @MethodSource("programs")
     void serviceWithAProfileStops(String node, String program) {
         use(node, program);
         apply(0, IMAGE, IMAGE, "");

@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes secrets from strings before they are shown or recorded: every occurrence of a secret's plain text becomes
@@ -27,8 +29,14 @@ public final class Redactor {
     /** The shortest secret prefix to redact at the end of a truncated string. Shorter prefixes match by chance. */
     private static final int BEGUN = 8;
 
+    /** A program that cuts a secret at a space or a {@code $} prints such a part. */
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]{5,}");
+
     private final Set<String> texts;
     private final SecretPatterns patterns;
+
+    /** The same with the words of each secret; made when output is first searched. */
+    private volatile @Nullable SecretPatterns withWords;
 
     private Redactor(Set<String> texts) {
         this.texts = texts;
@@ -70,10 +78,21 @@ public final class Redactor {
 
     /**
      * Like {@link #redact}, for a string that may end in the middle of a secret, such as the output of a command that
-     * was stopped. If it ends with the first eight or more characters of a secret, these are replaced too.
+     * was stopped. If it ends with the first eight or more characters of a secret, these are replaced too, and so
+     * is each word of a secret that has at least five letters or digits.
      */
     public String redactCut(String text) {
-        return marked(text, patterns.findCut(text, BEGUN));
+        SecretPatterns all = withWords;
+        if (all == null) {
+            List<SecretPattern> known = new ArrayList<>();
+            for (String secret : texts) {
+                Spellings.of(secret, known);
+                WORD.matcher(secret).results().forEach(word -> known.add(new SecretPattern(word.group(), 0, 0, true)));
+            }
+            all = new SecretPatterns(known);
+            withWords = all;
+        }
+        return marked(text, all.findCut(text, BEGUN));
     }
 
     private static String marked(String text, List<int[]> found) {

@@ -4,6 +4,7 @@ import dev.suil.internal.data.BareWords;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.template.python.Builtin;
 import dev.suil.internal.template.python.Builtins;
+import dev.suil.internal.template.python.Meanings;
 import dev.suil.internal.template.python.Methods;
 import dev.suil.internal.template.python.Python;
 import dev.suil.internal.template.python.Undefined;
@@ -38,6 +39,9 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
 
     /** The names in {@link Builtins#FUNCTIONS}. Loading that class takes time, and most modules do not need it. */
     static final Set<String> FUNCTIONS = Set.of("range", "dict", "namespace");
+
+    /** The filters with which Ansible's templates spell a boolean. */
+    private static final Set<String> TO_TEXT = Set.of("lower", "upper", "string");
 
     /** The arguments of a call, as they are written. */
     record Given(List<Expression<?>> positional, Map<String, Expression<?>> named) {
@@ -180,6 +184,13 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
             }
             if (timed) {
                 Effort.checkTime(line, file);
+            }
+            Boolean word = jinja && kind == Term.Kind.FILTER && TO_TEXT.contains(name) ? BareWords.truth(value) : null;
+            if (word != null) {
+                String text = String.valueOf(value);
+                Rendering.warn(() -> new Meanings.Note(
+                        Messages.text("Calls.wordAsText", name, text, word),
+                        Messages.text("Calls.wordAsTextHint", name)));
             }
             return result(
                     name,

@@ -3,6 +3,7 @@ package dev.suil.internal.template;
 import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.text.Messages;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -48,14 +49,16 @@ final class Jinja {
                         Messages.text("Jinja.otherNodes");
                     case "item" -> Messages.text("Jinja.itemNeedsEach");
                     case "ansible_fqdn" -> write("host.fqdn");
-                    case "ansible_default_ipv4", "ansible_host" -> write("host.ipv4.address");
+                    case "ansible_default_ipv4" -> write("host.ipv4.address");
+                    case "ansible_virtualization_type" -> write("host.virtualisation");
+                    case "ansible_host" -> Messages.text("Jinja.connection");
                     case "ansible_default_ipv6" -> write("host.ipv6.address");
                     case "ansible_date_time", "template_run_date" -> Messages.text("Jinja.sameEachTime");
                     case "omit" -> Messages.text("Jinja.omit");
                     default ->
                         AnsibleVariables.has(name)
                                 ? Messages.text("Jinja.setKey")
-                                : name.startsWith("ansible_") ? Messages.text("Jinja.otherFact") : null;
+                                : name.startsWith("ansible_") ? otherFact(name) : null;
                 });
     }
 
@@ -71,6 +74,18 @@ final class Jinja {
                 .findFirst()
                 .map(Map.Entry::getValue)
                 .orElse(null);
+    }
+
+    private static String otherFact(String name) {
+        // Without the prefix, which would make all names look alike.
+        List<String> known = AnsibleVariables.names().stream()
+                .map(one -> one.replace("ansible_", ""))
+                .toList();
+        return Suggest.nearest(name.replace("ansible_", ""), known)
+                .map(near -> "ansible_" + near)
+                .filter(AnsibleVariables::has)
+                .map(near -> Messages.text("Suggest.didYouMean", near))
+                .orElseGet(() -> Messages.text("Jinja.otherFact"));
     }
 
     private static String write(String replacement) {

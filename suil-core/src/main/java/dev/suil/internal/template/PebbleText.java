@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,8 +142,21 @@ record PebbleText(
         return found;
     }
 
+    /** The path that {@code node} reads, also as {@code facts.get('key')} or {@code 'key' in facts}. */
+    private static List<String> asked(Node node) {
+        if (node instanceof Term term && term.parts().size() > 1 && term.name().matches("get|in|not in")) {
+            int owner = term.name().equals("get") ? 0 : 1;
+            List<String> path = PathUses.keys(term.parts().get(owner));
+            String key = Term.text(term.parts().get(1 - owner));
+            if (key != null && !path.isEmpty() && AnsibleVariables.has(path.get(0))) {
+                return Stream.concat(path.stream(), Stream.of(key)).toList();
+            }
+        }
+        return PathUses.keys(node);
+    }
+
     private void unsupplied(Node node, List<Map.Entry<String, Problem>> found) {
-        List<String> path = PathUses.keys(node);
+        List<String> path = asked(node);
         if (path.isEmpty()) {
             Nodes.below(node).forEach(one -> unsupplied(one, found));
             return;

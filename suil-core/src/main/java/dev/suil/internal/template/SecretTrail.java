@@ -4,6 +4,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.secret.Masking;
 import dev.suil.internal.template.python.Builtin;
+import dev.suil.internal.template.python.Deadline;
 import dev.suil.internal.template.python.Undefined;
 import io.pebbletemplates.pebble.error.AttributeNotFoundException;
 import java.nio.charset.StandardCharsets;
@@ -217,6 +218,9 @@ final class SecretTrail {
         }
         Set<String> known = leaves(given);
         List<String> secrets = known.stream().filter(texts::containsKey).toList();
+        if (result instanceof Map || result instanceof Collection) {
+            markKeys(result, known, source);
+        }
         for (String text : leaves(Collections.singletonList(result))) {
             if (!known.contains(text)) {
                 boolean joined = !secrets.isEmpty() && secrets.stream().allMatch(text::contains);
@@ -230,6 +234,20 @@ final class SecretTrail {
             groups.put(result, source);
         }
         return result;
+    }
+
+    /** The keys of a document, such as {@code port}, are in every output. No message shows them, but they get no mask. */
+    private void markKeys(@Nullable Object value, Set<String> known, Mark source) {
+        Deadline.check();
+        if (value instanceof Map<?, ?> map) {
+            Set<String> values = leaves(new ArrayList<>(map.values()));
+            leaves(new ArrayList<>(map.keySet())).stream()
+                    .filter(key -> !known.contains(key) && !values.contains(key))
+                    .forEach(key -> texts.putIfAbsent(key, source.masked()));
+            map.values().forEach(item -> markKeys(item, known, source));
+        } else if (value instanceof Collection<?> items) {
+            items.forEach(item -> markKeys(item, known, source));
+        }
     }
 
     @SuppressWarnings("ReferenceEquality") // an exception of a part passes through each term around it

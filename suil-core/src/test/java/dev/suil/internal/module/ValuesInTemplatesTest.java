@@ -89,6 +89,7 @@ class ValuesInTemplatesTest {
                 "{{ debug | ternary('on', 'off') }}; on; off",
                 "{% if debug %}on{% else %}off{% endif %}; on; off",
                 "{{ tls == true }} {{ debug is false }}; False False; True True",
+                "{{ {true: 'Y', false: 'N'}[debug] | default(debug) }}; no; N",
                 "{{ m | to_json }}; {\"b\": \"no\"}; {\"b\": false}"
             })
     void unquotedNoIsFalseOrWarnedAbout(String template, String first, String second) {
@@ -115,7 +116,7 @@ class ValuesInTemplatesTest {
         assertThat(text(
                         template(
                                 head,
-                                "{{ debug }} {{ 1 if debug == 'no' }} {{ [debug, quoted, debug | string] | json }}"),
+                                "{{ debug }} {{ 1 if debug == 'no' }} {{ [debug, quoted, debug | trim] | json }}"),
                         WORDS))
                 .isEqualTo("no 1 [false,\"no\",\"no\"]");
     }
@@ -234,10 +235,17 @@ class ValuesInTemplatesTest {
         LoadedModule module = template(JINJA, """
             {{ groups['db'] | default([]) }}{% if ansible_eth0 is defined %}{% endif %}
             {{ ansible_default_ipv4.mtu | default(1) }}{{ ansible_facts['lsb'] | default(1) }}
+            {{ ansible_facts.get('selinux') }}{{ 'dns' in ansible_facts }}{{ ansible_facts.get('fqdn') }}
             {{ ansible_fqdn }}{{ ansible_default_ipv6.address | default(1) }}{{ ansible_own | default(1) }}""");
         assertThat(warnings(module, "ansible_own: 1"))
                 .map(line -> line.replaceAll(".*Ansible's '|'.*", ""))
-                .containsExactly("groups", "ansible_eth0", "ansible_default_ipv4.mtu", "ansible_lsb");
+                .containsExactly(
+                        "groups",
+                        "ansible_eth0",
+                        "ansible_default_ipv4.mtu",
+                        "ansible_lsb",
+                        "ansible_selinux",
+                        "ansible_dns");
     }
 
     @Test
@@ -298,5 +306,32 @@ class ValuesInTemplatesTest {
         assertThat(warnings(template(JINJA, "{{ 1 if debug else 0 }}"), "{}")).hasSize(1);
         secondEdition();
         assertThat(text(template(JINJA, "{{ 1 if debug else 0 }}"), "{}")).isEqualTo("0");
+    }
+
+    @Test
+    void wordsSortAndAddWithBooleansButAreNotSpelledAsThem() {
+        secondEdition();
+        String data = "{xs: [{n: a, v: yes}, {n: b, v: false}, {n: c, v: true}, {n: d, v: Off}], debug: no}";
+        LoadedModule module = template(
+                JINJA,
+                "{{ xs | sort(attribute='v') | map(attribute='n') | join }}{{ xs | sum(attribute='v') }}\n{{ debug | lower }}");
+        assertThat(text(module, data)).isEqualTo("bdac2\nno");
+        assertThat(warnings(module, data)).singleElement().asString().contains("t:2:1 'lower' gets the unquoted no");
+    }
+
+    @Test
+    void wordOfASecretIsMaskedInOutputButAKeyOfItIsNotMaskedInOtherWords() {
+        text(template(JINJA, "{{ s | from_json | to_nice_yaml }}"), secret("s", "{\"port\": \"x7$Wombat9\"}"));
+        assertThat(Redactor.of(revealer.texts()).redactCut("\"Wombat9\" is not supported"))
+                .isEqualTo("\"***\" is not supported");
+    }
+
+    @Test
+    void binaryResultOfBase64IsRefusedWithItsReason() {
+        LoadedModule module = template(JINJA, "{{ s | b64decode }}");
+        assertThat(Workspace.problems(() -> things(module, secret("s", "/w==")))
+                        .get(0)
+                        .message())
+                .contains("are not text", "secret");
     }
 }

@@ -65,7 +65,7 @@ class RedactorTest {
         assertThat(redactor.redactCut("login correct horse batter")).isEqualTo("login ***");
         assertThat(redactor.redactCut("{\"p\": \"it's a \\\"sta")).isEqualTo("{\"p\": \"***");
         assertThat(redactor.redactCut("correct horse battery, correct horse")).isEqualTo("***, ***");
-        assertThat(redactor.redactCut("all is correct")).isEqualTo("all is correct");
+        assertThat(redactor.redactCut("all is corr")).isEqualTo("all is corr");
     }
 
     @Property

@@ -36,7 +36,7 @@ final class ListFilters {
         filters.add("sum", "attribute start", (x, args) -> {
             Object sum = args.given("start") ? args.get("start") : Long.valueOf(0);
             for (Object item : attributes(x, args)) {
-                sum = Numbers.calculate("+", sum, item);
+                sum = Numbers.calculate("+", sum, Meanings.typed(item));
             }
             return sum;
         });
@@ -155,7 +155,7 @@ final class ListFilters {
 
     /** The value by which an item is sorted or grouped. */
     private static @Nullable Object key(@Nullable Object item, @Nullable Object path, Builtin.Arguments args) {
-        Object key = attributeOrDefault(item, path, args);
+        Object key = Meanings.typed(attributeOrDefault(item, path, args));
         return key instanceof String text && !args.flag("case_sensitive", false) ? text.toLowerCase(Locale.ROOT) : key;
     }
 

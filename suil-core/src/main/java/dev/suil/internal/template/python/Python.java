@@ -1,5 +1,6 @@
 package dev.suil.internal.template.python;
 
+import dev.suil.internal.data.BareWords;
 import dev.suil.internal.data.Truth;
 import dev.suil.internal.text.Messages;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -199,7 +201,9 @@ public final class Python {
     }
 
     /** Compares like {@code compareTo}. */
-    public static int compare(@Nullable Object a, @Nullable Object b) {
+    public static int compare(@Nullable Object left, @Nullable Object right) {
+        Object a = left instanceof String && right instanceof String ? left : Meanings.typed(left);
+        Object b = left instanceof String && right instanceof String ? right : Meanings.typed(right);
         if (Numbers.is(a) && Numbers.is(b)) {
             return Numbers.exact(a).compareTo(Numbers.exact(b));
         } else if (a instanceof String one && b instanceof String other) {
@@ -234,6 +238,9 @@ public final class Python {
         Object key = asKey(wanted);
         if (key == null || map.containsKey(key)) {
             return key;
+        } else if (BareWords.truth(key) != null) {
+            return Meanings.ask(key, one -> Optional.ofNullable(one).filter(map::containsKey))
+                    .orElse(null);
         } else if (key instanceof Number || key instanceof Boolean) {
             return map.containsKey(key.toString())
                     ? key.toString()

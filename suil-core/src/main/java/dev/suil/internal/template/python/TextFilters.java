@@ -223,7 +223,9 @@ final class TextFilters {
             return charset.newDecoder()
                     .decode(ByteBuffer.wrap(Base64.getMimeDecoder().decode(str(value))))
                     .toString();
-        } catch (CharacterCodingException | IllegalArgumentException e) {
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException(Messages.text("TextFilters.notText"));
+        } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(Messages.text("TextFilters.notBase64"));
         }
     }

@@ -79,4 +79,9 @@ public interface BuiltInResource extends Resource {
                 .filter(path -> path.startsWith("/"))
                 .collect(Collectors.toUnmodifiableSet());
     }
+
+    /** Like {@link #warnings}, but asked of the rendering with the decrypted secrets. They must not show any value. */
+    default List<String> warningsOfSecrets() {
+        return List.of();
+    }
 }

@@ -114,6 +114,20 @@ record ComposeFile(
         return pulled && IMAGE.matcher(image).matches() ? image : "";
     }
 
+    /** The names of the files in the folder {@code secrets} that a service reads as variables. */
+    Set<String> secretsAsEnvFiles() {
+        Value listed = YamlReader.readPlain(content.toArray(), "compose.yaml").root() instanceof Value root
+                ? at(root, "services")
+                : null;
+        return keys(listed).stream()
+                .flatMap(name -> ComposeYaml.oneOrMore(at(at(listed, name), "env_file")).stream())
+                .filter(file -> !text(file, "format").equals("raw"))
+                .map(file -> ComposeYaml.shortOr(file, "path"))
+                .filter(path -> path.matches("(.*/)?secrets/[^/]+"))
+                .map(path -> path.substring(path.lastIndexOf('/') + 1))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     private static String withTag(String image) {
         return image.matches(".*[:@][^/]*") ? image : image + ":latest";
     }

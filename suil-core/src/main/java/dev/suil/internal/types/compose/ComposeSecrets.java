@@ -20,17 +20,38 @@ import dev.suil.resource.Plan;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The secrets of an application. They are a resource of their own, so that a plan can show the diff of the compose
  * file. Only root can enter their folder. All can read the files, because a container mounts them with their mode.
  */
-record ComposeSecrets(ComposeProject project, ComposeSettings settings, Map<String, Bytes> values)
+record ComposeSecrets(ComposeProject project, ComposeSettings settings, Map<String, Bytes> values, Set<String> envFiles)
         implements BuiltInResource, GoesBack {
+
+    /** An assignment in which a compose program takes {@code $} for the start of a variable. */
+    private static final Pattern EXPANDED =
+            Pattern.compile("\\s*(export\\s+)?[\\w.-]+=(?!\\s*').*(?<![$\\\\])\\$[A-Za-z_].*");
+
+    @Override
+    public List<String> warningsOfSecrets() {
+        List<String> warnings = new ArrayList<>();
+        values.forEach((name, value) -> {
+            List<String> lines =
+                    new String(value.toArray(), StandardCharsets.UTF_8).lines().toList();
+            for (int i = 0; i < lines.size() && envFiles.contains(name); i++) {
+                if (EXPANDED.matcher(lines.get(i)).matches()) {
+                    warnings.add(Messages.text("ComposeSecrets.expanded", i + 1, name));
+                }
+            }
+        });
+        return warnings;
+    }
 
     @Override
     public ResourceId id() {

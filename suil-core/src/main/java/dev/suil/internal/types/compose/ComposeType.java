@@ -99,6 +99,6 @@ record ComposeType(
                 project, file, settings, HostFacts.init(node).equals("systemd"), false);
         return values.isEmpty()
                 ? List.of(containers)
-                : List.of(new ComposeSecrets(project, settings, values), containers);
+                : List.of(new ComposeSecrets(project, settings, values, file.secretsAsEnvFiles()), containers);
     }
 }

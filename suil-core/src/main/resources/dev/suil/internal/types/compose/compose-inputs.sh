@@ -16,7 +16,7 @@ suil_find_context() (
     # Patterns are not followed, because those of find match more.
     [ ! -f .dockerignore ] || grep -q '^ *!' .dockerignore || sed '/[*?[\\#]/d; s|^\.*/||; s|/$||' .dockerignore
   )
-  while IFS= read -r path; do set -- -path "./$path" -prune -o "$@"; done <<END
+  while IFS= read -r path; do [ -z "$path" ] || set -- -path "./$path" -prune -o "$@"; done <<END
 $left_out
 END
   LC_ALL=C find . "$@"

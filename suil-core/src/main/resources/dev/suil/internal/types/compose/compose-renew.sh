@@ -24,8 +24,11 @@ suil_build() (
     if suil_is_in "$service" "$idle" || ! suil_is_in "$service" "$built" || ! suil_is_in "$service" "$edited"; then
       continue
     fi
+    # Podman's cache overlooks an argument that only ENV or LABEL uses.
+    fresh=
+    if [ "$engine" = podman ] && suil_is_in "build $service" "$(suil_changed_parts "$inputs" 'text|file')"; then fresh=--no-cache; fi
     # An old podman-compose only prints the status of the build.
-    if ! output=$(suil_compose build ${service#+} 2>&1) ||
+    if ! output=$(suil_compose build $fresh ${service#+} 2>&1) ||
       { [ "$program" = podman-compose ] && printf '%s\n' "$output" | grep -q '^exit code: [1-9]'; }; then
       printf '%s\n' "$output" | tail -n 20 >&2
       suil_stop_with "cannot build the image of $(echo "the service $service" | sed 's/the service +/a service/')"

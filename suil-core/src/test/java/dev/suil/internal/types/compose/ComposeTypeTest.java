@@ -183,6 +183,23 @@ final class ComposeTypeTest {
     }
 
     /** The facts of a host that had nothing, after an apply. */
+    @Test
+    void dollarInASecretThatIsReadAsVariablesIsWarnedAbout() {
+        Map<String, Object> fields = Map.of(
+                "content",
+                "services: {web: {image: x, env_file: ./secrets/env}}",
+                "secrets",
+                List.of("env=A='x$y'\nB=x7$Wombat\nC=${HOME}\nD=x$$y\n", "key=B=x7$Wombat"));
+        ComposeSecrets secrets = (ComposeSecrets)
+                Fixtures.declare("compose", List.of("shop"), fields, "debian").get(0);
+
+        assertThat(secrets.warningsOfSecrets())
+                .singleElement()
+                .asString()
+                .startsWith("line 2 of the secret env")
+                .doesNotContain("Wombat");
+    }
+
     private static Facts applied(List<Resource> resources) {
         Map<Fact<?, ?>, Object> empty = new HashMap<>();
         resources.forEach(resource -> resource.reads().forEach(fact -> empty.put(fact, TypeCases.answerTo(fact))));

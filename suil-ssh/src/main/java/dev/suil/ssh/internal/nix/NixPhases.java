@@ -9,6 +9,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.phase.AssignedPhases;
 import dev.suil.internal.phase.Phases;
+import dev.suil.internal.problem.Suggest;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
@@ -92,7 +93,7 @@ final class NixPhases {
             each(List.copyOf(ofNode.keySet()), plan::check); // the run ends here, and no error may hide another
             NixProblems.refuse(problems.values());
         }
-        return new AssignedPhases(order, Map.copyOf(ofNode), plan.place(), warnings(nodes, ofNode, declared));
+        return new AssignedPhases(order, Map.copyOf(ofNode), plan.place(), warnings(nodes, ofNode, declared, order));
     }
 
     private void report(String node, ProblemCode code, String message) {
@@ -117,7 +118,8 @@ final class NixPhases {
         });
     }
 
-    private List<Problem> warnings(List<Node> nodes, Map<String, String> ofNode, List<PhaseRule> declared) {
+    private List<Problem> warnings(
+            List<Node> nodes, Map<String, String> ofNode, List<PhaseRule> declared, List<String> order) {
         List<Problem> overruled = new ArrayList<>();
         for (Node node : nodes) {
             String assigned = ofNode.getOrDefault(node.name(), "");
@@ -131,6 +133,16 @@ final class NixPhases {
                             .withHint(Messages.text("NixPhases.overruledHint"))));
         }
         List<Problem> warnings = new ArrayList<>(NixProblems.joined(overruled));
+        for (PhaseRule rule : declared) {
+            Suggest.nearest(rule.name(), order)
+                    .filter(near -> !order.contains(rule.name())
+                            && declared.stream().noneMatch(other -> other.name().equals(near)))
+                    .ifPresent(near -> warnings.add(Problem.of(
+                                    ProblemCode.PHASE_BAD,
+                                    rule.origin(),
+                                    Messages.text("NixPhases.notInPlan", rule.name()))
+                            .withHint(Messages.text("Suggest.didYouMean", near))));
+        }
         if (!plan.withoutNode().isEmpty()) {
             warnings.add(Problem.of(
                             ProblemCode.WORKSPACE_MISSING_FILE,

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the facts show to be in the way, although no resource would fail. */
 public final class HostObstacles {
@@ -35,8 +36,9 @@ public final class HostObstacles {
             for (Desired.Item item : module.resources()) {
                 if (module.touched()
                         && !losing.contains(item.id().toString())
-                        && item.declared().resource() instanceof BuiltInResource resource) {
-                    resource.warnings(facts)
+                        && item.declared().resource() instanceof BuiltInResource resource
+                        && item.applied() instanceof BuiltInResource applied) {
+                    Stream.concat(resource.warnings(facts).stream(), applied.warningsOfSecrets().stream())
                             .forEach(text -> warnings.add(Messages.text("HostObstacles.warning", item.id(), text)));
                 }
             }
