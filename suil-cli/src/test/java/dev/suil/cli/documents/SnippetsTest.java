@@ -66,9 +66,9 @@ final class SnippetsTest {
     }
 
     @Test
-    void readyModuleNeedsOnlyItsName() throws IOException {
-        SuilCommand suil = in(shop().role("web", Pages.block("reference/ready-modules.md", "modules: [nginx]\n"))
-                .file("data/common.yaml", "edition: 2"));
+    void readyModuleNeedsOnlyItsEntry() throws IOException {
+        SuilCommand suil = in(shop().role("web", "modules: [nginx]")
+                .file("modules.yaml", Pages.block("reference/ready-modules.md", "builtin: true")));
 
         assertThat(printed(suil, "suil config --all nginx.ports")).contains("443");
     }

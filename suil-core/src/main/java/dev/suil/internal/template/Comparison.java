@@ -1,7 +1,7 @@
 package dev.suil.internal.template;
 
 import dev.suil.internal.data.Truth;
-import dev.suil.internal.template.python.Deadline;
+import dev.suil.internal.template.python.TimeLimit;
 import dev.suil.internal.text.Messages;
 import java.math.BigDecimal;
 import java.util.Collection;
@@ -35,13 +35,13 @@ final class Comparison {
         } else if (isGroup(a) && b instanceof Number || isGroup(b) && a instanceof Number) {
             throw incomparable(a, b);
         } else if (a instanceof Map<?, ?> left && b instanceof Map<?, ?> right) {
-            Deadline.check();
+            TimeLimit.check();
             return left.size() == right.size()
                     && left.entrySet().stream()
                             .allMatch(entry -> right.containsKey(entry.getKey())
                                     && equal(entry.getValue(), right.get(entry.getKey())));
         } else if (a instanceof Collection<?> left && b instanceof Collection<?> right) {
-            Deadline.check();
+            TimeLimit.check();
             Iterator<?> others = right.iterator();
             return left.size() == right.size() && left.stream().allMatch(item -> equal(item, others.next()));
         }

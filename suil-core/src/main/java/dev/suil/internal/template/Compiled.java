@@ -1,6 +1,6 @@
 package dev.suil.internal.template;
 
-import dev.suil.internal.template.python.Deadline;
+import dev.suil.internal.template.python.TimeLimit;
 import dev.suil.internal.template.python.Undefined;
 import io.pebbletemplates.pebble.PebbleEngine;
 import io.pebbletemplates.pebble.node.Node;
@@ -140,7 +140,7 @@ final class Compiled extends PebbleTemplateImpl {
 
     private static boolean hasUndefined(@Nullable Object value) {
         if (value instanceof Map || value instanceof Collection) {
-            Deadline.check();
+            TimeLimit.check();
         }
         Collection<?> items =
                 value instanceof Map<?, ?> map ? map.values() : value instanceof Collection<?> list ? list : List.of();

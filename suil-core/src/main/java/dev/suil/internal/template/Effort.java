@@ -1,6 +1,6 @@
 package dev.suil.internal.template;
 
-import dev.suil.internal.template.python.Deadline;
+import dev.suil.internal.template.python.TimeLimit;
 import dev.suil.internal.text.Messages;
 import io.pebbletemplates.pebble.template.EvaluationContextImpl;
 
@@ -25,7 +25,7 @@ final class Effort {
     /** Aborts rendering if it has timed out. */
     static void checkTime(int line, String file) {
         try {
-            Deadline.check();
+            TimeLimit.check();
         } catch (IllegalArgumentException e) {
             throw MistakeException.of(e, "", line, file);
         }

@@ -2,7 +2,7 @@ package dev.suil.internal.template;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.suil.internal.template.python.Deadline;
+import dev.suil.internal.template.python.TimeLimit;
 import dev.suil.internal.template.python.Undefined;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -31,7 +31,7 @@ final class JsonFilter {
     }
 
     private static void json(@Nullable Object value, JsonGenerator json) throws IOException {
-        Deadline.check();
+        TimeLimit.check();
         if (value instanceof Undefined) {
             json(Undefined.used(value), json);
         } else if (value instanceof Map<?, ?> map) {

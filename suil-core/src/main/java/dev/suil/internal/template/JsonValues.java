@@ -3,6 +3,7 @@ package dev.suil.internal.template;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.suil.internal.data.WrittenNumber;
 import dev.suil.internal.text.Messages;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ public final class JsonValues {
             case VALUE_NULL -> null;
             case VALUE_TRUE -> true;
             case VALUE_FALSE -> false;
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> PlainValues.number(json.getText());
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> WrittenNumber.parse(json.getText());
             default -> json.getText();
         };
     }

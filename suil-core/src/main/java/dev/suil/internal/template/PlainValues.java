@@ -7,13 +7,10 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.data.WrittenNumber;
 import dev.suil.internal.template.python.Python;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -68,39 +65,9 @@ public final class PlainValues {
             case NULL -> null;
             case BOOLEAN -> scalar.isTrue();
             case INTEGER, FLOAT -> {
-                Object number = number(scalar.text());
+                Object number = WrittenNumber.parse(scalar.text());
                 yield number instanceof WrittenNumber written ? written.inData() : number;
             }
         };
-    }
-
-    /** A {@link Long} if that prints the same text, otherwise a number that keeps its text. */
-    public static Object number(String text) {
-        try {
-            long plain = Long.parseLong(text);
-            if (Long.toString(plain).equals(text)) {
-                return plain;
-            }
-        } catch (NumberFormatException e) {
-            // too large, or not written in plain decimal digits
-        }
-        try {
-            return new WrittenNumber(decimal(text.toLowerCase(Locale.ROOT)), text);
-        } catch (NumberFormatException e) {
-            return text; // .inf and .nan
-        }
-    }
-
-    private static BigDecimal decimal(String text) {
-        if (text.startsWith("0x")) {
-            return new BigDecimal(new BigInteger(text.substring(2), 16));
-        } else if (text.startsWith("0o")) {
-            return new BigDecimal(new BigInteger(text.substring(2), 8));
-        }
-        int exponent = text.indexOf('e');
-        if (exponent >= 0 && text.length() - exponent > 6) {
-            throw new NumberFormatException("exponent too large");
-        }
-        return new BigDecimal(text);
     }
 }

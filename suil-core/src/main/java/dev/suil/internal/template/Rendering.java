@@ -2,8 +2,8 @@ package dev.suil.internal.template;
 
 import dev.suil.data.Origin;
 import dev.suil.internal.template.python.Builtin;
-import dev.suil.internal.template.python.Deadline;
 import dev.suil.internal.template.python.Meanings;
+import dev.suil.internal.template.python.TimeLimit;
 import io.pebbletemplates.pebble.error.PebbleException;
 import io.pebbletemplates.pebble.template.EvaluationContextImpl;
 import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
@@ -40,7 +40,7 @@ final class Rendering {
                 notes.add(note);
             }
         });
-        return Deadline.around(() ->
+        return TimeLimit.around(() ->
                 meanings.around(() -> secrets.isEmpty() && rules.warnings() == null ? step.get() : watched(step)));
     }
 
@@ -75,7 +75,7 @@ final class Rendering {
     /** Calls a filter or test for one item of a list. */
     static @Nullable Object call(
             String name, @Nullable Object input, Builtin.Arguments arguments, Supplier<@Nullable Object> rule) {
-        Deadline.check();
+        TimeLimit.check();
         Rendering current = WATCHING.get();
         if (current == null) {
             return rule.get();

@@ -4,7 +4,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.secret.Masking;
 import dev.suil.internal.template.python.Builtin;
-import dev.suil.internal.template.python.Deadline;
+import dev.suil.internal.template.python.TimeLimit;
 import dev.suil.internal.template.python.Undefined;
 import io.pebbletemplates.pebble.error.AttributeNotFoundException;
 import java.nio.charset.StandardCharsets;
@@ -238,7 +238,7 @@ final class SecretTrail {
 
     /** The keys of a document, such as {@code port}, are in every output. No message shows them, but they get no mask. */
     private void markKeys(@Nullable Object value, Set<String> known, Mark source) {
-        Deadline.check();
+        TimeLimit.check();
         if (value instanceof Map<?, ?> map) {
             Set<String> values = leaves(new ArrayList<>(map.values()));
             leaves(new ArrayList<>(map.keySet())).stream()

@@ -28,7 +28,7 @@ record JsonDump(int indent, boolean sorted, boolean ascii, String comma, String 
     }
 
     String text(@Nullable Object given, int depth) {
-        Deadline.check();
+        TimeLimit.check();
         Object value = Meanings.typed(Undefined.used(given));
         if (value instanceof Map<?, ?> map) {
             List<@Nullable Object> keys = Python.list(map);

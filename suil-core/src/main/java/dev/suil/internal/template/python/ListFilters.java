@@ -259,7 +259,7 @@ final class ListFilters {
     }
 
     private static List<@Nullable Object> flattened(@Nullable Object value, int levels, boolean skipNulls) {
-        Deadline.check();
+        TimeLimit.check();
         List<@Nullable Object> flat = new ArrayList<>();
         for (Object item : list(value)) {
             if (item instanceof List && levels > 0) {

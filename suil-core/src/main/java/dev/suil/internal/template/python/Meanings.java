@@ -72,7 +72,7 @@ public record Meanings(boolean wordsAreBooleans, Set<String> numberKeys, Consume
         if (!CURRENT.get().wordsAreBooleans) {
             return value;
         }
-        Deadline.check();
+        TimeLimit.check();
         if (value instanceof Map<?, ?> map) {
             Map<@Nullable Object, @Nullable Object> copy = new LinkedHashMap<>(map);
             copy.replaceAll((key, item) -> withBooleans(item));

@@ -76,7 +76,7 @@ public final class Python {
         } else if (value instanceof String text) {
             return quoted(text);
         }
-        Deadline.check();
+        TimeLimit.check();
         if (value instanceof Map<?, ?> map) {
             StringJoiner all = new StringJoiner(", ", "{", "}");
             map.forEach((key, item) -> all.add(repr(key) + ": " + repr(item)));
@@ -169,7 +169,7 @@ public final class Python {
         } else if (Numbers.is(a) && Numbers.is(b)) {
             return Numbers.exact(a).compareTo(Numbers.exact(b)) == 0;
         }
-        Deadline.check();
+        TimeLimit.check();
         if (a instanceof Map<?, ?> one && b instanceof Map<?, ?> other) {
             return one.size() == other.size()
                     && one.keySet().stream()

@@ -192,7 +192,7 @@ final class Regex {
             if (++steps > MOST_STEPS) {
                 throw new IllegalArgumentException(Messages.text("Regex.tooSlow"));
             } else if (steps % 1_000_000 == 0) {
-                Deadline.check();
+                TimeLimit.check();
             }
             return text.charAt(index);
         }

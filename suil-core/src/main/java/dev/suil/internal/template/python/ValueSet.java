@@ -1,7 +1,7 @@
 package dev.suil.internal.template.python;
 
 import dev.suil.internal.data.Truth;
-import dev.suil.internal.template.PlainValues;
+import dev.suil.internal.data.WrittenNumber;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ public final class ValueSet {
 
     private boolean among(List<@Nullable Object> alike, @Nullable Object value) {
         if (alike.size() > 1) {
-            Deadline.check();
+            TimeLimit.check();
         }
         return alike.stream().anyMatch(one -> equal.test(one, value));
     }
@@ -57,7 +57,7 @@ public final class ValueSet {
         } else if (value == null) {
             return 0;
         }
-        Deadline.check();
+        TimeLimit.check();
         int hash = 1;
         if (value instanceof Map<?, ?> map) {
             for (Map.Entry<?, ?> entry : map.entrySet()) {
@@ -75,6 +75,6 @@ public final class ValueSet {
         if (text.isEmpty() || text.length() > 100 || "+-.0123456789".indexOf(text.charAt(0)) < 0) {
             return text.hashCode();
         }
-        return PlainValues.number(text) instanceof Number number ? hash(number) : text.hashCode();
+        return WrittenNumber.parse(text) instanceof Number number ? hash(number) : text.hashCode();
     }
 }

@@ -70,7 +70,7 @@ final class YamlDump {
 
     /** @param outer the indentation of the enclosing list or mapping; negative at the top */
     private void node(@Nullable Object given, int outer, boolean flow, boolean inMapping, boolean key) {
-        Deadline.check();
+        TimeLimit.check();
         Object value = Meanings.typed(Undefined.used(given));
         if (key) {
             Meanings.usedAsString(value);

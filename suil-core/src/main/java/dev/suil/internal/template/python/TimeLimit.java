@@ -6,13 +6,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The time limit of the rendering on this thread. Whatever can take long, also inside one filter, checks it. */
-public final class Deadline {
+public final class TimeLimit {
 
     private static final long SECONDS = 10;
 
     private static final ThreadLocal<@Nullable Long> END = new ThreadLocal<>();
 
-    private Deadline() {}
+    private TimeLimit() {}
 
     /** Runs {@code rendering} with the time limit. A nested rendering shares the outer limit. */
     public static <T extends @Nullable Object> T around(Supplier<T> rendering) {
