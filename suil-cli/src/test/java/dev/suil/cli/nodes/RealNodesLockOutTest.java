@@ -64,7 +64,8 @@ final class RealNodesLockOutTest {
             site.node(nodes.host(name), "locked", "deploy");
         }
         module("resources: []\n");
-        assertThat(site.suil().run("facts", "--role", "locked").exit()).isZero();
+        SuilCommand.Result facts = site.suil().run("facts", "--role", "locked");
+        assertThat(facts.exit()).as(facts.all()).isZero();
     }
 
     private void module(String text) {
