@@ -13,11 +13,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the start script with a fake Java that only reports how it was started. */
@@ -94,6 +96,48 @@ final class StartScriptTest {
         Started started = start(script, folder, Map.of("SUIL_JAVA_OPTS", "-Xshare:off"));
 
         assertThat(started.text()).contains("-Xshare:off").doesNotContain("AOTCache");
+    }
+
+    /** The real Java judges the options. */
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA_TOOL_OPTIONS, -XX:+UseG1GC, -XX:+UseG1GC",
+        "JDK_JAVA_OPTIONS, -XX:+UseParallelGC, -XX:+UseParallelGC",
+        "_JAVA_OPTIONS, -XX:+UseG1GC, -XX:+UseG1GC",
+        "SUIL_JAVA_OPTS, -XX:+UseG1GC, -XX:+UseG1GC",
+        "JAVA_TOOL_OPTIONS, -Xmn8m, -XX:NewSize=8388608",
+        "JAVA_TOOL_OPTIONS, -Xms200m, -XX:InitialHeapSize=209715200",
+        "JAVA_TOOL_OPTIONS, -Xmx32m, -XX:MaxHeapSize=33554432",
+        "JAVA_TOOL_OPTIONS, -XX:+UseCompressedOops -XX:+DisableExplicitGC, -XX:+UseSerialGC"
+    })
+    void optionsOfTheUserWin(String variable, String options, String inForce) throws Exception {
+        java("17.0.9", """
+                case $* in *Rehearsal*) exit 1 ;; esac
+                all=$*
+                exec '%s/bin/java' ${all%%%% -cp *} -XX:+PrintCommandLineFlags -version
+                """.formatted(System.getProperty("java.home")));
+
+        Started started = start(script, folder, Map.of(variable, options));
+
+        assertThat(started.exit()).as(started.text()).isZero();
+        assertThat(started.text()).containsPattern("-XX:.* " + Pattern.quote(inForce));
+    }
+
+    @Test
+    void archiveIsMadeWithoutTheOptionsOfOneRun() throws Exception {
+        java("25.0.1", "case $*:${JAVA_TOOL_OPTIONS:-} in *Rehearsal*:?*) exit 1 ;; esac");
+
+        assertThat(start(script, folder, Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseZGC")).text())
+                .contains("-XX:AOTCache=");
+    }
+
+    @Test
+    void archiveOfTheUserIsTheOnlyOne() throws Exception {
+        java("25.0.1", "");
+
+        assertThat(start(script, folder, Map.of("JAVA_TOOL_OPTIONS", "-XX:AOTCache=mine.aot")).text())
+                .contains("dev.suil.cli.Main")
+                .doesNotContain("suil.aot", "suil.jsa");
     }
 
     @Test
