@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
 
     /** Slow sources that take no lock. Others stay in order, because package managers refuse to run twice at once. */
-    private static final Set<String> ASIDE = Set.of("reply", "service.systemd", "package.apt");
+    private static final Set<String> ASIDE = Set.of("reply", "service.systemd", "package.apt", "file");
 
     public FactBatch {
         keys = List.copyOf(keys);

@@ -4,16 +4,17 @@ one() {
   [ -z "$2" ] || printf '%s=%s\n' "$1" "$2"
 }
 
-own=$(uname -n)
+names=$(uname -nr)
+own=${names% *}
 one hostname "$own"
-one kernel "$(uname -r)"
+one kernel "${names##* }"
 
 cpus=$(getconf _NPROCESSORS_ONLN 2>/dev/null) || cpus=$(grep -c '^processor' /proc/cpuinfo 2>/dev/null)
 one cpus "$cpus"
 
 while read -r name value unit; do
   case $name in
-    MemTotal:) one memory "$((value / 1024))" ;;
+    MemTotal:) one memory "$((value / 1024))" && break ;;
   esac
 done 2>/dev/null </proc/meminfo
 
@@ -88,9 +89,5 @@ elif [ -d /run/systemd/system ]; then
   one init systemd
 fi
 
-while read -r device path type rest; do
-  case $device:$type in
-    /*:* | *:nfs | *:nfs4 | *:cifs | *:zfs) one mounts "$path" ;;
-  esac
-done 2>/dev/null </proc/mounts
+awk '$1 ~ /^\// || $3 ~ /^(nfs|nfs4|cifs|zfs)$/ { print "mounts=" $2 }' /proc/mounts 2>/dev/null
 :

@@ -8,7 +8,8 @@ import dev.suil.resource.FactException;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import java.util.StringJoiner;
+import java.util.UUID;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,10 +51,10 @@ public final class CommandOutput implements FactSource<Command, CommandOutput.Ou
 
     @Override
     public String script(List<Command> keys) {
-        StringBuilder script = new StringBuilder("suil_seconds=" + SECONDS + " suil_longest=" + LONGEST + "\n"
-                + Bundled.script(CommandOutput.class, "command-output.sh"));
+        StringBuilder script = new StringBuilder("suil_seconds=" + SECONDS + " suil_longest=" + LONGEST + " suil_end="
+                + UUID.randomUUID() + "\n" + Bundled.script(CommandOutput.class, "command-output.sh"));
         for (Command key : keys) {
-            script.append("suil_output sh -c ").append(Sh.quote(key.isolated())).append('\n');
+            script.append("suil_output ").append(key.isolated()).append('\n');
         }
         return script.toString();
     }
@@ -62,23 +63,24 @@ public final class CommandOutput implements FactSource<Command, CommandOutput.Ou
     public Map<Command, Output> parse(byte[] output, List<Command> keys) {
         AnswerReader answer = new AnswerReader(name(), output);
         Map<Command, Output> outputs = new LinkedHashMap<>();
+        String end = answer.next();
         for (Command key : keys) {
-            outputs.put(key, output(key, answer));
+            outputs.put(key, output(key, answer, end));
         }
         answer.end();
         return outputs;
     }
 
-    private static Output output(Command command, AnswerReader answer) {
-        String text;
-        try {
-            text = new String(Base64.getDecoder().decode(answer.next()), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException e) {
-            throw answer.wrong();
+    private static Output output(Command command, AnswerReader answer, String lastLine) {
+        StringJoiner lines = new StringJoiner("\n");
+        for (String line = answer.next(); !line.equals(lastLine); line = answer.next()) {
+            lines.add(line);
         }
+        byte[] bytes = lines.toString().getBytes(StandardCharsets.ISO_8859_1);
+        String text = new String(bytes, StandardCharsets.UTF_8);
         int end = text.lastIndexOf('\n');
         String status = text.substring(end + 1);
-        if (text.getBytes(StandardCharsets.UTF_8).length >= LONGEST) {
+        if (bytes.length >= LONGEST) {
             throw new FactException(Messages.text("CommandOutput.tooLarge", command.line(), LONGEST));
         } else if (status.equals(TIMED_OUT)) {
             throw new FactException(Messages.text("CommandOutput.timedOut", command.line(), SECONDS));

@@ -29,11 +29,8 @@ public final class MountPoints implements FactSource<String, List<String>> {
 
     @Override
     public String script(List<String> keys) {
-        StringBuilder script = new StringBuilder(Bundled.script(MountPoints.class, "mount-points.sh"));
-        keys.forEach(key -> script.append("suil_points ")
-                .append(Sh.quote(Mounts.field(key)))
-                .append('\n'));
-        return script.toString();
+        return "set -- " + Sh.words(keys.stream().map(Mounts::field).toList()) + "\n"
+                + Bundled.script(MountPoints.class, "mount-points.sh");
     }
 
     @Override

@@ -1,10 +1,12 @@
-# `suil_output WORD...` runs a command for at most $suil_seconds, and prints at most $suil_longest bytes. Prints the
-# exit status after the output, in the same base64 stream.
+# `suil_output WORD...` runs a command for at most $suil_seconds. It prints its output and then its exit status, at most
+# $suil_longest bytes in all, and a line with the random $suil_end. The first line says what that is.
 # shellcheck shell=sh
-suil_limit=$(command -v timeout) && { timeout 1 true 2>/dev/null || suil_limit=; }
+suil_limit=
+! command -v timeout >/dev/null || suil_limit=timeout
+# shellcheck disable=SC2154 # set earlier: $suil_end
+echo "$suil_end"
 suil_output() {
   # shellcheck disable=SC2154 # set earlier: $suil_longest
-  { ${suil_limit:+timeout $suil_seconds} "$@" </dev/null 2>/dev/null; printf '\n%s' "$?"; } |
-    { head -c "$suil_longest"; cat >/dev/null; } | base64 | tr -d '\n'
-  echo
+  { ${suil_limit:+timeout $suil_seconds} "$@" </dev/null 2>/dev/null; printf '\n%s' "$?"; } | head -c "$suil_longest"
+  printf '\n%s\n' "$suil_end"
 }

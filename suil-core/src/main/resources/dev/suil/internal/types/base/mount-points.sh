@@ -1,8 +1,11 @@
-# `suil_points PATH` prints the mount points at or below a path.
+# For each argument, prints the mount points at or below that path, and then "end".
 # shellcheck shell=sh
-suil_points() {
-  while read -r _ at _; do
-    case $at in "$1"|"$1"/*) printf 'at %s\n' "$at";; esac
-  done </proc/self/mounts
-  echo end
-}
+LC_ALL=C awk '
+  BEGIN { for (i = 2; i < ARGC; i++) { path[i] = ARGV[i]; ARGV[i] = "" } }
+  { point[NR] = $2 }
+  END {
+    for (i = 2; i < ARGC; i++) {
+      for (n = 1; n <= NR; n++) if (index(point[n] "/", path[i] "/") == 1) print "at " point[n]
+      print "end"
+    }
+  }' /proc/self/mounts "$@"

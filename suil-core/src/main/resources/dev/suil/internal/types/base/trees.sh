@@ -22,7 +22,7 @@ suil_entries() {
   [ -d "$path" ] && [ ! -L "$path" ] || return 0
   suil_enter "$path"
   # An owner that the node does not know yet owns no file: all differ then.
-  find . -prune "$@" >/dev/null || set --
+  [ $# = 0 ] || find . -prune "$@" >/dev/null || set --
   # shellcheck disable=SC2086 # split into words on purpose
   find . -xdev -mindepth 1 $depth "$@" -print0 | base64 | tr -d '\n'
 }

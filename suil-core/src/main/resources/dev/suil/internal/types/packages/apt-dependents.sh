@@ -1,9 +1,9 @@
 # `suil_removed OPTION NAME...` prints the packages that apt would remove. `suil_known NAME...` comes first, and asks
-# dpkg once for all names: usually it knows none of them.
+# dpkg once for all names: usually each is unknown, `not-installed` or has only `config-files`.
 # shellcheck shell=sh
 LC_ALL=C; export LC_ALL
 suil_known() {
-  known=$(dpkg-query -W -f '${Package}\n' -- "$@" 2>/dev/null) || :
+  known=$(dpkg-query -W -f '${Package} ${db:Status-Status}\n' -- "$@" 2>/dev/null) || :
 }
 suil_removed() {
   option=$1
@@ -11,7 +11,7 @@ suil_removed() {
   echo "with $*"
   for name do
     shift
-    case $known in *"${name%%:*}"*) ;; *) continue ;; esac
+    case $known in *"${name%%:*} "[!cn]*) ;; *) continue ;; esac
     ! dpkg-query -W -f '${db:Status-Status}\n' -- "$name" 2>/dev/null |
       grep -q -v -e '^config-files' -e '^not-installed' || set -- "$@" "$name"
   done

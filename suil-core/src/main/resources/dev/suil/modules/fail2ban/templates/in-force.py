@@ -1,5 +1,7 @@
 # Prints where the running server differs from jail.local. Each call of fail2ban-client would start Python again.
-import configparser, ipaddress, sys
+import configparser, importlib.util, ipaddress, sys
+# The package itself only sets up logging, which takes as long as all the rest.
+sys.modules['fail2ban'] = importlib.util.module_from_spec(importlib.util.find_spec('fail2ban'))
 from fail2ban.client.csocket import CSocket
 from fail2ban.server.mytime import MyTime
 
