@@ -1,6 +1,7 @@
 package dev.suil.data;
 
 import java.io.Serializable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A value's source location: file, line and column.
@@ -21,5 +22,16 @@ public record Origin(String file, int line, int column) implements Serializable 
     @Override
     public String toString() {
         return line == 0 ? file : file + ":" + line + ":" + column;
+    }
+
+    // Written out, because Java would generate them in every run.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Origin that && line == that.line && column == that.column && file.equals(that.file);
+    }
+
+    @Override
+    public int hashCode() {
+        return (file.hashCode() * 31 + line) * 31 + column;
     }
 }

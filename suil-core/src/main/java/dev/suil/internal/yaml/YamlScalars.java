@@ -55,12 +55,22 @@ public final class YamlScalars {
     }
 
     private static boolean isPrintable(String text) {
-        return text.codePoints()
-                .allMatch(point -> !Character.isISOControl(point)
+        for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
+            if (!isPrintable(text.codePointAt(at))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isPrintable(int point) {
+        return point < 0x7F
+                ? point >= ' '
+                : !Character.isISOControl(point)
                         && Character.getType(point) != Character.FORMAT
                         && Character.getType(point) != Character.SURROGATE
                         && point != 0x2028
-                        && point != 0x2029);
+                        && point != 0x2029;
     }
 
     static String quoted(String text) {
@@ -73,7 +83,7 @@ public final class YamlScalars {
                 case '\r' -> out.append("\\r");
                 case '\t' -> out.append("\\t");
                 default -> {
-                    if (isPrintable(Character.toString(point))) {
+                    if (isPrintable(point)) {
                         out.appendCodePoint(point);
                     } else {
                         out.append(String.format(Locale.ROOT, point > 0xFFFF ? "\\U%08x" : "\\u%04x", point));

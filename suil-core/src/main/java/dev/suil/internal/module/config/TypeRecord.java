@@ -44,6 +44,7 @@ public final class TypeRecord {
     private final ClassLoader loader;
     private @Nullable List<RecordField> components;
     private @Nullable Shape shape;
+    private volatile @Nullable Class<?> loaded;
 
     private TypeRecord(String className, ClassLoader loader) {
         String simple = className.substring(Math.max(className.lastIndexOf('.'), className.lastIndexOf('$')) + 1);
@@ -144,6 +145,15 @@ public final class TypeRecord {
      * @throws LinkageError if it cannot be used
      */
     public Class<?> type() {
+        Class<?> known = loaded;
+        if (known == null) {
+            known = load();
+            loaded = known;
+        }
+        return known;
+    }
+
+    private Class<?> load() {
         try {
             Class<?> type = Class.forName(className, true, loader);
             if (!type.isRecord()

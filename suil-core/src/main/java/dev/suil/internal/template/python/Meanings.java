@@ -32,6 +32,7 @@ public record Meanings(boolean wordsAreBooleans, Set<String> numberKeys, Consume
     public record Note(String message, String hint) {}
 
     /** Runs {@code rendering} with these meanings. */
+    @SuppressWarnings("ReferenceEquality") // the default needs no entry in the thread
     public <T extends @Nullable Object> T around(Supplier<T> rendering) {
         Meanings outer = CURRENT.get();
         CURRENT.set(this);
@@ -39,7 +40,7 @@ public record Meanings(boolean wordsAreBooleans, Set<String> numberKeys, Consume
             return rendering.get();
         } finally {
             CURRENT.remove();
-            if (!outer.equals(PLAIN)) {
+            if (outer != PLAIN) {
                 CURRENT.set(outer);
             }
         }

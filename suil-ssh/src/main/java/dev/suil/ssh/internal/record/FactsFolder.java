@@ -49,11 +49,11 @@ public final class FactsFolder {
         Map<String, Object> values = new LinkedHashMap<>(os.asMap());
         values.put("format", StoredFormat.NUMBER);
         values.put("suil", StoredFormat.VERSION);
-        PrivateFiles.write(file(node, "suil.yaml"), YamlWriter.write(values));
+        PrivateFiles.update(file(node, "suil.yaml"), YamlWriter.write(values));
     }
 
     public void writeHost(String node, Map<String, Object> host) throws IOException {
-        PrivateFiles.write(file(node, "host.yaml"), YamlWriter.write(host));
+        PrivateFiles.update(file(node, "host.yaml"), YamlWriter.write(host));
     }
 
     /**
@@ -62,12 +62,12 @@ public final class FactsFolder {
      * @param facts the facts for each resource, as maps, lists, strings, numbers and booleans
      */
     public void writeModule(String node, String module, Map<String, Object> facts) throws IOException {
-        PrivateFiles.write(folder.resolve(node).resolve("modules").resolve(module + ".yaml"), YamlWriter.write(facts));
+        PrivateFiles.update(folder.resolve(node).resolve("modules").resolve(module + ".yaml"), YamlWriter.write(facts));
     }
 
     /** Writes each module's named facts. */
     public void writeNamed(String node, Map<String, Map<String, @Nullable Object>> facts) throws IOException {
-        PrivateFiles.write(file(node, NAMED), YamlWriter.write(facts));
+        PrivateFiles.update(file(node, NAMED), YamlWriter.write(facts));
     }
 
     /** Returns each module's cached named facts, or an empty map if they are missing or unreadable. */
@@ -112,6 +112,8 @@ public final class FactsFolder {
                 List<Object> items = new ArrayList<>();
                 sequence.items().forEach(item -> items.add(item instanceof Scalar s ? plain(s) : item.toString()));
                 map.put(mapping.entries().key(i), List.copyOf(items));
+            } else if (value instanceof Mapping route) {
+                map.put(mapping.entries().key(i), PlainValues.of(route, Secret::digest));
             } else if (value instanceof Scalar scalar) {
                 map.put(mapping.entries().key(i), plain(scalar));
             }
