@@ -73,7 +73,7 @@ final class JavaInDocumentsTest {
     Path scratch;
 
     static Stream<String> pieces() {
-        return Stream.of("embedding.md", "reference/modules.md")
+        return Stream.of("../README.md", "embedding.md", "reference/modules.md")
                 .flatMap(page -> FENCE.matcher(Pages.text(Pages.DOCS.resolve(page)))
                         .results()
                         .map((MatchResult fence) -> fence.group(1)))

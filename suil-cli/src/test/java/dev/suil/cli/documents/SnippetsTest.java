@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,11 +23,16 @@ final class SnippetsTest {
     Path scratch;
 
     @Test
-    void roleInTheReadmeIsValid() throws IOException {
-        TestWorkspace workspace = shop().role("web", Pages.block("../README.md", "modules: [base, nginx]"))
-                .file("modules.yaml", "modules: {base: {builtin: true}, nginx: {builtin: true}}");
+    void roleInTheReadmeWorksAfterInit() throws IOException {
+        SuilCommand suil = SuilCommand.in(Files.createDirectory(scratch.resolve("workspace")), scratch);
+        printed(suil, "suil init");
 
-        assertThat(printed(in(workspace), "suil config --all")).contains("firewall", "upgrades", "127.0.0.1:8080");
+        // config instead of the dry run, which needs the host
+        FollowedPage readme = FollowedPage.of(Path.of("../README.md"))
+                .with(Map.of("apply --role web --dry-run", "config --role web"));
+
+        assertThat(readme.follow(suil, true)).contains("firewall", "upgrades", "127.0.0.1:8080");
+        assertThat(suil.run("validate").all()).contains("no errors found").doesNotContain("warning");
     }
 
     @Test
