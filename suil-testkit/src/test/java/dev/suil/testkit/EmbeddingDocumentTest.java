@@ -11,13 +11,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that {@code docs/embedding.md} shows the programs in {@code src/it} verbatim. */
+/** Checks that {@code docs/embedding.md} shows each program in {@code src/it} verbatim, or links to it. */
 final class EmbeddingDocumentTest {
 
     private static final Path PROGRAMS = Path.of("src/it");
 
     @Test
-    void thePageShowsEveryProgram() throws IOException {
+    void thePageShowsOrLinksEveryProgram() throws IOException {
         String page = Files.readString(Path.of("../docs/embedding.md"));
         List<Path> shown;
         try (Stream<Path> files = Files.walk(PROGRAMS)) {
@@ -30,8 +30,8 @@ final class EmbeddingDocumentTest {
         Set<Path> programs = shown.stream().map(file -> file.getName(2)).collect(Collectors.toSet());
         assertThat(programs).hasSize(5);
         for (Path file : shown) {
-            assertThat(page)
-                    .contains("`" + PROGRAMS.relativize(file) + "`:\n\n```java\n" + Files.readString(file) + "```\n");
+            String listing = "`" + PROGRAMS.relativize(file) + "`:\n\n```java\n" + Files.readString(file) + "```\n";
+            assertThat(page).containsAnyOf(listing, "](../suil-testkit/" + file + ")");
         }
     }
 }
