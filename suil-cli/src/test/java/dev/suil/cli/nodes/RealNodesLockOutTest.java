@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,12 @@ final class RealNodesLockOutTest {
 
     private ExampleSite site;
 
+    /** The tests only read the second host, but an earlier class may have left it in any state. */
+    @BeforeAll
+    static void cleanSecondHost() {
+        RealNodes.orSkip(ONE, TWO).reset(TWO);
+    }
+
     @BeforeEach
     void cleanHost() {
         nodes.reset(ONE);
@@ -64,7 +71,13 @@ final class RealNodesLockOutTest {
             site.node(nodes.host(name), "locked", "deploy");
         }
         module("resources: []\n");
-        SuilCommand.Result facts = site.suil().run("facts", "--role", "locked");
+        // The first login after a boot can take longer than the short limits that notice a lock-out.
+        SuilCommand.Result facts = site.suil()
+                .run(
+                        "facts",
+                        "--role=locked",
+                        "--set=deployment.ssh_connect_timeout=60",
+                        "--set=deployment.ssh_keepalive=30");
         assertThat(facts.exit()).as(facts.all()).isZero();
     }
 
