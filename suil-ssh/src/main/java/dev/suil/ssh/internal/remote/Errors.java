@@ -45,7 +45,7 @@ final class Errors implements Runnable {
 
     @Override
     public void run() {
-        byte[] buffer = new byte[8192];
+        byte[] buffer = new byte[2048];
         StringBuilder recent = new StringBuilder();
         int length = 0;
         try {

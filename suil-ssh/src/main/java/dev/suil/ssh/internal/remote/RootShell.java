@@ -74,7 +74,7 @@ public final class RootShell implements AutoCloseable {
         Thread thread = new Thread(errors, "suil-stderr");
         thread.setDaemon(true);
         thread.start();
-        InputStream out = new BufferedInputStream(exec.stdout(), 1 << 16);
+        InputStream out = new BufferedInputStream(exec.stdout());
         boolean ok = false;
         try (Deadline deadline = new Deadline(limit, exec::close)) {
             @Nullable String instead = awaitMark(out, left.text() + right.text());

@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.remote;
 
 import dev.suil.internal.text.Messages;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * Keeps the last lines of arbitrarily long output. A partial first line is dropped, because it could contain the end of
@@ -9,14 +10,19 @@ import java.nio.charset.StandardCharsets;
  */
 final class Tail {
 
-    private final byte[] ring;
+    private final int size;
+    private byte[] ring = new byte[0];
     private long total;
 
     Tail(int size) {
-        ring = new byte[size];
+        this.size = size;
     }
 
     synchronized void add(byte[] bytes, int offset, int length) {
+        if (ring.length < size && total + length > ring.length) {
+            // Most output is short, and each host of a run has several of these.
+            ring = Arrays.copyOf(ring, (int) Math.min(size, 2 * (total + length)));
+        }
         for (int i = Math.max(0, length - ring.length); i < length; i++) {
             ring[(int) ((total + i) % ring.length)] = bytes[offset + i];
         }
@@ -37,6 +43,6 @@ final class Tail {
         int newline = text.indexOf('\n');
         return newline >= 0 && newline < text.length() - 1
                 ? text.substring(newline + 1)
-                : Messages.text("Tail.longLine", ring.length / 1024);
+                : Messages.text("Tail.longLine", size / 1024);
     }
 }

@@ -1,0 +1,49 @@
+package dev.suil.internal.types.base;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.suil.resource.Command;
+import dev.suil.resource.FactException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Reads the output of commands in a real shell. */
+final class CommandOutputTest {
+
+    @Test
+    void eachCommandGetsExactlyItsOwnOutput() throws IOException {
+        assertThat(read("printf 'a\\n\\n'", "true", "printf 'é\\0\\r\\n0'", "echo lost; exit 3", "if", "echo last"))
+                .extracting(CommandOutput.Output::text)
+                .containsExactly("a\n\n", "", "é\0\r\n0", null, null, "last\n");
+    }
+
+    @Test
+    void commandDoesNotLearnWhereItsOutputEnds() throws IOException {
+        assertThat(read("printf '\\n0\\n%s\\n' \"$suil_end\"", "echo next"))
+                .extracting(CommandOutput.Output::text)
+                .containsExactly("\n0\n\n", "next\n");
+    }
+
+    @Test
+    void endlessOutputIsRefusedByName() {
+        assertThatThrownBy(() -> read("echo fine", "yes", "echo fine too"))
+                .isInstanceOf(FactException.class)
+                .hasMessageContaining("'yes' prints more than");
+    }
+
+    private static List<CommandOutput.Output> read(String... lines) throws IOException {
+        List<Command> commands =
+                Stream.of(lines).map(line -> new Command(List.of(line), true)).toList();
+        Process shell = new ProcessBuilder("sh").start();
+        try (OutputStream script = shell.getOutputStream()) {
+            script.write(CommandOutput.INSTANCE.script(commands).getBytes(StandardCharsets.UTF_8));
+        }
+        byte[] printed = shell.getInputStream().readAllBytes();
+        return List.copyOf(CommandOutput.INSTANCE.parse(printed, commands).values());
+    }
+}
