@@ -23,3 +23,18 @@ steps:
           - {user: bea, group: people}
           - {user: cy, groups: [60], groups_exact: yes}
     holds: test "$(id -G ann)" = '100 4'
+  - files:
+      modules/own/module.yaml:
+        resources:
+          - {group: team, gid: 3300}
+          - {user: dora, groups: [3300]}
+          - {user: eve, group: staff, groups: [staff]}
+    holds: test "$(id -Gn dora) $(id -Gn eve)" = 'dora team staff'
+  # A membership ends although its group gets another number, or was also the primary one.
+  - files:
+      modules/own/module.yaml:
+        resources:
+          - {group: team, gid: 3301}
+          - {user: dora}
+          - {user: eve, group: games}
+    holds: test "$(id -Gn dora) $(id -Gn eve)" = 'dora games'

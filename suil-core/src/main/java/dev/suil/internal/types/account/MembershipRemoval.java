@@ -54,6 +54,11 @@ public record MembershipRemoval(String user, String group) implements Removable 
     }
 
     @Override
+    public Removable pinned(Facts facts) {
+        return new MembershipRemoval(user, GroupNames.of(group, facts));
+    }
+
+    @Override
     public Set<Fact<?, ?>> readsToPrune() {
         return Set.of(SuilLogin.FACT);
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param exists if false, the other values have no meaning
  * @param group the primary group
- * @param groups the other groups, by name
+ * @param groups the groups that list the user as a member, by name; the primary one need not
  * @param passwordDigest the SHA-256, in hex, of the password field in {@code /etc/shadow}; null if it was not requested
  * @param directory true if the user comes from a directory service, and is not in {@code /etc/passwd}
  */

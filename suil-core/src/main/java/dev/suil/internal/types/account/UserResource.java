@@ -252,7 +252,7 @@ public record UserResource(
         List<Change> changes = changes(is);
         if (is.directory()) {
             DirectoryUser.check(this, changes);
-            Operation setGroups = DirectoryUser.setGroups(name, is.groups(), groupsThen(is));
+            Operation setGroups = DirectoryUser.setGroups(name, withoutPrimary(is.groups(), is), groupsThen(is));
             return changes.isEmpty() && !force
                     ? Plan.nothing()
                     : new Plan(changes, List.of(setGroups), predict(is, facts));
@@ -316,9 +316,10 @@ public record UserResource(
                     "group", is.group() == null ? null : is.group().shown(), group));
         }
         Set<String> wantedGroups = groupsThen(is);
-        if (!wantedGroups.equals(is.groups())) {
+        Set<String> others = withoutPrimary(is.groups(), is);
+        if (!wantedGroups.equals(others)) {
             changes.add(new Change.Attribute(
-                    "groups", is.exists() ? String.join(",", is.groups()) : null, String.join(",", wantedGroups)));
+                    "groups", is.exists() ? String.join(",", others) : null, String.join(",", wantedGroups)));
         }
         compare(changes, "comment", is.comment(), comment);
         compare(changes, "home", is.home(), home);
@@ -335,12 +336,17 @@ public record UserResource(
     private Set<String> groupsThen(UserAccount is) {
         Set<String> then = new TreeSet<>(exact ? Set.of() : is.groups());
         then.addAll(ownAndSpared(is));
-        // The primary group is not one of the supplementary groups, even if it was requested as one.
+        return withoutPrimary(then, is);
+    }
+
+    /** The user is in the primary group anyway, so whether that lists the user makes no difference. */
+    private Set<String> withoutPrimary(Set<String> all, UserAccount is) {
+        Set<String> others = new TreeSet<>(all);
         Ident primary = predictGroup(is);
         if (primary != null && primary.name() != null) {
-            then.remove(primary.name());
+            others.remove(primary.name());
         }
-        return then;
+        return others;
     }
 
     private Set<String> ownAndSpared(UserAccount is) {

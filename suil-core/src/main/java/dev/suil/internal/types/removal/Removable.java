@@ -70,6 +70,11 @@ public interface Removable {
      */
     Verdict prune(Past past, Facts facts);
 
+    /** The same thing under a name that the changes of this apply leave alone. The facts are those of {@link #reads}. */
+    default Removable pinned(Facts facts) {
+        return this;
+    }
+
     /** What the removal changes, for the undo. */
     Footprint footprint();
 
