@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +51,10 @@ final class RealNodesAcmeTest {
         assertThat(site.apply("--all", "--dry-run").all()).containsIgnoringWhitespaces("but it expires on");
         expireIn(0);
         assertThat(site.apply("--all", "--dry-run").all()).containsIgnoringWhitespaces("but it expired on");
-        assertThat(site.apply("--all").all()).containsIgnoringWhitespaces("but it expired on");
+        assertThat(site.apply("--all").all())
+                .containsIgnoringWhitespaces("but it expired on")
+                .containsPattern("optional resources? failed")
+                .doesNotContain("nothing to do");
         assertThat(nodes.shell(HOST, SERVED_IS_VALID)).isEqualTo("no");
 
         nodes.shell(HOST, "mv /root/pebble.pem /etc");
@@ -58,6 +62,42 @@ final class RealNodesAcmeTest {
         RealNodes.await(
                 "the new certificate", () -> nodes.shell(HOST, SERVED_IS_VALID).equals("yes"));
         assertThat(site.apply("--all").all()).contains("nothing to do").doesNotContain("must be valid");
+
+        for (String damage : List.of(
+                "openssl req -x509 -key privkey.pem -subj /CN=other -days 90 | tee cert.pem >fullchain.pem",
+                "openssl ecparam -genkey -name secp384r1 >privkey.pem")) {
+            nodes.shell(HOST, "cd /var/lib/dehydrated/certs/www.example.com && " + damage);
+            assertThat(site.apply("--all").all()).doesNotContain("nothing to do");
+            assertThat(nodes.shell(HOST, """
+                    nginx -t 2>/dev/null &&
+                    openssl x509 -noout -checkhost www.example.com -in /var/lib/dehydrated/certs/www*/fullchain.pem
+                    """)).contains("does match");
+            assertThat(site.apply("--all").all()).contains("nothing to do");
+        }
+    }
+
+    @Test
+    void ownCertificateForOtherNamesGetsAWarning() {
+        nodes.reset(HOST);
+        String pair = nodes.shell(
+                HOST,
+                "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=a -addext subjectAltName=DNS:a.example.com"
+                        + " -days 90 -keyout - 2>/dev/null");
+        ExampleSite site = ExampleSite.copy(READY.resolve("empty"), scratch, nodes.host(HOST))
+                .file("modules.yaml", "modules: {nginx: {builtin: true}}\n")
+                .file("data/roles/server.yaml", """
+                        modules: [nginx]
+                        nginx:
+                          sites:
+                            a.example.com:
+                              root: /srv/www
+                              names: [b.example.com]
+                              tls: {certificate: "%s", key: "%1$s"}
+                        """.formatted(pair.replace("\n", "\\n")))
+                .node(nodes.host(HOST), "server", "deploy");
+
+        assertThat(site.apply("--all").all().replaceAll("\\s+", " "))
+                .containsPattern("is for all its names.* b\\.example\\.com");
     }
 
     private void expireIn(int days) {

@@ -132,6 +132,14 @@ resources:
   - assert: nginx listens on its ports
     unit: nginx
     listens: ["{{ ports.http }}", "{{ ports.https }}"]
+  - each: sites
+    when: item.tls.key and not item.absent
+    assert: "the certificate of {{ key }} is for all its names"
+    command: |
+      {% include "other-names.sh" %}
+      ! other_names /etc/nginx/tls/{{ key }}.crt {{ [key] | merge(item.names) | sh }}
+    message: clients refuse it for these names
+    optional: yes
   - assert: no other site takes all requests to an address
     command: |
       ports='{{ ports.http }}|{{ ports.https }}'
@@ -175,6 +183,16 @@ resources:
             only_if: >-
               cd {{ certificates }}/{{ key }} && test -e cert.pem &&
               ! openssl x509 -noout -checkend $(({{ days }} * 86400)) -in fullchain.pem
+          # With another key, nginx would not start again.
+          - command: |
+              rm {{ certificates }}/{{ key }}/cert.pem
+              dehydrated --cron --accept-terms --domain {{ [key] | merge(item.names) | join(" ") | sh }}
+            name: "replace the certificate of {{ key }}, which has other names or another key"
+            only_if: |
+              {% include "other-names.sh" %}
+              cd {{ certificates }}/{{ key }} && test -e cert.pem && wanted=$(openssl x509 -noout -pubkey -in fullchain.pem) || exit
+              [ "$wanted" != "$(openssl pkey -pubout -in privkey.pem)" ] ||
+                other_names fullchain.pem {{ [key] | merge(item.names) | sh }}
 
   - file: /etc/dehydrated/domains.txt
     content: "{{ domains }}"
