@@ -137,6 +137,15 @@ final class InForceTest {
     }
 
     @Test
+    void optionalResourceThatFailsIsNotCalledNothingToDo() throws IOException {
+        module("resources: [{command: 'false', creates: HOST/never, optional: yes}]");
+
+        assertThat(run(0, "--confirm"))
+                .contains("1 unchanged; 1 optional resource failed")
+                .doesNotContain("nothing to do");
+    }
+
+    @Test
     void risksLeadEveryFormOfThePlanAndMustBeReviewed() throws IOException {
         module(SERVICE.replace("CHECK", "{risk: these sites stop, command: cat HOST/sites 2>/dev/null}"));
         assertThat(run(0, "--dry-run --out plan.json")).doesNotContain("RISK");

@@ -33,7 +33,7 @@ public final class ProgressText implements RunListener {
     private final Map<String, List<RunEvent>> planned = new HashMap<>();
     private final Map<String, List<PlannedLeftover>> staying = new HashMap<>();
     /** The files and lines that declare the planned resources, by node and resource. */
-    private final Map<String, String> places = new HashMap<>();
+    private final Map<String, Map<String, String>> places = new HashMap<>();
     /** The last failed operation, by node. */
     private final Map<String, String> failed = new HashMap<>();
     /** The quarters of its running transfer that were reported, by node. */
@@ -96,7 +96,7 @@ public final class ProgressText implements RunListener {
             unchanged(e);
         } else if (event instanceof RunEvent.ResourcePlanned e) {
             if (e.place() != null) {
-                places.put(e.node() + " " + e.resource(), " (" + e.place() + ")");
+                places.computeIfAbsent(e.node(), node -> new HashMap<>()).put(e.resource().toString(), " (" + e.place() + ")");
             }
             planned.computeIfAbsent(e.node(), node -> new ArrayList<>()).add(e);
         } else if (event instanceof RunEvent.HandlerPlanned e) {
@@ -109,10 +109,12 @@ public final class ProgressText implements RunListener {
             transfer(e);
         } else if (event instanceof RunEvent.OperationEnded e) {
             quarters.remove(e.node());
+            summary.note(e);
             operation(e);
         } else if (event instanceof RunEvent.NodeEnded e) {
             reportPlan(e.node());
             node(e);
+            places.remove(e.node());
         } else if (event instanceof RunEvent.RunEnded e) {
             result(-1, summary.of(e, dryRun, verbosity >= 0, printed));
         }
@@ -174,7 +176,7 @@ public final class ProgressText implements RunListener {
                 .append(err.colours().failed("'" + event.summary() + "' " + how + reason))
                 .append("\n  ")
                 .append(Messages.text("ProgressText.whileApplying", event.resource()))
-                .append(places.getOrDefault(event.node() + " " + event.resource(), ""));
+                .append(places.getOrDefault(event.node(), Map.of()).getOrDefault(event.resource(), ""));
         if (lines.size() > 1) {
             lines.forEach(line -> text.append("\n  | ").append(line));
         }

@@ -7,9 +7,11 @@ import dev.suil.ssh.RunEvent.NodeResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the run summary: each node's result and duration, the node counts, and where the run is recorded. */
@@ -23,6 +25,9 @@ final class SummaryText {
     private final boolean readingOnly;
     private final Map<String, RunEvent.NodeEnded> ended = new HashMap<>();
     private final Overview overview;
+
+    /** The resources whose last operation has failed, each as node, module and resource. */
+    private final Set<List<String>> unfinished = new HashSet<>();
 
     private int leftovers;
     private int waiting;
@@ -41,6 +46,16 @@ final class SummaryText {
     /** Stores the result of a node. */
     void note(RunEvent.NodeEnded event) {
         ended.put(event.node(), event);
+    }
+
+    void note(RunEvent.OperationEnded event) {
+        List<String> resource = List.of(event.node(), event.module(), event.resource());
+        // A reboot loses the connection, and is no failure.
+        if (event.status() == 0 || event.status() == -1) {
+            unfinished.remove(resource);
+        } else {
+            unfinished.add(resource);
+        }
     }
 
     void note(PlannedLeftover leftover) {
@@ -82,7 +97,9 @@ final class SummaryText {
             text.append(overview.text(dryRun));
         }
         text.append(counts.isEmpty() ? Messages.text("RunsText.noNodes") : String.join(", ", counts));
-        if (!readingOnly && event.result().ok() && !event.result().changes() && waiting == 0) {
+        if (event.result().ok() && !unfinished.isEmpty()) {
+            text.append("; " + Messages.text("SummaryText.optionalFailed", RunText.count(unfinished.size(), "optional resource")));
+        } else if (!readingOnly && event.result().ok() && !event.result().changes() && waiting == 0) {
             text.append(": " + Messages.text("PlanText.nothingToDo"));
         } else if (dryRun && event.result().ok()) {
             text.append("; " + Messages.text("SummaryText.unchanged"));
