@@ -29,7 +29,7 @@ let
     else if isList x then listToAttrs (genList (i: { name = "${toString (i + 1)} ${(elemAt x i).name}"; value = elemAt x i; }) (length x))
     else listToAttrs (flat "" x);
   flat = prefix: set: concatMap (key:
-    if set.${key}.recurseForDerivations or false && !isDerivation set.${key} then flat "${prefix}${key}." set.${key}
+    if isAttrs set.${key} && !isDerivation set.${key} then flat "${prefix}${key}." set.${key}
     else [ { name = prefix + key; value = set.${key}; } ]
   ) (attrNames (removeAttrs set [ "recurseForDerivations" ]));
 in {
