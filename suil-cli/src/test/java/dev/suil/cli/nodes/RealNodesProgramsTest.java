@@ -91,6 +91,16 @@ final class RealNodesProgramsTest {
     }
 
     @Test
+    void missingProgramIsNamed() throws Exception {
+        ExampleSite site = site("file").file("modules/file/module.yaml", "resources: [{file: /etc/passwd, content: x}]\n");
+        leaveOnlyWhatIsListed("file", "");
+        nodes.shell(HOST, "rm /opt/bare/usr/bin/sha256sum");
+
+        assertThat(site.suil().run("apply", "--all", "--dry-run").all())
+                .containsIgnoringWhitespaces("this one lacks: sha256sum");
+    }
+
+    @Test
     void undoNeedsOnlyTheListedPrograms() throws Exception {
         String resources = """
                 resources:

@@ -7,6 +7,9 @@ if command -v curl >/dev/null 2>&1; then
     exit 1
   }
   is=${answer##*"$nl"} body=${answer%"$nl"*}
+elif ! command -v wget >/dev/null 2>&1; then
+  echo 'curl or wget is not installed'
+  exit 1
 else
   case $url in https:*)
     wget --version >/dev/null 2>&1 || {

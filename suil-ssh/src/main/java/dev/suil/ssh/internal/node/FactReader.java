@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.node;
 
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.FactBatch;
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.memory.Probe;
 import dev.suil.internal.text.Messages;
@@ -181,13 +182,25 @@ public final class FactReader {
         return link.read(sections, limit);
     }
 
+    /** The programs that every host needs and this one lacks; empty if it cannot tell. */
+    private String missingPrograms() {
+        try {
+            return read(List.of(LinuxTools.missing())).get(0).text().strip().replace("\n", ", ");
+        } catch (TransportException e) {
+            return "";
+        }
+    }
+
     private void parse(FactBatch<?, ?> batch, Answer answer) throws NodeFailure {
         try {
             known.putAll(batch.parse(answer));
         } catch (FactException e) {
+            String missing = missingPrograms();
             throw new NodeFailure(
                     Messages.text("FactReader.cannotRead", answer.section().name(), e.getMessage()),
-                    Messages.text("FactReader.cannotReadHint"));
+                    missing.isEmpty()
+                            ? Messages.text("FactReader.cannotReadHint")
+                            : Messages.text("FactReader.missingProgramsHint", missing));
         }
     }
 }
