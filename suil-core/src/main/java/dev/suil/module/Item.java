@@ -33,4 +33,9 @@ public interface Item {
     default Item retries(long times, long delay) {
         return set("retries", Long.toString(times)).set("delay", Long.toString(delay));
     }
+
+    /** Sets a text that plans and failures show beside the resource. If the type has a field {@code title}, sets that. */
+    default Item title(String title) {
+        return set("title", title);
+    }
 }

@@ -46,6 +46,12 @@ public abstract class TypedItem<T extends TypedItem<T>> {
         return self();
     }
 
+    /** Sets a text that plans and failures show beside the resource. */
+    public final T title(String title) {
+        item.title(title);
+        return self();
+    }
+
     final T set(String field, boolean value) {
         return set(field, Boolean.toString(value));
     }

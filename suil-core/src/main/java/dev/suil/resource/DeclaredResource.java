@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param place the location of the declaration in the module; null if unknown
  * @param once whether only one node of the role applies it
  * @param retries how its operations are tried again if they fail
+ * @param title a text for people, shown beside the resource; null for none. It has no effect on the host
  */
 public record DeclaredResource(
         Resource resource,
@@ -24,11 +25,17 @@ public record DeclaredResource(
         boolean optional,
         @Nullable Origin place,
         boolean once,
-        Retries retries) {
+        Retries retries,
+ @Nullable String title) {
     public DeclaredResource {
         notifies = Stream.concat(notifies.stream(), resource.notifies().stream())
                 .distinct()
                 .toList();
+    }
+
+    /** Creates a resource without a title. */
+    public DeclaredResource(Resource resource, List<String> notifies, boolean optional, @Nullable Origin place, boolean once, Retries retries) {
+        this(resource, notifies, optional, place, once, retries, null);
     }
 
     /** Creates a resource that every node applies, with one try. */
@@ -43,7 +50,7 @@ public record DeclaredResource(
 
     /** Returns a copy with another resource and the same options. */
     public DeclaredResource with(Resource other) {
-        return new DeclaredResource(other, notifies, optional, place, once, retries);
+        return new DeclaredResource(other, notifies, optional, place, once, retries, title);
     }
 
     @JsonValue

@@ -69,6 +69,9 @@ final class ModuleEventJson {
     private static void planned(RunEvent.ResourcePlanned event, JsonGenerator json) throws IOException {
         module(event.node(), event.module(), json);
         json.writeStringField("resource", event.resource().toString());
+        if (event.title() != null) {
+            json.writeStringField("title", event.title());
+        }
         json.writeStringField(
                 "place", event.place() == null ? null : event.place().toString());
         json.writeArrayFieldStart("changes");

@@ -150,9 +150,16 @@ public record NodeRecord(
      *
      * @param place where in the module it is declared; null if unknown
      * @param changes how the node differed, with long diffs truncated; empty if the operation is only repeated
+     * @param title the title of its item; null if it has none
      */
     public record Planned(
-            String module, String resource, @Nullable String place, List<ShownChange> changes) {}
+            String module, String resource, @Nullable String place, List<ShownChange> changes, @Nullable String title) {
+
+        /** A resource without a title. */
+        public Planned(String module, String resource, @Nullable String place, List<ShownChange> changes) {
+            this(module, resource, place, changes, null);
+        }
+    }
 
     /**
      * An operation that was sent to the node.

@@ -75,6 +75,7 @@ public record PlannedNode(
      * @param operations what would be done, in order
      * @param undecided whether the need for a change depends on the outcome of earlier operations
      * @param digest the digest of what the operations do; null if it cannot be computed without secrets
+     * @param title the title of its item; null if it has none
      */
     public record Resource(
             String module,
@@ -83,11 +84,14 @@ public record PlannedNode(
             List<ShownChange> changes,
             List<String> operations,
             boolean undecided,
-            @Nullable String digest) {
+            @Nullable String digest, @Nullable String title) {
 
-        /**
-         * The part that the user sees. The location is omitted, because lines can move in a module without any effect.
-         */
+        /** A resource without a title. */
+        public Resource(String module, String resource, @Nullable String place, List<ShownChange> changes, List<String> operations, boolean undecided, @Nullable String digest) {
+            this(module, resource, place, changes, operations, undecided, digest, null);
+        }
+
+        /** The part that the user reviews. The location and the title are omitted, because they have no effect. */
         private Resource shown() {
             return new Resource(module, resource, null, changes, operations, undecided, null);
         }
@@ -133,7 +137,8 @@ public record PlannedNode(
                         e.changes(),
                         e.operations(),
                         e.undecided(),
-                        digests.get(e.resource().toString())));
+                        digests.get(e.resource().toString()),
+ e.title()));
             } else if (event instanceof RunEvent.HandlerPlanned e) {
                 handlers.add(new Handler(
                         e.module(),

@@ -62,6 +62,7 @@ public sealed interface RunEvent {
      * @param operations what is done, in order
      * @param undecided whether the need for a change depends on the outcome of earlier operations. For example, a
      *     package may install a file that must be absent, or start a service that must run
+     * @param title the title of its item; null if it has none
      */
     record ResourcePlanned(
             String node,
@@ -70,8 +71,13 @@ public sealed interface RunEvent {
             @Nullable Origin place,
             List<ShownChange> changes,
             List<String> operations,
-            boolean undecided)
-            implements RunEvent {}
+            boolean undecided, @Nullable String title) implements RunEvent {
+
+        /** A resource without a title. */
+        public ResourcePlanned(String node, String module, ResourceId resource, @Nullable Origin place, List<ShownChange> changes, List<String> operations, boolean undecided) {
+            this(node, module, resource, place, changes, operations, undecided, null);
+        }
+    }
 
     /**
      * A resource would fail, because the node lacks something that its operations need, or is in a state that they

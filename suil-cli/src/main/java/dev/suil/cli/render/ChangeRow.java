@@ -1,6 +1,8 @@
 package dev.suil.cli.render;
 
+import dev.suil.internal.text.Titles;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One line of what changes, in a dry run, a saved plan or a diff.
@@ -10,8 +12,13 @@ import java.util.List;
  * @param diffs unified diffs
  * @param notes lines that follow the diffs
  * @param place where it is declared; empty if that is not shown
+ * @param title the title of its item; null if it has none
  */
-record ChangeRow(String module, String subject, String text, List<String> diffs, List<String> notes, String place) {
+record ChangeRow(String module, String subject, String text, List<String> diffs, List<String> notes, String place, @Nullable String title) {
+
+    ChangeRow(String module, String subject, String text, List<String> diffs, List<String> notes, String place) {
+        this(module, subject, text, diffs, notes, place, null);
+    }
 
     static ChangeRow of(String module, String subject, String text) {
         return new ChangeRow(module, subject, text, List.of(), List.of(), "");
@@ -19,7 +26,11 @@ record ChangeRow(String module, String subject, String text, List<String> diffs,
 
     /** The same change of another node can be declared elsewhere. */
     ChangeRow anywhere() {
-        return new ChangeRow(module, subject, text, diffs, notes, "");
+        return new ChangeRow(module, subject, text, diffs, notes, "", title);
+    }
+
+    String titled() {
+        return Titles.beside(subject, title);
     }
 
     String type() {

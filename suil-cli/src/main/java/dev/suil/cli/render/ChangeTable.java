@@ -1,5 +1,6 @@
 package dev.suil.cli.render;
 
+import dev.suil.internal.text.Titles;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,8 +25,10 @@ record ChangeTable(Layout layout, Colours colours) {
         }
         String module = "";
         for (ChangeRow row : rows) {
+            // On its own line, a title does not push the changes out of a narrow terminal.
+            String subject = row.subject() + (row.title() == null ? "" : "\n" + Titles.quoted(row.title()));
             List<String> cells = new ArrayList<>(
-                    List.of(row.module().equals(module) ? "" : row.module(), row.subject(), row.text()));
+                    List.of(row.module().equals(module) ? "" : row.module(), subject, row.text()));
             if (places && !row.place().isEmpty()) {
                 cells.add(row.place());
             }

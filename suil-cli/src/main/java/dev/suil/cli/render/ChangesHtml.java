@@ -1,5 +1,6 @@
 package dev.suil.cli.render;
 
+import dev.suil.internal.text.Titles;
 import dev.suil.ssh.NodeRecord;
 import java.util.List;
 
@@ -12,7 +13,7 @@ final class ChangesHtml {
         StringBuilder html = new StringBuilder();
         for (NodeRecord.Planned resource : planned) {
             html.append(box(
-                    resource.resource(),
+                    Titles.beside(resource.resource(), resource.title()),
                     resource.place() == null ? resource.module() : resource.place(),
                     ChangeTexts.changes(resource.changes()),
                     Diffs.among(resource.changes()),

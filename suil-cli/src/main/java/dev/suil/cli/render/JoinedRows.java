@@ -2,6 +2,7 @@ package dev.suil.cli.render;
 
 import dev.suil.internal.text.Messages;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -44,12 +45,12 @@ final class JoinedRows {
     private static Optional<Object> key(ChangeRow row, Layout layout) {
         Optional<String> file = file(row);
         if (file.isPresent()) {
-            return Optional.of(List.of(row.module(), file.get(), row.notes()));
+            return Optional.of(Arrays.asList(row.module(), file.get(), row.notes(), row.title()));
         }
         return row.diffs().isEmpty()
                         && layout.isBrief(row.module())
                         && !row.name().contains("\n")
-                ? Optional.of(List.of(row.module(), row.type(), row.text(), row.notes()))
+                ? Optional.of(Arrays.asList(row.module(), row.type(), row.text(), row.notes(), row.title()))
                 : Optional.empty();
     }
 
@@ -77,8 +78,7 @@ final class JoinedRows {
                     counted ? RunText.count(rows.size(), "command") : first.type() + " " + names,
                     first.text(),
                     List.of(),
-                    first.notes(),
-                    "");
+                    first.notes(), "", first.title());
         }
         // Each diff starts from the result of the one before, so only their changed lines fit together.
         String diff = rows.stream()
@@ -89,6 +89,6 @@ final class JoinedRows {
                 ? Messages.text("JoinedRows.sysctls", rows.size())
                 : Messages.text("JoinedRows.edits", file.get(), rows.size());
         return new ChangeRow(
-                first.module(), subject, "content: " + Diffs.count(diff), List.of(diff), first.notes(), "");
+                first.module(), subject, "content: " + Diffs.count(diff), List.of(diff), first.notes(), "", first.title());
     }
 }

@@ -34,7 +34,8 @@ final class PlanRows {
                                     .map(line -> "> " + Harmless.inLine(line))
                                     .toList()
                             : List.of(),
-                    Objects.requireNonNullElse(resource.place(), "").replaceFirst("(:\\d+):\\d+$", "$1")));
+                    Objects.requireNonNullElse(resource.place(), "").replaceFirst("(:\\d+):\\d+$", "$1"),
+ resource.title()));
         }
         for (PlannedNode.Handler handler : node.handlers()) {
             String text = handler.undecided()

@@ -1,6 +1,7 @@
 package dev.suil.cli.render;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.Titles;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
@@ -32,8 +33,8 @@ public final class ProgressText implements RunListener {
     private final SummaryText summary;
     private final Map<String, List<RunEvent>> planned = new HashMap<>();
     private final Map<String, List<PlannedLeftover>> staying = new HashMap<>();
-    /** The files and lines that declare the planned resources, by node and resource. */
-    private final Map<String, String> places = new HashMap<>();
+    /** The planned resources with their titles, files and lines, by node and resource. */
+    private final Map<String, String> names = new HashMap<>();
     /** The last failed operation, by node. */
     private final Map<String, String> failed = new HashMap<>();
     /** The quarters of its running transfer that were reported, by node. */
@@ -95,9 +96,8 @@ public final class ProgressText implements RunListener {
         } else if (event instanceof RunEvent.ModuleUnchanged e) {
             unchanged(e);
         } else if (event instanceof RunEvent.ResourcePlanned e) {
-            if (e.place() != null) {
-                places.put(e.node() + " " + e.resource(), " (" + e.place() + ")");
-            }
+            String place = e.place() == null ? "" : " (" + e.place() + ")";
+            names.put(e.node() + " " + e.resource(), Titles.beside(e.resource(), e.title()) + place);
             planned.computeIfAbsent(e.node(), node -> new ArrayList<>()).add(e);
         } else if (event instanceof RunEvent.HandlerPlanned e) {
             planned.computeIfAbsent(e.node(), node -> new ArrayList<>()).add(e);
@@ -173,8 +173,7 @@ public final class ProgressText implements RunListener {
         StringBuilder text = new StringBuilder(where)
                 .append(err.colours().failed("'" + event.summary() + "' " + how + reason))
                 .append("\n  ")
-                .append(Messages.text("ProgressText.whileApplying", event.resource()))
-                .append(places.getOrDefault(event.node() + " " + event.resource(), ""));
+                .append(Messages.text("ProgressText.whileApplying", names.getOrDefault(event.node() + " " + event.resource(), event.resource())));
         if (lines.size() > 1) {
             lines.forEach(line -> text.append("\n  | ").append(line));
         }

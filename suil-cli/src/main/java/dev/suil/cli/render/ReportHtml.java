@@ -76,7 +76,7 @@ final class ReportHtml {
         page.append(isCounted(section.nodes()) ? all(section.nodes()) : "");
         for (ChangeRow row : section.rows()) {
             page.append(ChangesHtml.box(
-                    row.subject(),
+                    row.titled(),
                     row.module(),
                     row.text(),
                     diffs == Diffs.NONE ? List.of() : row.diffs(),

@@ -127,7 +127,7 @@ final class ReportMarkdown {
         for (ChangeRow row : section.rows()) {
             row(
                     plain(row.module()),
-                    row.subject(),
+                    row.titled(),
                     Stream.concat(row.text().lines(), row.notes().stream()).collect(Collectors.joining("\n")));
         }
         section.nodes().forEach(node -> ends.put(node, text.length()));

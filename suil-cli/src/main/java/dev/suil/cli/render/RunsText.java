@@ -1,6 +1,7 @@
 package dev.suil.cli.render;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.Titles;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.RunRecord;
@@ -107,7 +108,7 @@ public final class RunsText {
     }
 
     private static void planned(NodeRecord.Planned resource, Colours colours, StringBuilder text) {
-        text.append("  differed: ").append(resource.resource()).append('\n');
+        text.append("  differed: ").append(Titles.beside(resource.resource(), resource.title())).append('\n');
         ChangeTexts.changes(resource.changes())
                 .lines()
                 .forEach(line -> text.append("    ").append(line).append('\n'));

@@ -14,11 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The keys that any item can have beside the fields of its type. A field with the same name keeps its meaning. */
-public record ItemOptions(boolean once, Retries retries) {
+public record ItemOptions(boolean once, Retries retries, @Nullable String title) {
 
-    public static final List<String> KEYS = List.of("once", "retries", "delay");
+    public static final List<String> KEYS = List.of("once", "retries", "delay", "title");
 
     private static final long MOST_RETRIES = 1000;
     private static final long LONGEST_DELAY = 3600;
@@ -43,7 +44,8 @@ public record ItemOptions(boolean once, Retries retries) {
         long delay = reader.number("delay", LONGEST_DELAY).orElse(DEFAULT_DELAY);
         return new ItemOptions(
                 reader.value("once", Boolean.class).orElse(false),
-                times == 0 ? Retries.NONE : new Retries((int) times, Duration.ofSeconds(delay)));
+                times == 0 ? Retries.NONE : new Retries((int) times, Duration.ofSeconds(delay)),
+                reader.value("title", String.class).map(String::strip).filter(title -> !title.isEmpty()).orElse(null));
     }
 
     private record Reader(Map<String, Value> given, KeyPath item, Binder binder, Problems problems) {

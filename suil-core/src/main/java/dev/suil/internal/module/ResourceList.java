@@ -79,7 +79,7 @@ public record ResourceList(
                 for (Resource resource : one.resources(node, content)) {
                     Resource declared = as.map(user -> as(resource, user)).orElse(resource);
                     resources.add(new DeclaredResource(
-                            declared, notifies, optional, place, options.once(), options.retries()));
+                            declared, notifies, optional, place, options.once(), options.retries(), options.title()));
                 }
             }
         } catch (BadResource e) {

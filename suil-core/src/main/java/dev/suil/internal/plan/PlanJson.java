@@ -62,6 +62,9 @@ public final class PlanJson {
     public static Map<String, @Nullable Object> of(DeclaredResource declared) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("resource", declared.resource().id().toString());
+        if (declared.title() != null) {
+            json.put("title", declared.title());
+        }
         json.put("place", Objects.toString(declared.place(), null));
         return json;
     }

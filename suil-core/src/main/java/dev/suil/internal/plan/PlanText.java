@@ -1,6 +1,7 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.Titles;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedChange;
@@ -15,15 +16,13 @@ public final class PlanText {
 
     private PlanText() {}
 
-    /** @param marked whether to say which resources are undecided. The golden files of module tests do not */
+    /** @param marked whether to show titles, and which resources are undecided. The golden files of module tests do not */
     public static String of(NodePlan plan, boolean marked) {
         StringBuilder text = new StringBuilder();
         for (ModulePlan module : plan.modules()) {
             for (PlannedResource resource : module.resources()) {
-                text.append(
-                                marked && resource.undecided()
-                                        ? Messages.text("PlanText.undecided", resource.id())
-                                        : resource.id())
+                String name = Titles.beside(resource.id(), marked ? resource.declared().title() : null);
+                text.append(marked && resource.undecided() ? Messages.text("PlanText.undecided", name) : name)
                         .append('\n');
                 resource.changes().forEach(change -> add(text, change));
                 resource.operations().forEach(operation -> add(text, operation));

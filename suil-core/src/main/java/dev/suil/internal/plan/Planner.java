@@ -2,6 +2,7 @@ package dev.suil.internal.plan;
 
 import dev.suil.SuilException;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.Titles;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.plan.HandlerRef;
@@ -219,13 +220,13 @@ public final class Planner {
                 wrong.add(Problem.of(
                         ProblemCode.MODULE_RESOURCE,
                         shown.place(),
-                        Messages.text("Planner.wouldFail", id, e.getMessage())));
+                        Messages.text("Planner.wouldFail", Titles.beside(id, shown.title()), e.getMessage())));
             } catch (RuntimeException e) {
                 wrong.add(Problem.of(
                         ProblemCode.MODULE_RESOURCE,
                         shown.place(),
                         Messages.text(
-                                "Planner.cannotPlan", id, Objects.requireNonNullElse(e.getMessage(), e.toString()))));
+                                "Planner.cannotPlan", Titles.beside(id, shown.title()), Objects.requireNonNullElse(e.getMessage(), e.toString()))));
             }
         }
         return Batcher.join(resources);

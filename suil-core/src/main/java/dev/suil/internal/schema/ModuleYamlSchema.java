@@ -165,6 +165,7 @@ final class ModuleYamlSchema {
         fields.putIfAbsent("once", described(Messages.text("ModuleYamlSchema.once"), of(Boolean.class)));
         fields.putIfAbsent("retries", described(Messages.text("ModuleYamlSchema.retries"), of(Long.class)));
         fields.putIfAbsent("delay", described(Messages.text("ModuleYamlSchema.delay"), of(Long.class)));
+        fields.putIfAbsent("title", described(Messages.text("ModuleYamlSchema.title"), of(String.class)));
     }
 
     private static ObjectNode expression(String description) {

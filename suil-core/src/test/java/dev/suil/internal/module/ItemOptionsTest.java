@@ -2,13 +2,23 @@ package dev.suil.internal.module;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.data.Secret;
 import dev.suil.internal.module.ThingType.Thing;
+import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.module.load.ModuleLoader;
+import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.problem.Problem;
 import dev.suil.resource.DeclaredResource;
+import dev.suil.resource.HostFiles;
+import dev.suil.resource.ModuleFiles;
+import dev.suil.resource.NodeContext;
+import dev.suil.resource.Resource;
+import dev.suil.resource.ResourceType;
 import dev.suil.resource.Retries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +80,52 @@ class ItemOptionsTest {
     }
 
     @Test
+    void itemWithoutATitleTakesThatOfItsGroup() {
+        List<DeclaredResource> declared = module("""
+                        resources:
+                          - {thing: a, title: "{{ unset }}"}
+                          - title: Both
+                            resources:
+                              - {thing: b}
+                              - {thing: "{{ item }}", each: [c], title: "Only {{ item }}\\n"}
+                        """).declare("m", "unset: null");
+
+        assertThat(declared).extracting(DeclaredResource::title).containsExactly(null, "Both", "Only c");
+    }
+
+    /** A type with a title of its own, which also takes the owner of its group. */
+    record PageType(String page, Optional<String> title, Optional<String> owner, Optional<String> group)
+            implements ResourceType {
+
+        @Override
+        public List<Resource> resources(NodeContext node, ModuleFiles files) {
+            return List.of(HostFiles.absent("/" + page + "/" + title.orElse("none")));
+        }
+    }
+
+    @Test
+    void fieldNamedTitleKeepsItsMeaning() {
+        Workspace workspace = module("resources: [{title: Group, resources: [{page: a, title: own}, {page: b}]}]");
+        ModuleLoader loader =
+                new ModuleLoader(ModuleHomes.read(folder, workspace.cache()), List.of(TypeRecord.of(PageType.class)));
+
+        List<DeclaredResource> declared = loader.load("m")
+                .orElseThrow()
+                .declare(Workspace.configuration("{}"), Secret::digest, Workspace.NODE, false)
+                .resources();
+
+        assertThat(declared).extracting(one -> one.resource().id().name()).containsExactly("/a/own", "/b/none");
+        assertThat(declared).extracting(DeclaredResource::title).containsOnlyNulls();
+    }
+
+    @Test
+    void nameOfAnAnsibleTaskIsCalledTitle() {
+        assertThat(module("resources: [{name: Install it, job: a}]").problems("m", "{}"))
+                .extracting(Problem::hint)
+                .contains("did you mean 'title'?");
+    }
+
+    @Test
     void unknownNameInAWrittenListIsReportedEvenIfTheItemIsNotNeeded() {
         assertThat(module("resources: [{thing: a, when: false, each: ['{{ nmae }}']}]")
                         .problems("m", "name: x"))
@@ -90,12 +146,13 @@ class ItemOptionsTest {
                             public Class<Configuration> configuration() { return Configuration.class; }
 
                             public void declare(Configuration configuration, Resources resources) {
-                                resources.item("thing", "seed").once().retries(2, 1);
+                                resources.item("thing", "seed").once().retries(2, 1).title("Seed it");
                             }
                         }
                         """).declare("m", "{}");
 
         assertThat(declared).extracting(DeclaredResource::once).containsExactly(true);
+        assertThat(declared).extracting(DeclaredResource::title).containsExactly("Seed it");
         assertThat(declared)
                 .extracting(DeclaredResource::retries)
                 .containsExactly(new Retries(2, Duration.ofSeconds(1)));
@@ -108,6 +165,7 @@ class ItemOptionsTest {
             retries: often            | often
             retries: 1, delay: 100000 | from 0 to 3600
             delay: 3                  | has no 'retries'
+            title: [a, b]             | not a list
             run_once: yes             | run_once
             """)
     void invalidOptionsAreRefused(String options, String message) {

@@ -42,6 +42,7 @@ final class AnsibleTasks {
     static String field(String name, String value, List<String> known) {
         List<String> same = switch (name) {
             case "loop", "with_items", "with_dict", "with_list" -> List.of("each");
+            case "name" -> List.of("title");
             case "ignore_errors" -> List.of("optional");
             case "run_once" -> List.of("once");
             case "become_user" -> List.of("as");
@@ -60,7 +61,6 @@ final class AnsibleTasks {
         }
         return switch (name) {
             case "state" -> state(value, known).orElseGet(() -> Suggest.hint(name, known));
-            case "name" -> Messages.text("AnsibleTasks.name");
             case "become" -> Messages.text("AnsibleTasks.become");
             case "tags" -> Messages.text("AnsibleTasks.tags");
             case "register" -> Messages.text("AnsibleTasks.register");

@@ -280,7 +280,8 @@ record YamlResources(
                         declared.optional(),
                         place,
                         declared.once(),
-                        declared.retries()));
+                        declared.retries(),
+ declared.title()));
     }
 
     /** Lets an assertion know what its condition uses. */
@@ -304,6 +305,7 @@ record YamlResources(
         boolean owned = known.stream().map(RecordField::name).toList().containsAll(OWNER);
         if (owned && !Truth.of(fields.get("absent"))) {
             known.forEach(field -> Optional.ofNullable(inherited.fields().get(field.name()))
+                    .filter(common -> !ItemOptions.KEYS.contains(field.name()))
                     .ifPresent(common -> fields.putIfAbsent(field.name(), common)));
         }
         ItemOptions.keys(item.type())

@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.prune.ChangeStatus;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.Titles;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
@@ -22,6 +23,7 @@ final class AfterApply {
     private final NodePlan left;
     private final Set<ResourceId> givenUp;
     private final List<NodeRecord.Remaining> remaining = new ArrayList<>();
+    private final List<String> texts = new ArrayList<>();
     private final List<ResourceId> changedBack = new ArrayList<>();
 
     /** The optional resources that differ again. */
@@ -53,12 +55,9 @@ final class AfterApply {
         } else if (tried) {
             changedBack.add(resource.id());
         }
-        remaining.add(new NodeRecord.Remaining(
-                module,
-                resource.id().toString(),
-                resource.changes().stream()
-                        .map(change -> change.change().what())
-                        .toList()));
+        List<String> differs = resource.changes().stream().map(change -> change.change().what()).toList();
+        remaining.add(new NodeRecord.Remaining(module, resource.id().toString(), differs));
+        texts.add(Titles.beside(resource.id(), resource.declared().title()) + " (" + String.join(", ", differs) + ")");
     }
 
     /** The resources that differ although they were changed. They fail the node. */
@@ -72,7 +71,7 @@ final class AfterApply {
 
     ApplyFailure failure() {
         NodeFailure cause = new NodeFailure(
-                Messages.text("NodeApply.stillDiffersAfterApply", texts().collect(Collectors.joining("; "))),
+                Messages.text("NodeApply.stillDiffersAfterApply", String.join("; ", texts)),
                 Messages.text("NodeApply.stillDiffersHint"));
         return ApplyFailure.ofResources(cause, changedBack(), false, null);
     }
@@ -82,15 +81,11 @@ final class AfterApply {
                 passed.stream()
                         .filter(id -> !givenUp.contains(id))
                         .map(id -> Messages.text("NodeApply.optionalStillDiffers", id)),
-                texts().map(text -> Messages.text("NodeApply.newlyNeeded", text)));
+                texts.stream().map(text -> Messages.text("NodeApply.newlyNeeded", text)));
     }
 
     /** The plan of the next round. */
     NodePlan next() {
         return left.without(passed);
-    }
-
-    private Stream<String> texts() {
-        return remaining.stream().map(one -> one.resource() + " (" + String.join(", ", one.differs()) + ")");
     }
 }

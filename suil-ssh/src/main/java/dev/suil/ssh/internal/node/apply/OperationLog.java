@@ -63,7 +63,7 @@ final class OperationLog {
 
     NodeFailure failed(Task sent, int status, String output) {
         Task task = Culprit.of(sent, output);
-        String where = task.resource() + (task.place() == null ? "" : " (" + task.place() + ")");
+        String where = task.titled() + (task.place() == null ? "" : " (" + task.place() + ")");
         String reason = Reason.in(output).map(line -> ": " + line).orElse("");
         if (status == Outcome.TIMED_OUT) {
             return new NodeFailure(
@@ -118,7 +118,7 @@ final class OperationLog {
         report(first, -1, "", Duration.ZERO);
         sent.forEach(task -> keep(task, "unknown", null, "", Duration.ZERO));
         return new NodeFailure(
-                Messages.text("Applier.unknownOutcome", cause.getMessage(), first.summary(), first.resource()),
+                Messages.text("Applier.unknownOutcome", cause.getMessage(), first.summary(), first.titled()),
                 cause.hint());
     }
 

@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.text.Titles;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Retries;
 import dev.suil.ssh.internal.remote.Request;
@@ -29,6 +30,15 @@ record Task(
 
     String summary() {
         return request.operation().summary();
+    }
+
+    /** Its name in a failure, with the title of its item. */
+    String titled() {
+        return changes.stream()
+                .filter(change -> change.id().toString().equals(resource))
+                .map(change -> Titles.beside(resource, change.declared().title()))
+                .findFirst()
+                .orElse(resource);
     }
 
     boolean optional() {

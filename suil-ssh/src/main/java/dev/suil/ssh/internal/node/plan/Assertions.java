@@ -5,6 +5,7 @@ import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.Remarks.Verdict;
 import dev.suil.internal.planning.NodePlanner;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.Titles;
 import dev.suil.plan.ModulePlan;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -182,7 +183,7 @@ public final class Assertions {
         return Messages.text(
                 "Assertions.notInForce",
                 verdict.module(),
-                verdict.declared().resource().id().name(),
+                Titles.beside("'" + verdict.declared().resource().id().name() + "'", verdict.declared().title()),
                 String.join("\n  ", verdict.obstacles()));
     }
 }

@@ -160,12 +160,13 @@ public final class PlanReporter {
             List<ShownChange> changes =
                     shown(resource.changes(), memory.secrets().contains(id));
             @Nullable Origin place = resource.place();
-            planned.add(new NodeRecord.Planned(module, id, place == null ? null : place.toString(), recorded(changes)));
+            @Nullable String title = resource.declared().title();
+            planned.add(new NodeRecord.Planned(module, id, place == null ? null : place.toString(), recorded(changes), title));
             List<String> operations =
                     resource.operations().stream().map(Operation::summary).toList();
             context.listener()
                     .on(new RunEvent.ResourcePlanned(
-                            node, module, resource.id(), place, changes, operations, resource.undecided()));
+                            node, module, resource.id(), place, changes, operations, resource.undecided(), title));
         }
         List<PlannedHandler> due = plan.due(certain);
         due.forEach(handler -> report(node, handler.handler(), false));

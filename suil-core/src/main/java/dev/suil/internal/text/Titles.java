@@ -1,0 +1,20 @@
+package dev.suil.internal.text;
+
+import dev.suil.internal.problem.Harmless;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the title that a module gives to an item. */
+public final class Titles {
+
+    private Titles() {}
+
+    /** Returns the address of a resource with its title, if it has one: {@code file /etc/motd "Greet the users"}. */
+    public static String beside(Object address, @Nullable String title) {
+        return title == null ? address.toString() : address + " " + quoted(title);
+    }
+
+    /** Returns the title in quotes, on one line. */
+    public static String quoted(String title) {
+        return '"' + Harmless.inLine(title) + '"';
+    }
+}
