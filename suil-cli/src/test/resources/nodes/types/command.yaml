@@ -29,12 +29,14 @@ steps:
       run
   - before: |
       rm "/srv/types/command/a file"
-      touch /srv/types/command/unwanted
+      touch /srv/types/command/unwanted /srv/types/command/old
     resources:
       - command: [touch, "/srv/types/command/a file"]
         creates: /srv/types/command/a file
       - command: rm /srv/types/command/unwanted
         only_if: test -e /srv/types/command/unwanted
+      - command: rm /srv/types/command/old
+        removes: /srv/types/command/old
       - command: echo run >>/srv/types/command/runs
         triggers: [version, 2]
     state: cd /srv/types/command; ls; cat runs

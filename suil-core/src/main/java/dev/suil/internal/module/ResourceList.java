@@ -38,7 +38,7 @@ public record ResourceList(
 
     private static final Pattern USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*\\$?");
 
-    private static final List<String> GUARDS = List.of("creates", "unless", "only_if", "triggers");
+    private static final List<String> GUARDS = List.of("creates", "removes", "unless", "only_if", "triggers");
 
     /** Whether {@code text} is a valid name for a user to run operations as. */
     public static boolean isUser(String text) {

@@ -1,5 +1,6 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.types.base.DigestedIfSet;
 import dev.suil.resource.Bytes;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -55,7 +56,10 @@ public record ValueDigest(UnaryOperator<String> strings) {
         for (RecordComponent component : record.getClass().getRecordComponents()) {
             Method accessor = component.getAccessor();
             try {
-                values.add(accessor.trySetAccessible() ? accessor.invoke(record) : record.toString());
+                @Nullable Object value = accessor.trySetAccessible() ? accessor.invoke(record) : record.toString();
+                if (value != null || !component.isAnnotationPresent(DigestedIfSet.class)) {
+                    values.add(value);
+                }
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(e);
             }

@@ -3,6 +3,7 @@ package dev.suil.internal.types.command;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.DigestedIfSet;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Trees;
@@ -48,8 +49,8 @@ public record CommandResource(
     private static final String QUIET = " </dev/null >/dev/null 2>&1";
 
     /**
-     * The conditions that decide whether a command runs. The command is done if {@code creates} exists or
-     * {@code unless} succeeds. It runs again if the triggers change. If only triggers are set, they alone decide. If
+     * The conditions that decide whether a command runs. The command is done if {@code creates} exists,
+     * {@code removes} does not, or {@code unless} succeeds. It runs again if the triggers change. If only triggers are set, they alone decide. If
      * only {@code onlyIf} is set, it must fail once the command is done.
      *
      * @param creates an absolute path that exists once the command is done
@@ -58,19 +59,24 @@ public record CommandResource(
      *     allow it
      * @param triggers the values that the command depends on, which may be secrets; null for none
      * @param pattern true if {@code creates} is a shell pattern
+     * @param removes an absolute path or a shell pattern that no longer exists once the command is done
      */
     public record When(
             @Nullable String creates,
             @Nullable Command unless,
             @Nullable Command onlyIf,
             @Nullable Bytes triggers,
-            boolean pattern) {
+            boolean pattern,
+            @DigestedIfSet @Nullable String removes) {
         public When {
-            if (creates == null && unless == null && onlyIf == null && triggers == null) {
+            if (creates == null && removes == null && unless == null && onlyIf == null && triggers == null) {
                 throw new ResourceType.BadResource(Messages.text("CommandResource.missingGuard"));
             }
             if (unless != null && unless.equals(onlyIf)) {
                 throw new ResourceType.BadResource(Messages.text("CommandResource.identicalGuards"));
+            }
+            if (creates != null && creates.equals(removes)) {
+                throw new ResourceType.BadResource(Messages.text("CommandResource.identicalPaths"));
             }
         }
 
@@ -79,18 +85,17 @@ public record CommandResource(
                 @Nullable Command unless,
                 @Nullable Command onlyIf,
                 @Nullable Bytes triggers) {
-            this(creates, unless, onlyIf, triggers, false);
+            this(creates, unless, onlyIf, triggers, false, null);
         }
 
         /** Maps each fact to its value once the command is done. One match is enough. */
         private Map<Fact<?, ?>, Object> done() {
             Map<Fact<?, ?>, Object> done = new HashMap<>();
             if (creates != null) {
-                done.put(
-                        pattern
-                                ? CommandChecks.holds(Messages.text("CommandCheck.exists", creates), matches(creates))
-                                : CommandChecks.exists(creates),
-                        true);
+                done.put(exists(creates, pattern), true);
+            }
+            if (removes != null) {
+                done.put(exists(removes, isPattern(removes)), false);
             }
             if (unless != null) {
                 done.put(CommandChecks.succeeds(unless), true);
@@ -153,7 +158,7 @@ public record CommandResource(
     @Override
     public Map<Fact<?, ?>, Boolean> conditions() {
         Map<Fact<?, ?>, Boolean> conditions = new HashMap<>();
-        when.done().keySet().forEach(fact -> conditions.put(fact, false));
+        when.done().forEach((fact, done) -> conditions.put(fact, done.equals(false)));
         if (when.onlyIf() != null) {
             conditions.put(CommandChecks.succeeds(when.onlyIf()), true);
         }
@@ -163,7 +168,8 @@ public record CommandResource(
     @Override
     public Footprint footprint() {
         Footprint command = Footprint.of(Claim.of(id()));
-        return when.creates() == null ? command : command.and(Claim.uses(when.creates()));
+        command = when.creates() == null ? command : command.and(Claim.uses(when.creates()));
+        return when.removes() == null ? command : command.and(Claim.uses(when.removes()));
     }
 
     @Override
@@ -215,23 +221,36 @@ public record CommandResource(
         return irreversible == null ? plan : plan.withRisk(Messages.text("CommandResource.irreversible", name));
     }
 
+    static boolean isPattern(String path) {
+        return path.chars().anyMatch(c -> c == '*' || c == '?' || c == '[');
+    }
+
+    private static Fact<?, ?> exists(String path, boolean pattern) {
+        return pattern
+                ? CommandChecks.holds(Messages.text("CommandCheck.exists", path), matches(path))
+                : CommandChecks.exists(path);
+    }
+
     /** A shell condition: a path has exactly this name, or matches it as a pattern. */
     private static String matches(String pattern) {
         return "(IFS= p=" + Sh.quote(pattern) + "; for f in \"$p\" $p; do [ ! -e \"$f\" ] || exit 0; done; exit 1)";
     }
 
-    private String isMissing(String path) {
-        return when.pattern() ? "! " + matches(path) : "[ ! -e " + Sh.quote(path) + " ]";
+    private static String isMissing(String path, boolean pattern) {
+        return pattern ? "! " + matches(path) : "[ ! -e " + Sh.quote(path) + " ]";
     }
 
     /**
      * Script lines that exit if the command is done by now: an earlier operation may have done it. A forced command
-     * checks all conditions, since it must not run twice. A command with triggers skips {@code creates} and
-     * {@code unless}, since the triggers may have changed; it must be safe to run again.
+     * checks all conditions, since it must not run twice. A command with triggers skips {@code creates},
+     * {@code removes} and {@code unless}, since the triggers may have changed; it must be safe to run again.
      */
     private String unlessDone(boolean mayRun) {
         boolean again = when.triggers() != null;
-        return (when.creates() == null || again ? "" : isMissing(when.creates()) + " || exit 0\n")
+        return (when.creates() == null || again ? "" : isMissing(when.creates(), when.pattern()) + " || exit 0\n")
+                + (when.removes() == null || again
+                        ? ""
+                        : "if " + isMissing(when.removes(), isPattern(when.removes())) + "; then exit 0; fi\n")
                 + (when.unless() == null || again ? "" : "! " + when.unless().isolated() + QUIET + " || exit 0\n")
                 + (when.onlyIf() == null || mayRun ? "" : when.onlyIf().isolated() + QUIET + " || exit 0\n");
     }

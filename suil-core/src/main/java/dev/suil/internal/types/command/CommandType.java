@@ -15,12 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 
 @Description("A command: a string for `sh -c`, or a list of words that runs without a shell. It needs"
-        + " `creates`, `unless`, `only_if` or `triggers`, because nothing else shows whether it is done.")
+        + " `creates`, `removes`, `unless`, `only_if` or `triggers`, because nothing else shows whether it is done.")
 record CommandType(
         Command command,
 
         @Description("A path, or a pattern such as `/srv/build.*`. If it exists, the command is done.")
         Optional<String> creates,
+
+        @Description("A path or a pattern. If it does not exist, the command is done.")
+        Optional<String> removes,
 
         @Description("A command without side effects. If it succeeds, the command is done.")
         Optional<Command> unless,
@@ -32,7 +35,7 @@ record CommandType(
 
         @Description(
                 "One or more values that the command depends on; they may be secrets. It runs again when one of them"
-                        + " changes, even if `creates` or `unless` says that it is done.")
+                        + " changes, even if `creates`, `removes` or `unless` says that it is done.")
         Optional<List<String>> triggers,
 
         @Description("The name in the output. Required if two commands have the same words. Default: the command"
@@ -77,7 +80,8 @@ record CommandType(
                 unless.orElse(null),
                 onlyIf.orElse(null),
                 triggers.map(values -> Bytes.of(String.join("\0", values))).orElse(null),
-                creates.orElse("").chars().anyMatch(c -> c == '*' || c == '?' || c == '['));
+                CommandResource.isPattern(creates.orElse("")),
+                removes.map(Check::path).orElse(null));
         CommandRun run = new CommandRun(
                 command,
                 chdir.map(Check::path).orElse(null),

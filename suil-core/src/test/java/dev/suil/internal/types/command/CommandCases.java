@@ -51,7 +51,9 @@ final class CommandCases implements TypeCases {
     public List<Bad> bad() {
         return List.of(
                 new Bad("run_handlers", "later", Map.of(), "takes yes or no"),
-                new Bad("command", "x", Map.of(), "creates, unless, only_if or triggers"),
+                new Bad("command", "x", Map.of(), "creates, removes, unless, only_if or triggers"),
+                new Bad("command", "x", Map.of("removes", "x"), "must start with /"),
+                new Bad("command", "x", Map.of("creates", "/x", "removes", "/x"), "never run"),
                 new Bad("command", "x", Map.of("triggers", "1", "environment", "x"), "NAME=value"),
                 new Bad("command", "x", Map.of("triggers", "1", "environment", "A-B=x"), "letters, digits"),
                 new Bad("command", "x", Map.of("creates", "x"), "must start with /"),
@@ -124,10 +126,11 @@ final class CommandCases implements TypeCases {
         Command needed = new Command(List.of("test -e /y"), true);
         return States.ofEach(Combinators.combine(
                         States.maybe(List.of("/x")),
+                        States.maybe(List.of("/old")),
                         States.maybe(List.of(done)),
                         States.maybe(List.of(needed)),
                         States.maybe(List.of(Bytes.of("s3cret"))))
-                .as((creates, unless, onlyIf, triggers) -> new CommandResource(
+                .as((creates, removes, unless, onlyIf, triggers) -> new CommandResource(
                         "make x",
                         new CommandRun(
                                 new Command(List.of("make", "x"), false),
@@ -135,12 +138,18 @@ final class CommandCases implements TypeCases {
                                 Map.of("PASSWORD", Bytes.of("s3cret")),
                                 Bytes.of("s3cret")),
                         new CommandResource.When(
-                                creates == null && unless == null && onlyIf == null && triggers == null
+                                creates == null
+                                                && removes == null
+                                                && unless == null
+                                                && onlyIf == null
+                                                && triggers == null
                                         ? "/z"
                                         : creates,
                                 unless,
                                 onlyIf,
-                                triggers),
+                                triggers,
+                                false,
+                                removes),
                         null)));
     }
 
