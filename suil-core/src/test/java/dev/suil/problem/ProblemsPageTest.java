@@ -1,0 +1,56 @@
+package dev.suil.problem;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** {@code docs/reference/problems.md} has the comments of {@link ProblemCode}. {@code -Dsuil.reference=write} writes it. */
+final class ProblemsPageTest {
+
+    private static final Path SOURCE = Path.of("src/main/java/dev/suil/problem/ProblemCode.java");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "problems.md");
+
+    @Test
+    void everyCodeHasAMeaningAndARemedy() throws IOException {
+        String source = Files.readString(SOURCE);
+        String page = Files.readString(PAGE);
+        StringBuilder text = new StringBuilder(page.substring(0, page.indexOf("\n## ")));
+        String subject = "";
+        List<ProblemCode> codes = Stream.of(ProblemCode.values())
+                .sorted(Comparator.comparing(ProblemCode::id))
+                .toList();
+        for (ProblemCode code : codes) {
+            if (!code.id().startsWith(subject + ".")) {
+                subject = code.id().substring(0, code.id().indexOf('.'));
+                text.append("\n## " + subject + "\n\n| code | meaning | what to do |\n| --- | --- | --- |\n");
+            }
+            String comment = comment(code, source);
+            assertThat(comment)
+                    .as("the comment of %s: one sentence of meaning, then what to do", code.name())
+                    .matches(".+\\. .+\\.");
+            text.append("| `" + code.id() + "` | " + comment.replaceFirst("\\. ", ". | ") + " |\n");
+        }
+
+        if ("write".equals(System.getProperty("suil.reference"))) {
+            Files.writeString(PAGE, text);
+        }
+        assertThat(PAGE).as("-Dsuil.reference=write updates it").hasContent(text.toString());
+    }
+
+    /** The comment as one line of Markdown; empty if there is none. */
+    private static String comment(ProblemCode code, String source) {
+        int end = source.indexOf("*/\n    " + code.name() + ",");
+        end = end < 0 ? source.indexOf("*/\n    " + code.name() + ";") : end;
+        String comment = end < 0 ? "" : source.substring(source.lastIndexOf("/**", end) + "/**".length(), end);
+        Matcher words = Pattern.compile("\\{@code ((?:[^{}]|\\{})+)}").matcher(comment.replaceAll("\n +\\*? ?", " "));
+        return words.replaceAll("`$1`").strip();
+    }
+}
