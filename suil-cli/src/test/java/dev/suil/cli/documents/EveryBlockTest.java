@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class EveryBlockTest {
 
     /**
-     * Each row has a page, the test that reads it, the number of blocks (* for all), and a pattern for how they start.
+     * Each row has a page or folder, the test that reads it, the number of blocks (* for all), and a pattern for how they start.
      */
     private static final String TESTS = """
             ../README.md                SnippetsTest             1  yaml
@@ -44,9 +44,9 @@ final class EveryBlockTest {
             reference/operations.md     CommandsInDocumentsTest  *  indented\\n(suil .*\\n)+\\z
             reference/operations.md     RealNodesCookbookTest    1  text
             reference/ready-modules.md  SnippetsTest             1  yaml\\n.*\\n.*builtin
-            reference/ready-modules.md  ReadyModulesTest         *  yaml
+            reference/ready             ReadyPagesTest           *  yaml
             reference/records.md        SnippetsTest             1  indented
-            reference/resources.md      RealNodesExamplesTest    *  yaml\\n
+            reference/types             RealNodesExamplesTest    *  yaml\\n
             reference/secrets.md        SnippetsTest             2  indented
             sharding.md                 RealNodesSlurmTest       3  sh \\S|indented
             sharding.md                 SettingsInDocumentsTest  1  yaml
@@ -66,7 +66,7 @@ final class EveryBlockTest {
     void everyBlockHasATest(Path page) {
         List<CodeBlock> left = notFollowed(Pages.text(page));
         for (Row row : rows()) {
-            if (Pages.DOCS.resolve(row.page()).normalize().equals(page)) {
+            if (page.startsWith(Pages.DOCS.resolve(row.page()).normalize())) {
                 List<CodeBlock> tested = left.stream().filter(row::has).toList();
                 assertThat(tested).as("%s", row).isNotEmpty();
                 if (!row.count().equals("*")) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the links between the pages. */
@@ -39,7 +40,12 @@ final class LinksTest {
 
         assertThat(Pages.all())
                 .filteredOn(page -> page.startsWith(Pages.DOCS) && !page.equals(index))
-                .isSubsetOf(links(index).stream().map(Link::file).toList());
+                .isSubsetOf(Stream.of("README.md", "reference/resources.md", "reference/ready-modules.md")
+                        .flatMap(page -> links(Pages.DOCS.resolve(page)).stream()
+                                .map(Link::file)
+                                .filter(file -> page.equals("README.md")
+                                        || file.toString().matches(".*/(types|ready)/.*")))
+                        .toList());
     }
 
     private static List<Link> links(Path page) {

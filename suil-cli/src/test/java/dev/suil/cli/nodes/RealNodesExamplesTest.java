@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the examples in {@code docs/reference/resources.md} in page order, because an example can depend on earlier
+ * Runs the examples in {@code docs/reference/types} in the order of their index, because an example can depend on earlier
  * ones. The examples are unchanged, except that addresses of other machines are replaced by services on the host
  * itself.
  */
@@ -30,7 +30,7 @@ final class RealNodesExamplesTest {
 
     private static final String HOST = "web-01.example.com";
     private static final Path PREPARED = Path.of("src/test/resources/nodes/examples");
-    private static final Path PAGE = Path.of("../docs/reference/resources.md");
+    private static final Path INDEX = Path.of("../docs/reference/resources.md");
     private static final String ENVIRONMENT = "DEBIAN_FRONTEND=noninteractive HOME=/root"
             + " GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@b GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a@b";
 
@@ -86,8 +86,14 @@ final class RealNodesExamplesTest {
     }
 
     static Stream<List<String>> examples() throws IOException {
+        StringBuilder pages = new StringBuilder();
+        Matcher links =
+                Pattern.compile("(?m)^\\| \\[\\w+]\\((types/\\w+\\.md)\\)").matcher(Files.readString(INDEX));
+        while (links.find()) {
+            pages.append(Files.readString(INDEX.resolveSibling(links.group(1))));
+        }
         Matcher sections =
-                Pattern.compile("(?ms)^## (\\w+)\n.*?```yaml\n(.*?)```").matcher(Files.readString(PAGE));
+                Pattern.compile("(?ms)^## (\\w+)\n.*?```yaml\n(.*?)```").matcher(pages);
         // NixOS needs other hosts: see RealNodesNixosTest.
         return sections.results()
                 .filter(section -> !section.group(1).equals("nixos"))

@@ -2,14 +2,10 @@ package dev.suil.internal.module;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
-import dev.suil.data.Entries;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
@@ -30,26 +26,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/**
- * Checks the modules that come with suil: their examples, their tests and their manual,
- * {@code docs/reference/ready-modules.md}.
- */
+/** Checks the examples and the tests of the modules that come with suil. */
 class ReadyModulesTest {
 
     private static final Path MODULES = Path.of("src/main/resources/dev/suil/modules");
-    private static final Path PAGE = Path.of("..", "docs", "reference", "ready-modules.md");
 
-    /** Whether to write the manual and the golden files. */
+    /** Whether to write the list of files and the golden files. */
     private static final boolean WRITE =
             System.getProperty("suil.reference", "").equals("write");
 
@@ -154,93 +142,6 @@ class ReadyModulesTest {
                                 new NodeContext(node.name(), "r", Objects.requireNonNull(node.os()), Map.of()),
                                 false))
                 .toList();
-    }
-
-    @Test
-    void manualDocumentsTheModuleSettings() throws IOException {
-        String page = Files.readString(PAGE);
-        int first = page.indexOf("\n## ") + 1;
-        StringBuilder text = new StringBuilder(page.substring(0, first));
-        for (String module : modules().toList()) {
-            text.append(section(module));
-        }
-        if (WRITE) {
-            Files.writeString(PAGE, text);
-        }
-        assertThat(PAGE).hasContent(text.toString());
-    }
-
-    private static String section(String module) throws IOException {
-        JsonNode schema = new ObjectMapper().valueToTree(yaml(read(module, "schema.yaml")));
-        Map<String, String> defaults = new TreeMap<>();
-        if (Files.exists(MODULES.resolve(module).resolve("data/main.yaml"))) {
-            Written data = YamlReader.readLayer(
-                            Files.readAllBytes(MODULES.resolve(module).resolve("data/main.yaml")), "main.yaml")
-                    .root();
-            Entries<? extends Written> own = Contents.entries(
-                    Objects.requireNonNull(Contents.entries(data)).get(module));
-            for (int i = 0; own != null && i < own.size(); i++) {
-                defaults.put(own.key(i), shown(own.value(i)));
-            }
-        }
-        StringBuilder rows = new StringBuilder();
-        addRows("", schema, schema, defaults, rows);
-        return "## " + module + "\n\n" + yaml(read(module, "module.yaml")).get("description") + ".\n\n```yaml\n"
-                + read(module, "example.yaml") + "```\n\n"
-                + (rows.isEmpty() ? "" : "| key | meaning | default |\n| --- | --- | --- |\n" + rows + "\n");
-    }
-
-    /** Adds a row for each key in a mapping, including nested keys. */
-    private static void addRows(
-            String path, JsonNode given, JsonNode root, Map<String, String> defaults, StringBuilder rows) {
-        JsonNode schema = given;
-        if (given.has("$ref")) { // the keywords beside a reference apply too
-            ObjectNode both = root.at(given.get("$ref").asText().substring(1)).deepCopy();
-            schema = both.setAll((ObjectNode) given);
-        }
-        schema.path("properties").properties().forEach(property -> {
-            String key = path + property.getKey();
-            JsonNode value = property.getValue();
-            if (value.isBoolean()) {
-                return; // a key that is not allowed
-            }
-            String text = value.path("default").asText();
-            String fallback = text.isEmpty() ? "" : "`" + text + "`";
-            assertThat(value.path("description").asText()).as(key).matches("(?s)[A-Z`0-9].*[.!`]");
-            rows.append("| `" + key + "` | "
-                    + value.get("description")
-                            .asText()
-                            .strip()
-                            .replace("\n", " ")
-                            .replace("|", "\\|") + " | "
-                    + defaults.getOrDefault(key, fallback) + " |\n");
-            addRows(key + ".", value, root, defaults, rows);
-        });
-        if (schema.path("additionalProperties").isObject()) {
-            addRows(path + "NAME.", schema.get("additionalProperties"), root, defaults, rows);
-        }
-        if (schema.has("items")) {
-            addRows(path, schema.get("items"), root, defaults, rows);
-        }
-    }
-
-    /** Formats a short value as written. Mappings and lookups are not shown. */
-    private static String shown(Written value) {
-        if (value instanceof Scalar scalar) {
-            return scalar.isNull() || scalar.text().isEmpty()
-                    ? ""
-                    : "`" + scalar.text().replace("|", "\\|") + "`";
-        }
-        if (value instanceof Sequence list && list.items().stream().allMatch(Scalar.class::isInstance)) {
-            String items =
-                    list.items().stream().map(item -> ((Scalar) item).text()).collect(Collectors.joining(", "));
-            return items.isEmpty() || items.length() > 60 ? "" : "`" + items + "`";
-        }
-        return "";
-    }
-
-    private static Map<?, ?> yaml(String text) {
-        return (Map<?, ?>) new Load(LoadSettings.builder().build()).loadFromString(text);
     }
 
     private static String read(String module, String file) throws IOException {

@@ -3,6 +3,7 @@ package dev.suil.internal.module;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.module.tests.ModuleTests;
+import dev.suil.internal.types.TypePages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each resource type's example in {@code docs/reference/resources.md} can be tested as a module, without a host. */
+/** Each resource type's example in {@code docs/reference/types} can be tested as a module, without a host. */
 class ResourcesPageTest {
 
     private static final Pattern EXAMPLE = Pattern.compile("(?ms)^## (\\w+)\n.*?```yaml\n(.*?)```");
@@ -27,8 +28,8 @@ class ResourcesPageTest {
     Path folder;
 
     static Stream<List<String>> examples() throws IOException {
-        return EXAMPLE.matcher(Files.readString(Path.of("../docs/reference/resources.md")))
-                .results()
+        return TypePages.sections().stream()
+                .flatMap(section -> EXAMPLE.matcher(section.text()).results())
                 .map((MatchResult found) -> List.of(found.group(1), found.group(2)));
     }
 

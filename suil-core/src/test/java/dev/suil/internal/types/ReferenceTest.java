@@ -3,9 +3,11 @@ package dev.suil.internal.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OsFacts;
+import dev.suil.internal.module.ItemOptions;
 import dev.suil.internal.module.config.RecordField;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.module.yaml.ModuleKeys;
+import dev.suil.internal.types.TypePages.TypeSection;
 import dev.suil.resource.Description;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +33,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /** The reference matches the resource types, and its examples are valid. */
 public class ReferenceTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "reference", "resources.md");
+    private static final boolean WRITE = "write".equals(System.getProperty("suil.reference"));
 
     public static final NodeContext DEBIAN =
             new NodeContext("n", "r", new OsFacts("debian", "12", "debian", "bookworm", null), Map.of());
@@ -42,7 +45,7 @@ public class ReferenceTest {
     @ParameterizedTest
     @MethodSource("types")
     void typeSectionHasADescriptionAndFields(TypeRecord type) throws IOException {
-        if (System.getProperty("suil.reference", "").equals("write")) {
+        if (WRITE) {
             write(type);
         }
         assertThat(section(type)).contains(type.description() + "\n\n" + table(type.fields()));
@@ -53,7 +56,8 @@ public class ReferenceTest {
         String section = section(type);
         String text = "## " + type.name() + "\n\n" + type.description() + "\n\n" + table(type.fields()) + "\n"
                 + section.substring(section.indexOf("```yaml"));
-        Files.writeString(PAGE, page().replace(section, text));
+        Path page = find(type).page();
+        Files.writeString(page, Files.readString(page).replace(section, text));
     }
 
     @ParameterizedTest
@@ -73,15 +77,40 @@ public class ReferenceTest {
 
     @Test
     void typesAndSectionsMatchOneToOne() throws IOException {
-        List<String> sections = Pattern.compile("(?m)^## (.*)$")
-                .matcher(page())
-                .results()
-                .map(heading -> heading.group(1))
-                .toList();
-        assertThat(sections)
+        assertThat(TypePages.sections().stream().map(TypeSection::type))
                 .doesNotHaveDuplicates()
                 .containsExactlyInAnyOrderElementsOf(
                         types().map(TypeRecord::name).toList());
+    }
+
+    @Test
+    void indexListsEveryType() throws IOException {
+        Map<String, String> descriptions = types().collect(Collectors.toMap(TypeRecord::name, TypeRecord::description));
+        String header = "| page | type | what it is |\n";
+        StringBuilder table = new StringBuilder(header + "| --- | --- | --- |\n");
+        String subject = "";
+        for (TypeSection section : TypePages.sections()) {
+            String page = "types/" + section.subject() + ".md";
+            String description = descriptions.getOrDefault(section.type(), "");
+            table.append("| " + (subject.equals(section.subject()) ? "" : "[" + section.subject() + "](" + page + ")")
+                    + " | [`" + section.type() + "`](" + page + "#" + section.type() + ") | "
+                    + description.replaceFirst("[.:] .*", ".") + " |\n");
+            subject = section.subject();
+        }
+        String index = Files.readString(TypePages.INDEX);
+        int start = index.indexOf(header);
+        String text = index.substring(0, start) + table + index.substring(index.indexOf("\n\n", start) + 1);
+
+        if (WRITE) {
+            Files.writeString(TypePages.INDEX, text);
+        }
+        assertThat(TypePages.INDEX).hasContent(text);
+    }
+
+    @Test
+    void indexListsTheKeysOfEveryItem() {
+        assertThat(Stream.concat(ModuleKeys.ITEM.stream(), ItemOptions.KEYS.stream()))
+                .allSatisfy(key -> assertThat(TypePages.INDEX).content().contains("\n| `" + key + "` | "));
     }
 
     /** The types that are named by a string, except those that exist only once per host. */
@@ -124,16 +153,20 @@ public class ReferenceTest {
         return Items.declare(type.name(), names, given, DEBIAN);
     }
 
-    private static String page() throws IOException {
-        return Files.readString(PAGE);
+    private static TypeSection find(TypeRecord type) throws IOException {
+        return TypePages.sections().stream()
+                .filter(section -> section.type().equals(type.name()))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no page in docs/reference/types has ## " + type.name()));
     }
 
     private static String section(TypeRecord type) throws IOException {
-        String page = page();
-        int start = page.indexOf("## " + type.name() + "\n");
-        assertThat(start).as("a section ## " + type.name()).isNotNegative();
-        int end = page.indexOf("\n## ", start + 1);
-        return page.substring(start, end < 0 ? page.length() : end);
+        return find(type).text();
+    }
+
+    /** A link in a description starts at {@code docs/reference}. */
+    private static String linked(String description) {
+        return description.replace("](", "](../");
     }
 
     private static String table(List<RecordField> fields) {
@@ -143,7 +176,7 @@ public class ReferenceTest {
         StringBuilder table = new StringBuilder("| field | takes | meaning |\n| --- | --- | --- |\n");
         for (RecordField field : fields) {
             table.append("| `" + field.name() + "` | " + takes(field.type()) + " | "
-                    + (field.isRequired() ? "Required. " : "") + field.description() + " |\n");
+                    + (field.isRequired() ? "Required. " : "") + linked(field.description()) + " |\n");
         }
         return table.toString();
     }
