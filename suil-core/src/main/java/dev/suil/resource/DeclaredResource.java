@@ -26,7 +26,7 @@ public record DeclaredResource(
         @Nullable Origin place,
         boolean once,
         Retries retries,
- @Nullable String title) {
+        @Nullable String title) {
     public DeclaredResource {
         notifies = Stream.concat(notifies.stream(), resource.notifies().stream())
                 .distinct()
@@ -34,7 +34,13 @@ public record DeclaredResource(
     }
 
     /** Creates a resource without a title. */
-    public DeclaredResource(Resource resource, List<String> notifies, boolean optional, @Nullable Origin place, boolean once, Retries retries) {
+    public DeclaredResource(
+            Resource resource,
+            List<String> notifies,
+            boolean optional,
+            @Nullable Origin place,
+            boolean once,
+            Retries retries) {
         this(resource, notifies, optional, place, once, retries, null);
     }
 

@@ -153,7 +153,11 @@ public record NodeRecord(
      * @param title the title of its item; null if it has none
      */
     public record Planned(
-            String module, String resource, @Nullable String place, List<ShownChange> changes, @Nullable String title) {
+            String module,
+            String resource,
+            @Nullable String place,
+            List<ShownChange> changes,
+            @Nullable String title) {
 
         /** A resource without a title. */
         public Planned(String module, String resource, @Nullable String place, List<ShownChange> changes) {

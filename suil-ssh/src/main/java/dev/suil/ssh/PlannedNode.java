@@ -84,10 +84,18 @@ public record PlannedNode(
             List<ShownChange> changes,
             List<String> operations,
             boolean undecided,
-            @Nullable String digest, @Nullable String title) {
+            @Nullable String digest,
+            @Nullable String title) {
 
         /** A resource without a title. */
-        public Resource(String module, String resource, @Nullable String place, List<ShownChange> changes, List<String> operations, boolean undecided, @Nullable String digest) {
+        public Resource(
+                String module,
+                String resource,
+                @Nullable String place,
+                List<ShownChange> changes,
+                List<String> operations,
+                boolean undecided,
+                @Nullable String digest) {
             this(module, resource, place, changes, operations, undecided, digest, null);
         }
 
@@ -138,7 +146,7 @@ public record PlannedNode(
                         e.operations(),
                         e.undecided(),
                         digests.get(e.resource().toString()),
- e.title()));
+                        e.title()));
             } else if (event instanceof RunEvent.HandlerPlanned e) {
                 handlers.add(new Handler(
                         e.module(),

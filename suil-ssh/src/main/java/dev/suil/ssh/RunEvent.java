@@ -71,10 +71,19 @@ public sealed interface RunEvent {
             @Nullable Origin place,
             List<ShownChange> changes,
             List<String> operations,
-            boolean undecided, @Nullable String title) implements RunEvent {
+            boolean undecided,
+            @Nullable String title)
+            implements RunEvent {
 
         /** A resource without a title. */
-        public ResourcePlanned(String node, String module, ResourceId resource, @Nullable Origin place, List<ShownChange> changes, List<String> operations, boolean undecided) {
+        public ResourcePlanned(
+                String node,
+                String module,
+                ResourceId resource,
+                @Nullable Origin place,
+                List<ShownChange> changes,
+                List<String> operations,
+                boolean undecided) {
             this(node, module, resource, place, changes, operations, undecided, null);
         }
     }

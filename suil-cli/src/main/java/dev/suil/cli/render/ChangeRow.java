@@ -14,7 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param place where it is declared; empty if that is not shown
  * @param title the title of its item; null if it has none
  */
-record ChangeRow(String module, String subject, String text, List<String> diffs, List<String> notes, String place, @Nullable String title) {
+record ChangeRow(
+        String module,
+        String subject,
+        String text,
+        List<String> diffs,
+        List<String> notes,
+        String place,
+        @Nullable String title) {
 
     ChangeRow(String module, String subject, String text, List<String> diffs, List<String> notes, String place) {
         this(module, subject, text, diffs, notes, place, null);

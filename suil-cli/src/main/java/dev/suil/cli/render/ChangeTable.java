@@ -27,8 +27,8 @@ record ChangeTable(Layout layout, Colours colours) {
         for (ChangeRow row : rows) {
             // On its own line, a title does not push the changes out of a narrow terminal.
             String subject = row.subject() + (row.title() == null ? "" : "\n" + Titles.quoted(row.title()));
-            List<String> cells = new ArrayList<>(
-                    List.of(row.module().equals(module) ? "" : row.module(), subject, row.text()));
+            List<String> cells =
+                    new ArrayList<>(List.of(row.module().equals(module) ? "" : row.module(), subject, row.text()));
             if (places && !row.place().isEmpty()) {
                 cells.add(row.place());
             }

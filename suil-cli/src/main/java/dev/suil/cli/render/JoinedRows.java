@@ -78,7 +78,9 @@ final class JoinedRows {
                     counted ? RunText.count(rows.size(), "command") : first.type() + " " + names,
                     first.text(),
                     List.of(),
-                    first.notes(), "", first.title());
+                    first.notes(),
+                    "",
+                    first.title());
         }
         // Each diff starts from the result of the one before, so only their changed lines fit together.
         String diff = rows.stream()
@@ -89,6 +91,12 @@ final class JoinedRows {
                 ? Messages.text("JoinedRows.sysctls", rows.size())
                 : Messages.text("JoinedRows.edits", file.get(), rows.size());
         return new ChangeRow(
-                first.module(), subject, "content: " + Diffs.count(diff), List.of(diff), first.notes(), "", first.title());
+                first.module(),
+                subject,
+                "content: " + Diffs.count(diff),
+                List.of(diff),
+                first.notes(),
+                "",
+                first.title());
     }
 }

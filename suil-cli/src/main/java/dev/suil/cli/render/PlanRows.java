@@ -35,7 +35,7 @@ final class PlanRows {
                                     .toList()
                             : List.of(),
                     Objects.requireNonNullElse(resource.place(), "").replaceFirst("(:\\d+):\\d+$", "$1"),
- resource.title()));
+                    resource.title()));
         }
         for (PlannedNode.Handler handler : node.handlers()) {
             String text = handler.undecided()

@@ -173,7 +173,9 @@ public final class ProgressText implements RunListener {
         StringBuilder text = new StringBuilder(where)
                 .append(err.colours().failed("'" + event.summary() + "' " + how + reason))
                 .append("\n  ")
-                .append(Messages.text("ProgressText.whileApplying", names.getOrDefault(event.node() + " " + event.resource(), event.resource())));
+                .append(Messages.text(
+                        "ProgressText.whileApplying",
+                        names.getOrDefault(event.node() + " " + event.resource(), event.resource())));
         if (lines.size() > 1) {
             lines.forEach(line -> text.append("\n  | ").append(line));
         }

@@ -108,7 +108,9 @@ public final class RunsText {
     }
 
     private static void planned(NodeRecord.Planned resource, Colours colours, StringBuilder text) {
-        text.append("  differed: ").append(Titles.beside(resource.resource(), resource.title())).append('\n');
+        text.append("  differed: ")
+                .append(Titles.beside(resource.resource(), resource.title()))
+                .append('\n');
         ChangeTexts.changes(resource.changes())
                 .lines()
                 .forEach(line -> text.append("    ").append(line).append('\n'));

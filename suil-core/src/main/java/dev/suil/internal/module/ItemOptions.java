@@ -17,7 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The keys that any item can have beside the fields of its type. A field with the same name keeps its meaning. */
-public record ItemOptions(boolean once, Retries retries, @Nullable String title) {
+public record ItemOptions(
+        boolean once, Retries retries, @Nullable String title) {
 
     public static final List<String> KEYS = List.of("once", "retries", "delay", "title");
 
@@ -45,7 +46,10 @@ public record ItemOptions(boolean once, Retries retries, @Nullable String title)
         return new ItemOptions(
                 reader.value("once", Boolean.class).orElse(false),
                 times == 0 ? Retries.NONE : new Retries((int) times, Duration.ofSeconds(delay)),
-                reader.value("title", String.class).map(String::strip).filter(title -> !title.isEmpty()).orElse(null));
+                reader.value("title", String.class)
+                        .map(String::strip)
+                        .filter(title -> !title.isEmpty())
+                        .orElse(null));
     }
 
     private record Reader(Map<String, Value> given, KeyPath item, Binder binder, Problems problems) {

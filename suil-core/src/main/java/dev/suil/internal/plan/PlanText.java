@@ -21,7 +21,8 @@ public final class PlanText {
         StringBuilder text = new StringBuilder();
         for (ModulePlan module : plan.modules()) {
             for (PlannedResource resource : module.resources()) {
-                String name = Titles.beside(resource.id(), marked ? resource.declared().title() : null);
+                String name = Titles.beside(
+                        resource.id(), marked ? resource.declared().title() : null);
                 text.append(marked && resource.undecided() ? Messages.text("PlanText.undecided", name) : name)
                         .append('\n');
                 resource.changes().forEach(change -> add(text, change));

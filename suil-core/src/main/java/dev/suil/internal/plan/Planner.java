@@ -226,7 +226,9 @@ public final class Planner {
                         ProblemCode.MODULE_RESOURCE,
                         shown.place(),
                         Messages.text(
-                                "Planner.cannotPlan", Titles.beside(id, shown.title()), Objects.requireNonNullElse(e.getMessage(), e.toString()))));
+                                "Planner.cannotPlan",
+                                Titles.beside(id, shown.title()),
+                                Objects.requireNonNullElse(e.getMessage(), e.toString()))));
             }
         }
         return Batcher.join(resources);

@@ -281,7 +281,7 @@ record YamlResources(
                         place,
                         declared.once(),
                         declared.retries(),
- declared.title()));
+                        declared.title()));
     }
 
     /** Lets an assertion know what its condition uses. */

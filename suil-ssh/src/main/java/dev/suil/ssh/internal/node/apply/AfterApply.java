@@ -55,7 +55,9 @@ final class AfterApply {
         } else if (tried) {
             changedBack.add(resource.id());
         }
-        List<String> differs = resource.changes().stream().map(change -> change.change().what()).toList();
+        List<String> differs = resource.changes().stream()
+                .map(change -> change.change().what())
+                .toList();
         remaining.add(new NodeRecord.Remaining(module, resource.id().toString(), differs));
         texts.add(Titles.beside(resource.id(), resource.declared().title()) + " (" + String.join(", ", differs) + ")");
     }

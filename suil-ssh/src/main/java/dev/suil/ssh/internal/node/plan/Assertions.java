@@ -183,7 +183,9 @@ public final class Assertions {
         return Messages.text(
                 "Assertions.notInForce",
                 verdict.module(),
-                Titles.beside("'" + verdict.declared().resource().id().name() + "'", verdict.declared().title()),
+                Titles.beside(
+                        "'" + verdict.declared().resource().id().name() + "'",
+                        verdict.declared().title()),
                 String.join("\n  ", verdict.obstacles()));
     }
 }

@@ -161,7 +161,8 @@ public final class PlanReporter {
                     shown(resource.changes(), memory.secrets().contains(id));
             @Nullable Origin place = resource.place();
             @Nullable String title = resource.declared().title();
-            planned.add(new NodeRecord.Planned(module, id, place == null ? null : place.toString(), recorded(changes), title));
+            planned.add(new NodeRecord.Planned(
+                    module, id, place == null ? null : place.toString(), recorded(changes), title));
             List<String> operations =
                     resource.operations().stream().map(Operation::summary).toList();
             context.listener()
