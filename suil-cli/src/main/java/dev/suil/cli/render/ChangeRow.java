@@ -1,6 +1,6 @@
 package dev.suil.cli.render;
 
-import dev.suil.internal.text.Titles;
+import dev.suil.plan.Titles;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

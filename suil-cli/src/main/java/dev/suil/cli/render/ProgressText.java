@@ -1,7 +1,7 @@
 package dev.suil.cli.render;
 
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.Titles;
+import dev.suil.plan.Titles;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;

@@ -1,12 +1,12 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.Titles;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
+import dev.suil.plan.Titles;
 import dev.suil.resource.Change;
 import dev.suil.resource.Operation;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,6 @@ package dev.suil.internal.plan;
 
 import dev.suil.SuilException;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.Titles;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.plan.HandlerRef;
@@ -11,6 +10,7 @@ import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
+import dev.suil.plan.Titles;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.DeclaredResource;

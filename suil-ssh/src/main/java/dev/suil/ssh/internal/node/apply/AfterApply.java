@@ -2,10 +2,10 @@ package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.prune.ChangeStatus;
 import dev.suil.internal.text.Messages;
-import dev.suil.internal.text.Titles;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
+import dev.suil.plan.Titles;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.internal.node.NodeFailure;

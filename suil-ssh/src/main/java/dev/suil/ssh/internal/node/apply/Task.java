@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.text.Titles;
 import dev.suil.plan.PlannedResource;
+import dev.suil.plan.Titles;
 import dev.suil.resource.Retries;
 import dev.suil.ssh.internal.remote.Request;
 import java.util.Collection;

@@ -1,9 +1,9 @@
-package dev.suil.internal.text;
+package dev.suil.plan;
 
 import dev.suil.internal.problem.Harmless;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the title that a module gives to an item. */
+/** Formats the title of an item, as suil shows it in plans and failures. */
 public final class Titles {
 
     private Titles() {}
