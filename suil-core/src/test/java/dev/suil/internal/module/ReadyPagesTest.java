@@ -147,8 +147,7 @@ final class ReadyPagesTest {
             text = scalar.isNull() ? "" : scalar.text();
         } else if (value instanceof Sequence list && areScalars(list.items())) {
             text = list.items().stream().map(item -> ((Scalar) item).text()).collect(Collectors.joining(", "));
-        } else if (entries != null
-                && areScalars(entries.keys().stream().map(entries::get).toList())) {
+        } else if (entries != null && hasOnlyScalars(entries)) {
             text = entries.keys().stream()
                     .map(key -> key + ": " + ((Scalar) Objects.requireNonNull(entries.get(key))).text())
                     .collect(Collectors.joining(", "));
@@ -158,6 +157,10 @@ final class ReadyPagesTest {
 
     private static boolean areScalars(Collection<?> values) {
         return values.stream().allMatch(Scalar.class::isInstance);
+    }
+
+    private static boolean hasOnlyScalars(Entries<? extends Written> entries) {
+        return entries.keys().stream().allMatch(key -> entries.get(key) instanceof Scalar);
     }
 
     private static String cell(String text) {
