@@ -38,7 +38,7 @@ public record ResourceList(
 
     private static final Pattern USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*\\$?");
 
-    private static final List<String> GUARDS = List.of("creates", "unless", "only_if", "triggers");
+    private static final List<String> GUARDS = List.of("creates", "removes", "unless", "only_if", "triggers");
 
     /** Whether {@code text} is a valid name for a user to run operations as. */
     public static boolean isUser(String text) {
@@ -79,7 +79,7 @@ public record ResourceList(
                 for (Resource resource : one.resources(node, content)) {
                     Resource declared = as.map(user -> as(resource, user)).orElse(resource);
                     resources.add(new DeclaredResource(
-                            declared, notifies, optional, place, options.once(), options.retries()));
+                            declared, notifies, optional, place, options.once(), options.retries(), options.title()));
                 }
             }
         } catch (BadResource e) {
