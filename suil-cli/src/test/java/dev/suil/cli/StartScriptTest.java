@@ -127,7 +127,8 @@ final class StartScriptTest {
     void archiveIsMadeWithoutTheOptionsOfOneRun() throws Exception {
         java("25.0.1", "case $*:${JAVA_TOOL_OPTIONS:-} in *Rehearsal*:?*) exit 1 ;; esac");
 
-        assertThat(start(script, folder, Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseZGC")).text())
+        assertThat(start(script, folder, Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseZGC"))
+                        .text())
                 .contains("-XX:AOTCache=");
     }
 
@@ -135,7 +136,8 @@ final class StartScriptTest {
     void archiveOfTheUserIsTheOnlyOne() throws Exception {
         java("25.0.1", "");
 
-        assertThat(start(script, folder, Map.of("JAVA_TOOL_OPTIONS", "-XX:AOTCache=mine.aot")).text())
+        assertThat(start(script, folder, Map.of("JAVA_TOOL_OPTIONS", "-XX:AOTCache=mine.aot"))
+                        .text())
                 .contains("dev.suil.cli.Main")
                 .doesNotContain("suil.aot", "suil.jsa");
     }

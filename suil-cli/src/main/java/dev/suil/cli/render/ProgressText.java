@@ -97,7 +97,8 @@ public final class ProgressText implements RunListener {
             unchanged(e);
         } else if (event instanceof RunEvent.ResourcePlanned e) {
             String place = e.place() == null ? "" : " (" + e.place() + ")";
-            names.computeIfAbsent(e.node(), node -> new HashMap<>()).put(e.resource().toString(), Titles.beside(e.resource(), e.title()) + place);
+            names.computeIfAbsent(e.node(), node -> new HashMap<>())
+                    .put(e.resource().toString(), Titles.beside(e.resource(), e.title()) + place);
             planned.computeIfAbsent(e.node(), node -> new ArrayList<>()).add(e);
         } else if (event instanceof RunEvent.HandlerPlanned e) {
             planned.computeIfAbsent(e.node(), node -> new ArrayList<>()).add(e);

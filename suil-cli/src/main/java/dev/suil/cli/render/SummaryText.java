@@ -98,7 +98,9 @@ final class SummaryText {
         }
         text.append(counts.isEmpty() ? Messages.text("RunsText.noNodes") : String.join(", ", counts));
         if (event.result().ok() && !unfinished.isEmpty()) {
-            text.append("; " + Messages.text("SummaryText.optionalFailed", RunText.count(unfinished.size(), "optional resource")));
+            text.append("; "
+                    + Messages.text(
+                            "SummaryText.optionalFailed", RunText.count(unfinished.size(), "optional resource")));
         } else if (!readingOnly && event.result().ok() && !event.result().changes() && waiting == 0) {
             text.append(": " + Messages.text("PlanText.nothingToDo"));
         } else if (dryRun && event.result().ok()) {

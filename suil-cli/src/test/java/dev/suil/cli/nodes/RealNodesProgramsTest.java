@@ -92,7 +92,8 @@ final class RealNodesProgramsTest {
 
     @Test
     void missingProgramIsNamed() throws Exception {
-        ExampleSite site = site("file").file("modules/file/module.yaml", "resources: [{file: /etc/passwd, content: x}]\n");
+        ExampleSite site =
+                site("file").file("modules/file/module.yaml", "resources: [{file: /etc/passwd, content: x}]\n");
         leaveOnlyWhatIsListed("file", "");
         nodes.shell(HOST, "rm /opt/bare/usr/bin/sha256sum");
 

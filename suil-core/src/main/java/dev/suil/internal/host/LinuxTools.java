@@ -12,8 +12,9 @@ public final class LinuxTools {
     /** The folders that a host's scripts add to the search path. */
     private static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    private static final String NEEDED = "awk base64 cat chmod chown cmp cp cut date du env find flock grep head id ln ls"
-            + " mkdir mktemp mv readlink rm rmdir sed sha256sum sleep sort stat sync tail tr uname wc xargs";
+    private static final String NEEDED =
+            "awk base64 cat chmod chown cmp cp cut date du env find flock grep head id ln ls"
+                    + " mkdir mktemp mv readlink rm rmdir sed sha256sum sleep sort stat sync tail tr uname wc xargs";
 
     private LinuxTools() {}
 

@@ -217,7 +217,9 @@ public final class Leftovers {
             if (leftover.verdict().changes()) {
                 then = then.with(leftover.verdict().plan().predicted());
                 if (leftover.pruned()) {
-                    removals.put(candidate.key(), new Removing(holding, candidate.thing().pinned(facts), past));
+                    removals.put(
+                            candidate.key(),
+                            new Removing(holding, candidate.thing().pinned(facts), past));
                 }
                 listed.add(leftover);
             } else if (leftover.waits()

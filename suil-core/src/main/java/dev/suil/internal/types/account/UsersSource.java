@@ -120,7 +120,7 @@ public final class UsersSource implements FactSource<UserKey, UserAccount> {
                 others.add(group[1]);
             }
         }
-        
+
         Ident group = new Ident(primary, gid);
         return new UserAccount(
                 true, Long.valueOf(entry[2]), group, others, entry[4], entry[5], entry[6], digest, directory);

@@ -6,13 +6,12 @@ import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactException;
 import dev.suil.resource.FactSource;
-import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
-import java.util.StringJoiner;
-import java.util.UUID;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
