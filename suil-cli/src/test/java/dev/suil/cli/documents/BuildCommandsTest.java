@@ -33,11 +33,6 @@ final class BuildCommandsTest {
     @TempDir
     static Path scratch;
 
-    /** Whether this test or {@code .ci/run} runs the block. */
-    static boolean runs(CodeBlock block) {
-        return COMMAND.matcher(block.code()).matches();
-    }
-
     @BeforeAll
     static void copyProject() throws IOException {
         Files.createDirectories(scratch.resolve("suil/.mvn"));

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -34,17 +33,6 @@ final class Pages {
                 .toList();
         assertThat(found).as("blocks of %s with '%s'", page, part).hasSize(1);
         return found.get(0);
-    }
-
-    /** The test sources of all modules. */
-    static List<Path> testSources() throws IOException {
-        List<Path> sources = new ArrayList<>();
-        for (String module : List.of("suil-core", "suil-ssh", "suil-testkit", "suil-cli")) {
-            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/test/java"))) {
-                files.filter(Files::isRegularFile).forEach(sources::add);
-            }
-        }
-        return sources;
     }
 
     static String text(Path page) {
