@@ -41,22 +41,22 @@
     <maven.compiler.release>17</maven.compiler.release>
 
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <jackson.version>2.23.0</jackson.version>
-    <jackson-jq.version>1.6.0</jackson-jq.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jackson-jq.version>1.6.2</jackson-jq.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <pebble.version>4.1.2</pebble.version>
     <java-diff-utils.version>4.16</java-diff-utils.version>
     <jagged.version>1.0.0</jagged.version>
-    <sshd.version>2.20.0</sshd.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <sshd.version>2.20.1</sshd.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
 
     <junit.version>6.1.3</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <jimfs.version>1.3.0</jimfs.version>
+    <jimfs.version>1.3.2</jimfs.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
@@ -250,7 +250,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.vafer</groupId>
@@ -345,6 +345,7 @@
           </plugin>
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
+            <!-- 3.11.3 gives Javadoc no source path in legacy mode, so it cannot find the internal classes. -->
             <version>3.11.2</version>
             <configuration>
               <quiet>true</quiet>
@@ -352,6 +353,10 @@
               <legacyMode>true</legacyMode>
               <detectOfflineLinks>false</detectOfflineLinks>
               <doclint>all,-missing</doclint>
+              <additionalJOptions>
+                <option>-J-XX:TieredStopAtLevel=1</option>
+                <option>-J-XX:+UseSerialGC</option>
+              </additionalJOptions>
               <sourceFileExcludes>
                 <exclude>**/internal/**</exclude>
               </sourceFileExcludes>
@@ -366,7 +371,7 @@
           </plugin>
           <plugin>
             <artifactId>maven-gpg-plugin</artifactId>
-            <version>3.2.7</version>
+            <version>3.2.8</version>
             <executions>
               <execution>
                 <goals>

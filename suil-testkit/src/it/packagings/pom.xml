@@ -33,12 +33,12 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-      <version>2.0.17</version>
+      <version>2.0.20</version>
     </dependency>
     <dependency>
       <groupId>com.google.jimfs</groupId>
       <artifactId>jimfs</artifactId>
-      <version>1.3.0</version>
+      <version>1.3.2</version>
     </dependency>
   </dependencies>
 
@@ -88,7 +88,7 @@
                 <artifactItem>
                   <groupId>org.apache.sshd</groupId>
                   <artifactId>sshd-osgi</artifactId>
-                  <version>2.20.0</version>
+                  <version>2.20.1</version>
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/modules</outputDirectory>
@@ -114,7 +114,7 @@
       <plugin>
         <!-- With its defaults, so files of services are not merged. -->
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <goals>
