@@ -11,6 +11,9 @@ modules:
 # Lookups search every host, even if a run changes only some.
 lookups: workspace
 
+# The ready modules need no modules.yaml, and an unquoted no is false in every template.
+edition: 2
+
 # The canary goes first. If it fails, no other host is changed.
 phases:
   - name: canary

@@ -1,4 +1,5 @@
 description: Copies the archives of the application to the host
+templates: jinja
 resources:
   - directory: /srv/releases
     source: releases

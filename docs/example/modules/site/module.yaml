@@ -1,4 +1,5 @@
 description: Web sites with their pages, below one folder
+templates: jinja
 resources:
   - directory: ["{{ folder }}/etc", "{{ folder }}/srv"]
   - file: "{{ folder }}/etc/motd"
@@ -14,5 +15,5 @@ resources:
       - file: "{{ folder }}/etc/{{ key }}.conf"
         template: site.conf
 
-  - command: "date -u > {{ folder | sh }}/srv/since"
+  - command: "date -u > {{ folder | quote }}/srv/since"
     creates: "{{ folder }}/srv/since"

@@ -1,8 +1,4 @@
-modules:
-  - base
-  - nginx
-  - prometheus
-  - restic
+modules: [base, nginx, prometheus, restic]
 users:
   accounts:
     ann:

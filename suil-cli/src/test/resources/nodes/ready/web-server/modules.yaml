@@ -1,5 +1,0 @@
-modules:
-  base: {builtin: true}
-  nginx: {builtin: true}
-  prometheus: {builtin: true}
-  restic: {builtin: true}
