@@ -187,13 +187,13 @@ final class RealNodesCookbookTest {
         createAgeKey();
         fleet.follow("Rotate a database password");
         fleet.follow("Set a new password");
-        String old = nodes.shell(ONE, "cat /etc/shop.env");
+        String old = nodes.shell(ONE, "cat /etc/shop-db.env");
 
         fleet.follow("Set a new password");
 
         String login = " psql -h 127.0.0.1 -U shop -tAc 'SELECT current_user' postgres || true";
         assertThat(nodes.shell(SPARE, old + login)).contains("password authentication failed");
-        assertThat(nodes.shell(SPARE, nodes.shell(TWO, "cat /etc/shop.env") + login))
+        assertThat(nodes.shell(SPARE, nodes.shell(TWO, "cat /etc/shop-db.env") + login))
                 .isEqualTo("shop");
     }
 

@@ -37,7 +37,7 @@ final class RealNodesReadyRecipesTest {
                 "UserKnownHostsFile %s\nUser deploy\nIdentityFile %s\n".formatted(knownHosts, server.identityFile()));
         suil = SuilCommand.in(Files.createDirectory(home.resolve("workspace")), home);
         Path data = Files.createDirectory(suil.folder().resolve("data"));
-        Files.writeString(data.resolve("common.yaml"), "deployment: {ssh_config_file: " + config + "}\n");
+        Files.writeString(data.resolve("common.yaml"), "edition: 2\ndeployment: {ssh_config_file: " + config + "}\n");
         page = FollowedPage.of(Path.of("../docs/cookbook.md"))
                 .with(Map.of(
                         "192.0.2.14", server.address(),
