@@ -6,6 +6,7 @@ import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
+import dev.suil.plan.Titles;
 import dev.suil.resource.Change;
 import dev.suil.resource.Operation;
 import org.jspecify.annotations.Nullable;
@@ -15,15 +16,14 @@ public final class PlanText {
 
     private PlanText() {}
 
-    /** @param marked whether to say which resources are undecided. The golden files of module tests do not */
+    /** @param marked whether to show titles, and which resources are undecided. The golden files of module tests do not */
     public static String of(NodePlan plan, boolean marked) {
         StringBuilder text = new StringBuilder();
         for (ModulePlan module : plan.modules()) {
             for (PlannedResource resource : module.resources()) {
-                text.append(
-                                marked && resource.undecided()
-                                        ? Messages.text("PlanText.undecided", resource.id())
-                                        : resource.id())
+                String name = Titles.beside(
+                        resource.id(), marked ? resource.declared().title() : null);
+                text.append(marked && resource.undecided() ? Messages.text("PlanText.undecided", name) : name)
                         .append('\n');
                 resource.changes().forEach(change -> add(text, change));
                 resource.operations().forEach(operation -> add(text, operation));

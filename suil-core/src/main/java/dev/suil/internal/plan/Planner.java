@@ -10,6 +10,7 @@ import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedChange;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
+import dev.suil.plan.Titles;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.DeclaredResource;
@@ -219,13 +220,15 @@ public final class Planner {
                 wrong.add(Problem.of(
                         ProblemCode.MODULE_RESOURCE,
                         shown.place(),
-                        Messages.text("Planner.wouldFail", id, e.getMessage())));
+                        Messages.text("Planner.wouldFail", Titles.beside(id, shown.title()), e.getMessage())));
             } catch (RuntimeException e) {
                 wrong.add(Problem.of(
                         ProblemCode.MODULE_RESOURCE,
                         shown.place(),
                         Messages.text(
-                                "Planner.cannotPlan", id, Objects.requireNonNullElse(e.getMessage(), e.toString()))));
+                                "Planner.cannotPlan",
+                                Titles.beside(id, shown.title()),
+                                Objects.requireNonNullElse(e.getMessage(), e.toString()))));
             }
         }
         return Batcher.join(resources);

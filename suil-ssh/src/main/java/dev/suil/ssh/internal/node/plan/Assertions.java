@@ -6,6 +6,7 @@ import dev.suil.internal.plan.Remarks.Verdict;
 import dev.suil.internal.planning.NodePlanner;
 import dev.suil.internal.text.Messages;
 import dev.suil.plan.ModulePlan;
+import dev.suil.plan.Titles;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
@@ -182,7 +183,9 @@ public final class Assertions {
         return Messages.text(
                 "Assertions.notInForce",
                 verdict.module(),
-                verdict.declared().resource().id().name(),
+                Titles.beside(
+                        "'" + verdict.declared().resource().id().name() + "'",
+                        verdict.declared().title()),
                 String.join("\n  ", verdict.obstacles()));
     }
 }
