@@ -146,6 +146,23 @@ final class InForceTest {
     }
 
     @Test
+    void conditionsOfACommandRunInItsFolder() throws IOException {
+        Files.createFile(host.resolve("old"));
+        module("""
+                resources:
+                  - {command: echo ran >>log, chdir: HOST, unless: test -e log}
+                  - {command: rm old, chdir: HOST, only_if: [test, -e, old]}
+                  - {command: 'false', chdir: HOST/missing, unless: 'test "$(pwd)" = /'}
+                """);
+
+        run(0, "--confirm");
+        run(0, "--confirm --force");
+
+        assertThat(host.resolve("log")).hasContent("ran");
+        assertThat(host.resolve("old")).doesNotExist();
+    }
+
+    @Test
     void risksLeadEveryFormOfThePlanAndMustBeReviewed() throws IOException {
         module(SERVICE.replace("CHECK", "{risk: these sites stop, command: cat HOST/sites 2>/dev/null}"));
         assertThat(run(0, "--dry-run --out plan.json")).doesNotContain("RISK");

@@ -2,6 +2,7 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.text.Messages;
 import dev.suil.resource.Command;
+import dev.suil.resource.Sh;
 import org.jspecify.annotations.Nullable;
 
 /** A yes-or-no question about a node. */
@@ -32,8 +33,21 @@ public sealed interface CommandCheck {
      * Asks if a command exits with status 0.
      *
      * @param user runs the command; null for root. If the user does not exist, root runs it
+     * @param folder where it runs, or in {@code /} while that is missing; null for any folder
      */
-    record Succeeds(Command command, @Nullable String user) implements CommandCheck {
+    record Succeeds(Command command, @Nullable String user, @DigestedIfSet @Nullable String folder) implements CommandCheck {
+
+        public Succeeds(Command command, @Nullable String user) {
+            this(command, user, null);
+        }
+
+        /** Shell code that runs the command as the current user, and leaves the shell where it is. */
+        public String script() {
+            return folder == null
+                    ? command.isolated()
+                    : "(cd " + Sh.quote(folder) + " 2>/dev/null || cd /; exec " + command.isolated() + ")";
+        }
+
         @Override
         public String toString() {
             String line = String.join(" ", command.words());

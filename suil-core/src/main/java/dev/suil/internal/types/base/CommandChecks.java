@@ -84,7 +84,7 @@ public final class CommandChecks implements FactSource<CommandCheck, Boolean> {
             return "{ " + holds.condition() + "; } </dev/null >/dev/null 2>&1";
         }
         CommandCheck.Succeeds succeeds = (CommandCheck.Succeeds) check;
-        String command = succeeds.command().isolated();
+        String command = succeeds.script();
         return (succeeds.user() == null
                         ? command
                         : "suil_check " + Sh.quote(succeeds.user()) + " " + Sh.quote("cd /\n" + command))

@@ -2,6 +2,7 @@ package dev.suil.internal.types.command;
 
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.DigestedIfSet;
 import dev.suil.internal.types.base.FilesSource;
@@ -29,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +52,8 @@ public record CommandResource(
 
     /**
      * The conditions that decide whether a command runs. The command is done if {@code creates} exists,
-     * {@code removes} does not, or {@code unless} succeeds. It runs again if the triggers change. If only triggers are set, they alone decide. If
-     * only {@code onlyIf} is set, it must fail once the command is done.
+     * {@code removes} does not, or {@code unless} succeeds. It runs again if the triggers change. If only triggers are
+     * set, they alone decide. If only {@code onlyIf} is set, it must fail once the command is done.
      *
      * @param creates an absolute path that exists once the command is done
      * @param unless a command that succeeds once this command is done
@@ -89,7 +91,7 @@ public record CommandResource(
         }
 
         /** Maps each fact to its value once the command is done. One match is enough. */
-        private Map<Fact<?, ?>, Object> done() {
+        private Map<Fact<?, ?>, Object> done(Function<Command, Fact<?, ?>> succeeds) {
             Map<Fact<?, ?>, Object> done = new HashMap<>();
             if (creates != null) {
                 done.put(exists(creates, pattern), true);
@@ -98,10 +100,10 @@ public record CommandResource(
                 done.put(exists(removes, isPattern(removes)), false);
             }
             if (unless != null) {
-                done.put(CommandChecks.succeeds(unless), true);
+                done.put(succeeds.apply(unless), true);
             }
             if (onlyIf != null && done.isEmpty() && triggers == null) {
-                done.put(CommandChecks.succeeds(onlyIf), false);
+                done.put(succeeds.apply(onlyIf), false);
             }
             return done;
         }
@@ -145,9 +147,9 @@ public record CommandResource(
 
     @Override
     public Set<Fact<?, ?>> reads() {
-        Set<Fact<?, ?>> reads = new HashSet<>(when.done().keySet());
+        Set<Fact<?, ?>> reads = new HashSet<>(when.done(this::succeeds).keySet());
         if (when.onlyIf() != null) {
-            reads.add(CommandChecks.succeeds(when.onlyIf()));
+            reads.add(succeeds(when.onlyIf()));
         }
         if (when.triggers() != null) {
             reads.add(Triggers.of(name));
@@ -158,9 +160,9 @@ public record CommandResource(
     @Override
     public Map<Fact<?, ?>, Boolean> conditions() {
         Map<Fact<?, ?>, Boolean> conditions = new HashMap<>();
-        when.done().forEach((fact, done) -> conditions.put(fact, done.equals(false)));
+        when.done(this::succeeds).forEach((fact, done) -> conditions.put(fact, done.equals(false)));
         if (when.onlyIf() != null) {
-            conditions.put(CommandChecks.succeeds(when.onlyIf()), true);
+            conditions.put(succeeds(when.onlyIf()), true);
         }
         return conditions;
     }
@@ -191,14 +193,14 @@ public record CommandResource(
 
     @Override
     public Plan plan(Facts facts, boolean force) {
-        Map<Fact<?, ?>, Object> done = when.done();
+        Map<Fact<?, ?>, Object> done = when.done(this::succeeds);
         boolean isDone = done.isEmpty()
                 || done.entrySet().stream()
                         .anyMatch(entry -> facts.get(entry.getKey()).equals(entry.getValue()));
         Trigger trigger = when.triggers() == null ? null : new Trigger(name, when.triggers());
         Triggers.Recorded recorded = trigger == null ? Triggers.Recorded.NONE : facts.get(Triggers.of(name));
         boolean triggered = trigger != null && !recorded.matches(trigger);
-        boolean mayRun = when.onlyIf() == null || facts.get(CommandChecks.succeeds(when.onlyIf()));
+        boolean mayRun = when.onlyIf() == null || facts.get(succeeds(when.onlyIf()));
         boolean due = mayRun && (triggered || !isDone);
         if (!due && !force) {
             return Plan.nothing();
@@ -219,6 +221,14 @@ public record CommandResource(
                 "done");
         Plan plan = new Plan(due ? List.of(change) : List.of(), List.of(operation), predicted, true);
         return irreversible == null ? plan : plan.withRisk(Messages.text("CommandResource.irreversible", name));
+    }
+
+    private CommandCheck.Succeeds condition(Command command) {
+        return new CommandCheck.Succeeds(command, null, run.folder());
+    }
+
+    private Fact<CommandCheck, Boolean> succeeds(Command command) {
+        return new Fact<>(CommandChecks.INSTANCE, condition(command));
     }
 
     static boolean isPattern(String path) {
@@ -251,7 +261,7 @@ public record CommandResource(
                 + (when.removes() == null || again
                         ? ""
                         : "if " + isMissing(when.removes(), isPattern(when.removes())) + "; then exit 0; fi\n")
-                + (when.unless() == null || again ? "" : "! " + when.unless().isolated() + QUIET + " || exit 0\n")
-                + (when.onlyIf() == null || mayRun ? "" : when.onlyIf().isolated() + QUIET + " || exit 0\n");
+                + (when.unless() == null || again ? "" : "! " + condition(when.unless()).script() + QUIET + " || exit 0\n")
+                + (when.onlyIf() == null || mayRun ? "" : condition(when.onlyIf()).script() + QUIET + " || exit 0\n");
     }
 }
