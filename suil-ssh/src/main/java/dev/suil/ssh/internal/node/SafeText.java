@@ -86,6 +86,23 @@ public final class SafeText {
         return value;
     }
 
+    /** Redacts the strings in plain data, which keeps its other characters. It is for a cache, not for people. */
+    @SuppressWarnings("unchecked") // the result has the same type as the argument
+    public <T extends @Nullable Object> T withoutSecrets(T value) {
+        if (value instanceof String text) {
+            return (T) redactor().redact(text);
+        } else if (value instanceof List<?> list) {
+            List<@Nullable Object> items = new ArrayList<>();
+            list.forEach(item -> items.add(withoutSecrets(item)));
+            return (T) items;
+        } else if (value instanceof Map<?, ?> map) {
+            Map<Object, @Nullable Object> entries = new LinkedHashMap<>(map);
+            entries.replaceAll((key, item) -> withoutSecrets(item));
+            return (T) entries;
+        }
+        return value;
+    }
+
     private Record ofRecord(Record record) {
         List<RecordComponent> components = COMPONENTS.get(record.getClass());
         Class<?>[] types = new Class<?>[components.size()];

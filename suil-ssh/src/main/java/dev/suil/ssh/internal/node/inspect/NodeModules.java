@@ -48,12 +48,14 @@ public final class NodeModules {
         RunContext context = session.context();
         NodeContext host = probe.context(node).with(answers);
         Map<String, Map<String, @Nullable Object>> named = declarer.facts(node, host);
-        context.cache(node.name(), named);
-        List<Desired> desired = declarer.declare(
-                node,
-                host,
-                context.factsOnly() ? null : revealer,
-                context.settings().force());
+        List<Desired> desired;
+        try {
+            desired = declarer.declare(
+                    node, host, context.factsOnly() ? null : revealer, context.settings().force());
+        } finally {
+            // Only now are the secrets known that a fact may contain.
+            context.cache(node.name(), session.safe().withoutSecrets(named));
+        }
         if (!context.factsOnly() && desired.stream().anyMatch(NodeModules::hasUnbuiltSystem)) {
             throw otherSystem();
         }
