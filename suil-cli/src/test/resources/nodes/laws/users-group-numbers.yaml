@@ -38,3 +38,15 @@ steps:
           - {user: dora}
           - {user: eve, group: games}
     holds: test "$(id -Gn dora) $(id -Gn eve)" = 'dora games'
+  - files:
+      modules/own/module.yaml:
+        resources:
+          - {user: fay, group: staff, groups: [staff]}
+    holds: getent group staff | grep -q fay
+  # The primary group would keep the access, so the membership is not reported as ended.
+  - files:
+      modules/own/module.yaml:
+        resources:
+          - {user: fay}
+    says: [it is the primary group of fay]
+    holds: getent group staff | grep -q fay

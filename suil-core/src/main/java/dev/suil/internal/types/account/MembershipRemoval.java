@@ -1,6 +1,7 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.Ident;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;
@@ -69,6 +70,13 @@ public record MembershipRemoval(String user, String group) implements Removable 
         String named = GroupNames.of(group, facts);
         if (SuilLogin.is(user, facts) && (!declared || named.matches(FOR_LOGIN))) {
             return SuilLogin.refusal();
+        }
+        Ident primary = facts.get(UsersSource.of(user, false)).group();
+        if (declared
+                && primary != null
+                && primary.is(named)
+                && !past.declared().contains("group of " + Claim.user(user))) {
+            return Verdict.keep(Messages.text("MembershipRemoval.primary", user));
         }
         return Verdict.remove(new Plan(
                 List.of(new Change.Attribute("group", named, null)),
