@@ -16,7 +16,8 @@ final class SecretsInFactsTest extends PruningHost {
     void savedFactsHaveNoSecretOfTheRun() throws IOException {
         Age.NewKey key = Age.newKey();
         write(".env", "SUIL_AGE_KEY=" + key.identity() + "\nSUIL_AGE_RECIPIENT=" + key.recipient());
-        String encrypted = SuilCommand.in(workspace(), folder).run("encrypt", "tr0ub4dor").out();
+        String encrypted =
+                SuilCommand.in(workspace(), folder).run("encrypt", "tr0ub4dor").out();
         write("data/roles/web.yaml", "modules: [m]\nm:\n  secret: " + encrypted);
         module("m", """
                 facts:

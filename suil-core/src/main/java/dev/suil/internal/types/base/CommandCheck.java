@@ -35,7 +35,10 @@ public sealed interface CommandCheck {
      * @param user runs the command; null for root. If the user does not exist, root runs it
      * @param folder where it runs, or in {@code /} while that is missing; null for any folder
      */
-    record Succeeds(Command command, @Nullable String user, @DigestedIfSet @Nullable String folder) implements CommandCheck {
+    record Succeeds(
+            Command command,
+            @Nullable String user,
+            @DigestedIfSet @Nullable String folder) implements CommandCheck {
 
         public Succeeds(Command command, @Nullable String user) {
             this(command, user, null);

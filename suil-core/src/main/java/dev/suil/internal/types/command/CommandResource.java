@@ -261,7 +261,11 @@ public record CommandResource(
                 + (when.removes() == null || again
                         ? ""
                         : "if " + isMissing(when.removes(), isPattern(when.removes())) + "; then exit 0; fi\n")
-                + (when.unless() == null || again ? "" : "! " + condition(when.unless()).script() + QUIET + " || exit 0\n")
-                + (when.onlyIf() == null || mayRun ? "" : condition(when.onlyIf()).script() + QUIET + " || exit 0\n");
+                + (when.unless() == null || again
+                        ? ""
+                        : "! " + condition(when.unless()).script() + QUIET + " || exit 0\n")
+                + (when.onlyIf() == null || mayRun
+                        ? ""
+                        : condition(when.onlyIf()).script() + QUIET + " || exit 0\n");
     }
 }

@@ -51,7 +51,10 @@ public final class NodeModules {
         List<Desired> desired;
         try {
             desired = declarer.declare(
-                    node, host, context.factsOnly() ? null : revealer, context.settings().force());
+                    node,
+                    host,
+                    context.factsOnly() ? null : revealer,
+                    context.settings().force());
         } finally {
             // Only now are the secrets known that a fact may contain.
             context.cache(node.name(), session.safe().withoutSecrets(named));
