@@ -4,10 +4,9 @@ one() {
   [ -z "$2" ] || printf '%s=%s\n' "$1" "$2"
 }
 
-names=$(uname -nr)
-own=${names% *}
+own=$(uname -n)
 one hostname "$own"
-one kernel "${names##* }"
+one kernel "$(uname -r)"
 
 cpus=$(getconf _NPROCESSORS_ONLN 2>/dev/null) || cpus=$(grep -c '^processor' /proc/cpuinfo 2>/dev/null)
 one cpus "$cpus"
