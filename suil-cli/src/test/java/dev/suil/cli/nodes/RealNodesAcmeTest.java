@@ -49,7 +49,7 @@ final class RealNodesAcmeTest {
         nodes.shell(HOST, "mv /etc/pebble.pem /root");
         expireIn(5);
         assertThat(site.apply("--all", "--dry-run").all()).containsIgnoringWhitespaces("but it expires on");
-        expireIn(0);
+        expireIn(-1);
         assertThat(site.apply("--all", "--dry-run").all()).containsIgnoringWhitespaces("but it expired on");
         assertThat(site.apply("--all").all())
                 .containsIgnoringWhitespaces("but it expired on")

@@ -261,7 +261,9 @@ final class RealNodesComposeEditsTest {
         use(node, program);
         apply(0, IMAGE + "depends_on: [other]", IMAGE, "");
 
-        nodes.shell(host, "systemctl stop podman.service podman.socket; timeout 80 systemctl stop suil-compose-edits");
+        // Debian 12's podman.service can fail by itself. Only what the unit does to it counts.
+        nodes.shell(host, "systemctl stop podman.service podman.socket; systemctl reset-failed");
+        nodes.shell(host, "timeout 80 systemctl stop suil-compose-edits");
 
         assertThat(nodes.shell(host, "systemctl is-active podman.service podman.socket suil-compose-edits || :"))
                 .isEqualTo("inactive\ninactive\ninactive");
