@@ -117,7 +117,7 @@ final class StartScriptTest {
                 exec '%s/bin/java' ${all%%%% -cp *} -XX:+PrintCommandLineFlags -version
                 """.formatted(System.getProperty("java.home")));
 
-        Started started = start(script, folder, Map.of(variable, options), "apply");
+        Started started = start(script, folder, Map.of(variable, options));
 
         assertThat(started.exit()).as(started.text()).isZero();
         assertThat(started.text()).containsPattern("-XX:.* " + Pattern.quote(inForce));

@@ -225,7 +225,7 @@ final class HostCommands {
                         invocation.err().flush();
                     });
                 },
-                () -> job.work().apply(listener));
+                () -> job.work().apply(new Collecting(listener, System::gc)));
     }
 
     private static RunListener sections(Invocation invocation, RunListener text) {

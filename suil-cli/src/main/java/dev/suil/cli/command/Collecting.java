@@ -1,0 +1,31 @@
+package dev.suil.cli.command;
+
+import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunListener;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Frees what finished nodes have left, so that memory follows {@code --parallel} and not the size of the fleet. A
+ * connection lives long enough to reach the old generation, and Java enlarges that rather than collect it.
+ */
+final class Collecting implements RunListener {
+
+    private static final int NODES = 100;
+
+    private final RunListener next;
+    private final Runnable collect;
+    private final AtomicInteger ended = new AtomicInteger();
+
+    Collecting(RunListener next, Runnable collect) {
+        this.next = next;
+        this.collect = collect;
+    }
+
+    @Override
+    public void on(RunEvent event) {
+        next.on(event);
+        if (event instanceof RunEvent.NodeEnded && ended.incrementAndGet() % NODES == 0) {
+            collect.run();
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package dev.suil.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.ssh.NodeResult;
+import dev.suil.ssh.RunEvent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class CollectingTest {
+
+    @Test
+    void collectsAfterEachHundredthNodeHasBeenReported() {
+        List<RunEvent> reported = new ArrayList<>();
+        List<Integer> collected = new ArrayList<>();
+        Collecting listener = new Collecting(reported::add, () -> collected.add(reported.size()));
+
+        for (int node = 0; node < 250; node++) {
+            listener.on(new RunEvent.NodeStarted("n" + node));
+            listener.on(new RunEvent.NodeEnded("n" + node, NodeResult.UNCHANGED, 0, null, null, Duration.ZERO));
+        }
+
+        assertThat(collected).containsExactly(200, 400);
+    }
+}
