@@ -2,8 +2,8 @@ package dev.suil.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.ssh.NodeResult;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunEvent.NodeResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
