@@ -251,9 +251,9 @@ class RunEngineOnceTest extends RunEngineFixture {
                 """);
         write("data/roles/web.yaml", "modules: [m]\nm: {version: v1, schema: 1}");
         settings = settings.withKeepGoing(true);
-        apply(WEB);
+        assertThat(apply(WEB).values()).as("%s", events).containsOnly(NodeResult.CHANGED);
         apply(WEB.set("m.version=bad"));
-        assertThat(root.resolve("web-2")).hasContent("v1");
+        assertThat(root.resolve("web-2")).as("%s", ended("web-2")).hasContent("v1");
 
         for (String version : List.of("bad", "bad-too")) {
             apply(WEB.set("m.version=" + version).set("m.schema=2"));
