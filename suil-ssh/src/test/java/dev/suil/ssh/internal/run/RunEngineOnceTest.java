@@ -259,7 +259,7 @@ class RunEngineOnceTest extends RunEngineFixture {
             apply(WEB.set("m.version=" + version).set("m.schema=2"));
 
             for (String node : List.of("web-2", "web-3")) {
-                assertThat(root.resolve(node)).hasContent(version);
+                assertThat(root.resolve(node)).as("%s", ended(node)).hasContent(version);
                 assertThat(ended(node).message()).contains("did not go back, because command migrate is irreversible");
             }
         }

@@ -64,8 +64,9 @@ final class ShellNodes implements Connector {
             throw new TransportException(Kind.AUTHENTICATION, node + " refuses every key", "", null);
         }
         String path = programs(node) + ":" + System.getenv("PATH");
-        newest = new Counted(new ShellConnection("/bin/sh", "/bin/sh", state(node)).with("PATH", path));
-        return newest;
+        Connection own = new Counted(new ShellConnection("/bin/sh", "/bin/sh", state(node)).with("PATH", path));
+        newest = own;
+        return own;
     }
 
     private final class Counted implements Connection {
