@@ -3,6 +3,7 @@ package dev.suil.cli.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
+import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.workspace.DeploymentKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,5 +49,20 @@ final class DocumentsTest {
                             + (key == DeploymentKey.SSH_KEY ? DeploymentKey.Takes.CREDENTIAL : key.takes()).words()
                             + " |");
         }
+    }
+
+    @Test
+    void programsThatAHostIsAskedForAreThoseOfTheManual() throws IOException {
+        String list = Pages.text(Pages.DOCS.resolve("reference/operations.md"))
+                .split("from GNU or BusyBox:", -1)[1]
+                .split("\n- ", -1)[0];
+        Process withoutPrograms = new ProcessBuilder(
+                        "/bin/sh",
+                        "-c",
+                        "PATH=/nowhere; " + LinuxTools.missing().script())
+                .start();
+
+        assertThat(withoutPrograms.inputReader().lines())
+                .containsExactly(list.replace("`", "").strip().split(",\\s+"));
     }
 }
