@@ -47,9 +47,9 @@ final class RealNodesAcmeTest {
 
         // Without this file, dehydrated cannot reach the authority.
         nodes.shell(HOST, "mv /etc/pebble.pem /root");
-        expireIn(5);
+        serveOneValidFor("-days 5");
         assertThat(site.apply("--all", "--dry-run").all()).containsIgnoringWhitespaces("but it expires on");
-        expireIn(-1);
+        serveOneValidFor("-not_before 20200101000000Z -not_after 20200102000000Z");
         assertThat(site.apply("--all", "--dry-run").all()).containsIgnoringWhitespaces("but it expired on");
         assertThat(site.apply("--all").all())
                 .containsIgnoringWhitespaces("but it expired on")
@@ -100,13 +100,13 @@ final class RealNodesAcmeTest {
                 .containsPattern("is for all its names.* b\\.example\\.com");
     }
 
-    private void expireIn(int days) {
+    private void serveOneValidFor(String period) {
         nodes.shell(HOST, """
                 set -e
                 cd /var/lib/dehydrated/certs/www.example.com
-                openssl x509 -in cert.pem -key privkey.pem -subj /CN=old -days %d -out /root/old.pem
+                openssl x509 -in cert.pem -key privkey.pem -subj /CN=old %s -out /root/old.pem
                 tee cert.pem fullchain.pem </root/old.pem
                 systemctl restart nginx
-                """.formatted(days));
+                """.formatted(period));
     }
 }
