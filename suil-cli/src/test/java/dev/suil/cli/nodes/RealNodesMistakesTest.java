@@ -48,7 +48,7 @@ final class RealNodesMistakesTest {
     void misspeltPackageIsFoundWithTheAdvisedSearch() {
         site.file(MODULE, "resources: [{package: crul}]\n");
 
-        fails(as("deploy"), MODULE + ":1:", "correct the name 'crul'", "apt-cache search");
+        fails(as("deploy"), MODULE + ":1:", "no repository of the host has crul", "apt-cache search");
         String found = nodes.shell(HOST, "apt-cache search '^curl$' | cut -d ' ' -f 1");
         site.file(MODULE, "resources: [{package: " + found + "}]\n");
         works(as("deploy"));
