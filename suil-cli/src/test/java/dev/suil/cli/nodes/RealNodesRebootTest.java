@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.SuilCommand;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,9 +16,13 @@ final class RealNodesRebootTest {
 
     private final RealNodes nodes = RealNodes.orSkip(HOST);
 
+    @BeforeEach
+    void cleanHost() {
+        nodes.reset(HOST);
+    }
+
     @Test
     void aHostIsRebootedOnceAndTheRunContinues(@TempDir Path scratch) {
-        nodes.shell(HOST, "rm -f /etc/kernel-note /etc/after-note");
         ExampleSite site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/roles/kernel.yaml", "modules: [kernel, after]\n")
                 .file("modules/kernel/module.yaml", """
@@ -51,7 +56,7 @@ final class RealNodesRebootTest {
     void refusedRebootIsReportedWithItsReasonAndStaysPending(@TempDir Path scratch) {
         nodes.shell(
                 HOST,
-                "rm -f /etc/refused-note; systemd-run --unit=backup systemd-inhibit --what=shutdown --why=backup"
+                "systemd-run --unit=backup systemd-inhibit --what=shutdown --why=backup"
                         + " sleep 300; timeout 20 sh -c 'until systemd-inhibit --list | grep backup; do sleep 1; done'");
         ExampleSite site = ExampleSite.in(scratch, nodes.host(HOST))
                 .file("data/roles/kernel.yaml", "modules: [kernel]\n")
