@@ -5,8 +5,8 @@ import dev.suil.ssh.RunListener;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Frees what finished nodes have left, so that memory follows {@code --parallel} and not the size of the fleet. A
- * connection lives long enough to reach the old generation, and Java enlarges that rather than collect it.
+ * Frees what finished nodes have left. A connection lives long enough to reach the old generation, and Java enlarges
+ * that rather than collect it.
  */
 final class Collecting implements RunListener {
 
