@@ -25,7 +25,7 @@ final class RealNodesSelinuxTest {
     private static final Path FILES = Path.of("src/test/resources/nodes/selinux");
 
     private static final String WRONG_LABELS = "restorecon -nvR -e /srv/custom -e /srv/shared -e /home/admin"
-            + " -e /srv/git/data/lost+found /etc /home /opt /srv /var/lib/suil /var/spool /var/www";
+            + " -e /var/lib/suil/aside -e /srv/git/data/lost+found /etc /home /opt /srv /var/lib/suil /var/spool /var/www";
     private static final String CUSTOM_LABELS = """
             cd /srv/custom
             stat -c '%C %n' file edited removed link app/doc/page gone gone/file own | cut -d : -f 3 | uniq
@@ -85,6 +85,8 @@ final class RealNodesSelinuxTest {
         site.apply("--node", HOST);
 
         assertThat(shell(WRONG_LABELS)).isEmpty();
+        assertThat(shell("stat -c %C /var/lib/suil/aside/*/srv/custom/app/doc/page"))
+                .contains(":httpd_sys_content_t:");
         assertThat(shell("stat -c %C /var/swap")).contains(":swapfile_t:");
         assertThat(shell("unshare -m sh -c 'umount /srv/git/data && restorecon -nvR /srv/git'"))
                 .isEmpty();
