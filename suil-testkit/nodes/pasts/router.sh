@@ -1,5 +1,7 @@
 # A host that forwards packets for its containers, and gets its IPv6 route from a router.
 # shellcheck shell=sh
+# The network settings of a node outlast its reset, so an earlier test may have switched this on.
+sysctl -q -w net.ipv4.conf.all.rp_filter=0
 cat >/etc/systemd/system/engine.service <<'UNIT'
 [Unit]
 After=network-online.target systemd-sysctl.service
