@@ -10,8 +10,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,6 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * After each kind of edit to an application, a client of its container sees the new behaviour, or the apply fails.
  * {@code -Dsuil.compose} is a pattern for names such as {@code web-03 podman-compose}.
  */
+@ParameterizedClass(name = "{0} {1}")
+@MethodSource("programs")
 final class RealNodesComposeEditsTest {
 
     private static final String FOLDER = "/opt/compose/edits/";
@@ -51,6 +56,12 @@ final class RealNodesComposeEditsTest {
     @TempDir
     private Path scratch;
 
+    @Parameter(0)
+    private String node;
+
+    @Parameter(1)
+    private String program;
+
     private String host = "";
     private String engine = "";
     private @Nullable ExampleSite site;
@@ -64,7 +75,8 @@ final class RealNodesComposeEditsTest {
                 Arguments.of("vm-01", "docker-compose"));
     }
 
-    private void use(String node, String program) {
+    @BeforeEach
+    void prepareHost() {
         assumeTrue((node + " " + program).matches(System.getProperty("suil.compose", ".*")));
         host = node + ".example.com";
         engine = node.startsWith("vm-") ? "docker" : "podman";
@@ -88,10 +100,8 @@ final class RealNodesComposeEditsTest {
                 .node(nodes.host(host), "server", "deploy");
     }
 
-    @ParameterizedTest
-    @MethodSource("programs")
-    void configsArriveOrAreRefused(String node, String program) {
-        use(node, program);
+    @Test
+    void configsArriveOrAreRefused() {
         String web = IMAGE + "configs: [{source: inline, target: /inline}, {source: page, target: /page}]";
         String configs = "configs: {inline: {content: %s}, page: {file: ./page}}";
         files.put("page", "one");
@@ -114,10 +124,8 @@ final class RealNodesComposeEditsTest {
         assertNothingToDo();
     }
 
-    @ParameterizedTest
-    @MethodSource("programs")
-    void filesArriveAndABadOneLeavesTheOldContainer(String node, String program) {
-        use(node, program);
+    @Test
+    void filesArriveAndABadOneLeavesTheOldContainer() {
         String web = IMAGE + "env_file: ./web.env, secrets: [key],"
                 + " command: [sh, -c, 'echo $$WORD >/word; [ $$WORD != bad ] && exec sh /run.sh']";
         String secret = "secrets: {key: {file: ./%s}}";
@@ -141,10 +149,8 @@ final class RealNodesComposeEditsTest {
         assertThat(site().suil().run("apply", "--all", "--dry-run").all()).contains("web files: outdated -> current");
     }
 
-    @ParameterizedTest
-    @MethodSource("programs")
-    void imageIsBuiltAgainForAllItsServices(String node, String program) {
-        use(node, program);
+    @Test
+    void imageIsBuiltAgainForAllItsServices() {
         String shared = "image: 'localhost/app:1', ";
         String web = shared + "build: {context: ./app, args: {WORD: %s}}";
         String recipe = "FROM localhost/shop:1\nARG WORD\nCOPY page /page\nCOPY $WORD /word\n";
@@ -170,10 +176,8 @@ final class RealNodesComposeEditsTest {
         assertThat(get(8080, "word") + get(8081, "word")).isEqualTo("twotwo");
     }
 
-    @ParameterizedTest
-    @MethodSource("programs")
-    void argumentThatOnlyEnvUsesArrives(String node, String program) {
-        use(node, program);
+    @Test
+    void argumentThatOnlyEnvUsesArrives() {
         String web = "build: {context: ./app, args: {A: %s}}, command: [sh, -c, 'echo $$WORD >/word; exec sh /run.sh']";
         files.put("app/Dockerfile", "FROM localhost/shop:1\nARG A\nENV WORD=$A\n");
         apply(0, web.formatted("one"), IMAGE, "");
@@ -183,10 +187,8 @@ final class RealNodesComposeEditsTest {
         assertThat(get(8080, "word")).isEqualTo("two");
     }
 
-    @ParameterizedTest
-    @MethodSource("programs")
-    void serviceWithAProfileStops(String node, String program) {
-        use(node, program);
+    @Test
+    void serviceWithAProfileStops() {
         apply(0, IMAGE, IMAGE, "");
 
         assertThat(apply(0, IMAGE, IMAGE + "profiles: [debug]", "")).contains("other: present -> absent");
@@ -195,10 +197,8 @@ final class RealNodesComposeEditsTest {
         assertNothingToDo();
     }
 
-    @ParameterizedTest
-    @MethodSource("programs")
-    void networkGetsItsNewSettingsAndAVolumeRefusesThem(String node, String program) {
-        use(node, program);
+    @Test
+    void networkGetsItsNewSettingsAndAVolumeRefusesThem() {
         String web = IMAGE + "networks: [back], volumes: [/unnamed, 'data:/data']";
         String rest = "networks: {back: {%s}}\nvolumes: {data: {%s}}";
         String routes = "exec $(%s) cat /proc/net/route".formatted(listing("web"));
@@ -224,10 +224,8 @@ final class RealNodesComposeEditsTest {
         assertThat(get(8080, "version")).isEqualTo("1");
     }
 
-    @ParameterizedTest
-    @MethodSource("programs")
-    void jobRunsFirstAndOnceOrIsRefused(String node, String program) {
-        use(node, program);
+    @Test
+    void jobRunsFirstAndOnceOrIsRefused() {
         String job = IMAGE
                 + "env_file: ./job.env, volumes: ['/srv/edits:/log'], command: [sh, -c, 'echo ran >>/log/runs; exit $$STATUS']";
         String web = IMAGE + "depends_on: {other: {condition: service_completed_successfully}}";
@@ -255,10 +253,8 @@ final class RealNodesComposeEditsTest {
         assertThat(get(8080, "version")).isEqualTo("1");
     }
 
-    @ParameterizedTest
-    @MethodSource("programs")
-    void unitStopsWithoutStartingAnother(String node, String program) {
-        use(node, program);
+    @Test
+    void unitStopsWithoutStartingAnother() {
         apply(0, IMAGE + "depends_on: [other]", IMAGE, "");
 
         // Debian 12's podman.service can fail by itself. Only what the unit does to it counts.
