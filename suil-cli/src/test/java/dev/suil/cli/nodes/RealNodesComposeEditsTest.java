@@ -57,10 +57,10 @@ final class RealNodesComposeEditsTest {
     private Path scratch;
 
     @Parameter(0)
-    private String node;
+    private String node = "";
 
     @Parameter(1)
-    private String program;
+    private String program = "";
 
     private String host = "";
     private String engine = "";
