@@ -8,7 +8,8 @@ import java.nio.file.Path;
 enum Release {
     FIRST("5ae3d9c5"),
     SECOND("325a8d5d"),
-    THIRD("93f00bfb");
+    THIRD("93f00bfb"),
+    FOURTH("fa5a5e6c");
 
     private final String commit;
 

@@ -93,7 +93,7 @@ final class ReleasedFilesTest {
             assertThat(site.apply("--confirm"))
                     .doesNotContain("old-Secret-123")
                     .contains(
-                            release == Release.THIRD
+                            release.compareTo(Release.THIRD) >= 0
                                     ? "/greeting (can be pruned)"
                                     : "/greeting (stays: the state on the host does not say who created it)");
             assertThat(lastRun(site.workspace).resolve("web/record.json"))

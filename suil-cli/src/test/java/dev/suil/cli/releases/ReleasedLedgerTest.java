@@ -9,8 +9,9 @@ import dev.suil.internal.host.LinuxTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Today's suil continues with the ledger, the originals and the compose state of a release. */
 final class ReleasedLedgerTest {
@@ -19,17 +20,19 @@ final class ReleasedLedgerTest {
     @TempDir
     Path folder;
 
-    @Test
-    void hostHasNothingToDo() throws IOException {
-        try (UpgradedSite site = new UpgradedSite(Release.THIRD, folder, "ledger/")) {
+    @ParameterizedTest
+    @EnumSource(from = "THIRD")
+    void hostHasNothingToDo(Release release) throws IOException {
+        try (UpgradedSite site = new UpgradedSite(release, folder, "ledger/")) {
             assertThat(site.run(APPLY)).contains("nothing to do");
             assertThat(site.host.resolve("built")).hasContent("ran");
         }
     }
 
-    @Test
-    void pruningRestoresTheOriginalsAndKeepsTheFolder() throws IOException {
-        try (UpgradedSite site = new UpgradedSite(Release.THIRD, folder, "ledger/")) {
+    @ParameterizedTest
+    @EnumSource(from = "THIRD")
+    void pruningRestoresTheOriginalsAndKeepsTheFolder(Release release) throws IOException {
+        try (UpgradedSite site = new UpgradedSite(release, folder, "ledger/")) {
             site.edit("data/roles/kept.yaml", "kept", "");
 
             assertThat(site.run(APPLY + " --prune")).contains("/app (stays");
@@ -41,10 +44,11 @@ final class ReleasedLedgerTest {
         }
     }
 
-    @Test
-    void composeApplicationHasNothingToDo() throws IOException {
+    @ParameterizedTest
+    @EnumSource(from = "THIRD")
+    void composeApplicationHasNothingToDo(Release release) throws IOException {
         assumeTrue(LinuxTools.canApply(), "needs Linux with flock");
-        Path stored = Release.THIRD.file("ledger").toAbsolutePath();
+        Path stored = release.file("ledger").toAbsolutePath();
         Path engine = Path.of("src/test/releases/source/engine").toAbsolutePath();
         // The paths of the release lead to its files here. The stored settings name their folder themselves.
         Shell shell = script -> {

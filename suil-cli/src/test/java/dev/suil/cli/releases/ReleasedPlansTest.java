@@ -28,7 +28,7 @@ final class ReleasedPlansTest {
     Path folder;
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD"})
+    @EnumSource(from = "SECOND")
     void planApplies(Release release) throws IOException {
         try (UpgradedSite site = site(release)) {
             site.run("apply --plan steps.json --confirm");
@@ -44,7 +44,9 @@ final class ReleasedPlansTest {
         "SECOND, reviewed, other",
         "SECOND, echo ran, echo other",
         "THIRD, reviewed, other",
-        "THIRD, echo ran, echo other"
+        "THIRD, echo ran, echo other",
+        "FOURTH, reviewed, other",
+        "FOURTH, echo ran, echo other"
     })
     void changeThatThePlanDoesNotShowIsRefused(Release release, String reviewed, String other) throws IOException {
         try (UpgradedSite site = site(release)) {
@@ -61,7 +63,9 @@ final class ReleasedPlansTest {
         "SECOND, files, test -s, test -e, file /suil-released/checked",
         "THIRD, files, test -s, test -e, file /suil-released/checked",
         "THIRD, sources, 'strip: 1', 'strip: 2', archive /suil-released/app",
-        "THIRD, sources, 'depth: 1', 'depth: 2', git /suil-released/tree"
+        "THIRD, sources, 'depth: 1', 'depth: 2', git /suil-released/tree",
+        "FOURTH, files, test -s, test -e, file /suil-released/checked",
+        "FOURTH, sources, 'strip: 1', 'strip: 2', archive /suil-released/app"
     })
     void onlyAStepThatDiffersIsRefused(Release release, String module, String reviewed, String other, String step)
             throws IOException {
