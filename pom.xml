@@ -6,7 +6,7 @@
 
   <groupId>dev.suil</groupId>
   <artifactId>suil</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>Suil</name>
   <description>Provisions Linux hosts over SSH from declarative, layered data.</description>
