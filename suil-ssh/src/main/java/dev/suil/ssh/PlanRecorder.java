@@ -10,6 +10,7 @@ import dev.suil.internal.revision.Revision;
 import dev.suil.internal.text.Messages;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
+import dev.suil.ssh.internal.node.plan.PlanWording;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -101,7 +102,7 @@ public final class PlanRecorder implements RunListener {
         } else if (!directory.run().overrides().isEmpty()) {
             throw new IllegalStateException(Messages.text("PlanRecorder.overrides"));
         }
-        return preview();
+        return recorded(PlanWording.messages(List.copyOf(nodes.values())));
     }
 
     /**
@@ -109,6 +110,10 @@ public final class PlanRecorder implements RunListener {
      * of overrides.
      */
     public SavedPlan preview() {
+        return recorded(Map.of());
+    }
+
+    private SavedPlan recorded(Map<String, String> messages) {
         Directory whole = Objects.requireNonNull(directory, "the run has not started");
         WorkspaceData data = ResolvedRun.of(whole).workspace();
         Optional<WorkspaceCommit> commit = WorkspaceCommit.of(data == null ? new Revision(workspace) : data.revision());
@@ -130,7 +135,8 @@ public final class PlanRecorder implements RunListener {
                 StoredFormat.VERSION,
                 settings.prune(),
                 settings.pruneAnyway(),
-                List.copyOf(warnings));
+                List.copyOf(warnings),
+                messages);
     }
 
     /** A dry run may read many hosts at once, which is no reason to change that many at once. */

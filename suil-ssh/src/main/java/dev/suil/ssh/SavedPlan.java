@@ -10,11 +10,13 @@ import dev.suil.internal.text.Messages;
 import dev.suil.ssh.internal.record.RecordReader;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param prune whether the settings asked for pruning
  * @param pruneAnyway the patterns of {@link RunSettings#withPruneAnyway}
  * @param warnings what the dry run warned of
+ * @param messages the wording of suil's messages in the plan, by key, so that a suil with another wording can apply it
  */
 public record SavedPlan(
         Map<String, Object> run,
@@ -57,7 +60,8 @@ public record SavedPlan(
         @Nullable String suil,
         boolean prune,
         List<String> pruneAnyway,
-        List<String> warnings) {
+        List<String> warnings,
+        Map<String, String> messages) {
 
     public SavedPlan {
         format = Math.max(format, 1);
@@ -66,6 +70,39 @@ public record SavedPlan(
         phases = phases == null ? List.of() : List.copyOf(phases); // a plan file may omit these fields
         pruneAnyway = pruneAnyway == null ? List.of() : List.copyOf(pruneAnyway);
         warnings = warnings == null ? List.of() : List.copyOf(warnings);
+        messages = messages == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(messages));
+    }
+
+    /** Creates a plan that does not list its messages. */
+    public SavedPlan(
+            Map<String, Object> run,
+            @Nullable String commit,
+            boolean dirty,
+            List<String> modules,
+            boolean force,
+            String handlers,
+            List<PlannedNode> nodes,
+            List<PlannedPhase> phases,
+            int format,
+            @Nullable String suil,
+            boolean prune,
+            List<String> pruneAnyway,
+            List<String> warnings) {
+        this(
+                run,
+                commit,
+                dirty,
+                modules,
+                force,
+                handlers,
+                nodes,
+                phases,
+                format,
+                suil,
+                prune,
+                pruneAnyway,
+                warnings,
+                Map.of());
     }
 
     /** Creates a plan without warnings, which overrules no doubt. */

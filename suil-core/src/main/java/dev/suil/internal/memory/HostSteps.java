@@ -61,7 +61,7 @@ public record HostSteps(SortedSet<String> lines) {
     }
 
     public boolean has(Mark mark, StepItem item) {
-        return lines.contains(mark.of(item) + item.version());
+        return lines.contains(mark.of(item) + item.version()) || lines.contains(mark.of(item) + item.olderVersion());
     }
 
     public boolean isDone(StepItem item) {

@@ -45,8 +45,6 @@ public record StepItem(
                                         declared.place().equals(item.declared().place()))
                                 .count()
                         == 1;
-        // The conditions of a command say if it is done. Its variables, such as a new password, do not.
-        Object content = command(resource).<Object>map(CommandResource::when).orElse(resource);
         String key = ValueDigest.EXACT.of(
                 List.of(node.role(), module.module(), resource.id().toString()));
         return new StepItem(
@@ -56,7 +54,17 @@ public record StepItem(
                 declared.with(resource),
                 alone,
                 key,
-                ValueDigest.EXACT.of(content));
+                ValueDigest.STABLE.of(content(resource)));
+    }
+
+    /** The conditions of a command say if it is done. Its variables, such as a new password, do not. */
+    private static Object content(Resource resource) {
+        return command(resource).<Object>map(CommandResource::when).orElse(resource);
+    }
+
+    /** The {@link #version} that 0.2.0 stored for this item. */
+    String olderVersion() {
+        return ValueDigest.OLDER.of(content(declared.resource()));
     }
 
     public static boolean isStep(DeclaredResource declared) {

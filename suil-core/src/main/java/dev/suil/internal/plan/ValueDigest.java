@@ -1,6 +1,8 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.text.ReleasedText;
 import dev.suil.internal.types.base.DigestedIfSet;
+import dev.suil.internal.types.base.NotInOlderDigests;
 import dev.suil.resource.Bytes;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -19,9 +21,16 @@ import org.jspecify.annotations.Nullable;
  * and saved plans store it.
  *
  * @param strings gives the part of each string that counts
+ * @param older whether records have only their components of 0.2.0
  */
-public record ValueDigest(UnaryOperator<String> strings) {
-    public static final ValueDigest EXACT = new ValueDigest(UnaryOperator.identity());
+public record ValueDigest(UnaryOperator<String> strings, boolean older) {
+    public static final ValueDigest EXACT = new ValueDigest(UnaryOperator.identity(), false);
+
+    /** For what a host stores. It stays the same if a script or a message of suil is edited. */
+    public static final ValueDigest STABLE = new ValueDigest(ReleasedText::stable, false);
+
+    /** What 0.2.0 stored in place of {@link #STABLE}. */
+    public static final ValueDigest OLDER = new ValueDigest(ReleasedText::older, true);
 
     public String of(@Nullable Object value) {
         String text;
@@ -51,9 +60,12 @@ public record ValueDigest(UnaryOperator<String> strings) {
         return String.valueOf(value).replaceFirst("(\\$\\$Lambda.*|@[0-9a-f]+)$", "");
     }
 
-    private static List<@Nullable Object> components(Record record) {
+    private List<@Nullable Object> components(Record record) {
         List<@Nullable Object> values = new ArrayList<>();
         for (RecordComponent component : record.getClass().getRecordComponents()) {
+            if (older && component.isAnnotationPresent(NotInOlderDigests.class)) {
+                continue;
+            }
             Method accessor = component.getAccessor();
             try {
                 @Nullable Object value = accessor.trySetAccessible() ? accessor.invoke(record) : record.toString();

@@ -5,6 +5,7 @@ import dev.suil.internal.plan.BuiltInHandlers;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.prune.Removing;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.Wording;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
@@ -58,7 +59,7 @@ public final class Foresight {
 
     /** Whether {@code risk} is about a folder that cannot be saved. */
     public static boolean isAboutSize(String risk) {
-        return risk.contains(Messages.text("Foresight.tooLarge", ""));
+        return Wording.occurs("Foresight.tooLarge", risk);
     }
 
     Set<Fact<?, ?>> reads(Facts known) {

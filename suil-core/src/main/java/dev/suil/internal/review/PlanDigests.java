@@ -4,7 +4,7 @@ import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.ValueDigest;
 import dev.suil.internal.prepared.PreparedResource;
 import dev.suil.internal.prune.Removing;
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.ReleasedText;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * corrected. The scripts of users and of custom types are bound by their text.
  */
 public final class PlanDigests {
-    private static final ValueDigest VALUES = new ValueDigest(text -> Bundled.replacingScripts(text, name -> ""));
+    private static final ValueDigest VALUES = new ValueDigest(ReleasedText::withoutScripts, false);
 
     private PlanDigests() {}
 
@@ -57,7 +57,7 @@ public final class PlanDigests {
                             digests.put("handler " + handler.handler(), digest(effect(handler.handler(), desired))));
         }
         if (!byText.isEmpty()) {
-            Map<String, String> texts = ScriptDigests.of(desired, facts, Set.of(), name -> "");
+            Map<String, String> texts = ScriptDigests.of(desired, facts, Set.of(), ReleasedText::withoutScripts);
             texts.keySet().retainAll(byText);
             digests.putAll(texts);
         }

@@ -2,7 +2,7 @@ package dev.suil.internal.review;
 
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.plan.Planner;
-import dev.suil.internal.text.Bundled;
+import dev.suil.internal.text.ReleasedText;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedResource;
@@ -10,19 +10,14 @@ import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
 /** Digests of the scripts, input and users of a plan's operations, with the keys of {@link PlanDigests}. */
 public final class ScriptDigests {
@@ -30,22 +25,13 @@ public final class ScriptDigests {
 
     /**
      * The digests as suil 0.2.0 wrote them into its plans. They covered suil's own scripts, so they are computed with the
-     * scripts of that version. {@code released-scripts.zip} has them, and never changes.
+     * scripts of that version.
      */
     public static Map<String, String> released(List<Desired> desired, Facts facts, Set<HandlerRef> pending) {
-        Map<String, String> files = new HashMap<>();
-        try (ZipInputStream zip = new ZipInputStream(
-                Objects.requireNonNull(ScriptDigests.class.getResourceAsStream("released-scripts.zip")))) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                files.put(entry.getName(), new String(zip.readAllBytes(), StandardCharsets.UTF_8));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return of(desired, facts, pending, name -> files.containsKey(name) ? Bundled.sent(name, files.get(name)) : "");
+        return of(desired, facts, pending, ReleasedText::older);
     }
 
-    /** @param own gives the text that counts for each of suil's own scripts, by its file name */
+    /** @param own gives the text that counts for a script, which may contain suil's own scripts and messages */
     static Map<String, String> of(
             List<Desired> desired, Facts facts, Set<HandlerRef> pending, UnaryOperator<String> own) {
         Map<String, String> digests = new TreeMap<>();
@@ -76,7 +62,7 @@ public final class ScriptDigests {
             byte[] input = file == null || file.isInMemory()
                     ? operation.input()
                     : file.sha256().getBytes(StandardCharsets.UTF_8);
-            add(fields, Bundled.replacingScripts(operation.script(), own).getBytes(StandardCharsets.UTF_8));
+            add(fields, own.apply(operation.script()).getBytes(StandardCharsets.UTF_8));
             add(fields, input == null ? new byte[0] : input);
             add(fields, Objects.toString(operation.user(), "").getBytes(StandardCharsets.UTF_8));
         }

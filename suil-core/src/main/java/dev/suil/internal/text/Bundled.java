@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** Scripts, templates and other text files in suil's jars. */
 public final class Bundled {
 
+    /** Text is found as it is, and inside one or two shell quotes. */
+    static final int QUOTE_DEPTHS = 3;
+
     private static final String HEADER_END = "# shellcheck shell=sh\n";
     private static final String DIRECTIVE = "# shellcheck disable=";
     private static final Map<String, String> SCRIPTS = new ConcurrentHashMap<>();
@@ -59,7 +62,7 @@ public final class Bundled {
     private static String replacing(
             String text, UnaryOperator<String> instead, List<Map.Entry<String, String>> scripts) {
         for (Map.Entry<String, String> script : scripts) {
-            for (int depth = 0; depth < 3; depth++) {
+            for (int depth = 0; depth < QUOTE_DEPTHS; depth++) {
                 String part = quoted(script.getValue(), depth);
                 int at = text.indexOf(part);
                 if (at >= 0) {
@@ -72,7 +75,7 @@ public final class Bundled {
         return text;
     }
 
-    private static String quoted(String text, int depth) {
+    static String quoted(String text, int depth) {
         return depth == 0 ? text : quoted(text.replace("'", "'\\''"), depth - 1);
     }
 

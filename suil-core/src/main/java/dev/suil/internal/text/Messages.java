@@ -5,9 +5,11 @@ import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +55,7 @@ public final class Messages {
             for (int from = 0, end; (end = file.indexOf('\n', from)) >= 0; from = end + 1) {
                 String line = file.substring(from, end);
                 int space = line.indexOf(' ');
-                if (space > 0) {
+                if (space > 0 && line.charAt(0) != '#') {
                     LINES.put(line.substring(0, space), line);
                 }
             }
@@ -89,6 +91,10 @@ public final class Messages {
             }
             return template;
         }
+    }
+
+    static Set<String> keys() {
+        return Collections.unmodifiableSet(Texts.LINES.keySet());
     }
 
     /** Returns the message for {@code key}, with the values in place of {@code {0}}, {@code {1}} and so on. */

@@ -49,6 +49,7 @@ record HttpType(
                 List.of("curl", "wget")));
     }
 
+    /** Stored digests cover the strings in this method. Only the script files can be edited. */
     private String probe() {
         List<String> valid = status.orElse(List.of("200"));
         return "url=" + Sh.quote(url) + " text=" + Sh.quote(contains.orElse("")) + " body= nl='\n'\n"

@@ -97,7 +97,7 @@ public record WaitForResource(ResourceId id, Command probe, long seconds, List<S
                 """;
     }
 
-    /** The command that checks if {@code name}, a path or a port, is available. */
+    /** The command that checks if {@code name}, a path or a port, is available. Stored digests cover its strings. */
     static Command probe(String name) {
         if (name.startsWith("/")) {
             return new Command(List.of("test", "-e", Check.path(name)), false);

@@ -10,6 +10,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.types.base.NotInOlderDigests;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.resource.Bytes;
@@ -41,8 +42,8 @@ record ComposeFile(
         Set<String> jobs,
         Set<String> ports,
         Set<String> unsupervised,
-        List<ComposePart> parts,
-        List<ComposeLimit> limits) {
+        @NotInOlderDigests List<ComposePart> parts,
+        @NotInOlderDigests List<ComposeLimit> limits) {
 
     static final Pattern SERVICE = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]*");
 

@@ -5,6 +5,7 @@ import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.GoesBack;
+import dev.suil.internal.types.base.NotInOlderDigests;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
@@ -31,7 +32,11 @@ import java.util.regex.Pattern;
  * The secrets of an application. They are a resource of their own, so that a plan can show the diff of the compose
  * file. Only root can enter their folder. All can read the files, because a container mounts them with their mode.
  */
-record ComposeSecrets(ComposeProject project, ComposeSettings settings, Map<String, Bytes> values, Set<String> envFiles)
+record ComposeSecrets(
+        ComposeProject project,
+        ComposeSettings settings,
+        Map<String, Bytes> values,
+        @NotInOlderDigests Set<String> envFiles)
         implements BuiltInResource, GoesBack {
 
     /** An assignment in which a compose program takes {@code $} for the start of a variable. */

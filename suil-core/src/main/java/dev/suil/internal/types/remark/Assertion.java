@@ -1,6 +1,7 @@
 package dev.suil.internal.types.remark;
 
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.ReleasedText;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -47,7 +48,9 @@ public record Assertion(String name, Holds holds, @Nullable Question question, S
 
     /** Its name in the host's state. If it asks for something else, such as another port, it has another one. */
     public String key() {
-        String asked = question == null ? wanted : question.command().line();
+        String asked = question == null
+                ? wanted
+                : ReleasedText.stable(question.command().line());
         return name + " " + Bytes.of(asked).sha256().substring(0, 16);
     }
 

@@ -5,6 +5,7 @@ import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.Remarks.Verdict;
 import dev.suil.internal.planning.NodePlanner;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.ReleasedText;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.Titles;
 import dev.suil.resource.Bytes;
@@ -165,7 +166,7 @@ public final class Assertions {
     }
 
     private String digest(String obstacle) {
-        return Bytes.of(session.safe().of(obstacle)).sha256();
+        return Bytes.of(session.safe().of(ReleasedText.stable(obstacle))).sha256();
     }
 
     private void warn(Verdict verdict) {

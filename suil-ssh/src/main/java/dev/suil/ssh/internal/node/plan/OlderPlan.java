@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.internal.prune.RemovalOrder;
 import dev.suil.internal.prune.Removing;
-import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.Wording;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
 import java.util.ArrayList;
@@ -70,11 +70,10 @@ public final class OlderPlan {
 
     /** That version removed first, and stopped the services of a package as a part of its removal. */
     private static List<PlannedNode.Resource> removalsAsSaved(List<PlannedNode.Resource> now, PlannedNode reviewed) {
-        String services = Removing.TYPE + " " + Messages.text("PackageServices.going", "");
         List<String> removals =
                 removals(reviewed).map(PlannedNode.Resource::resource).toList();
         List<PlannedNode.Resource> steps = new ArrayList<>(now);
-        steps.removeIf(step -> step.resource().startsWith(services) || removals.contains(step.resource()));
+        steps.removeIf(step -> stopsServices(step.resource()) || removals.contains(step.resource()));
         removals(reviewed)
                 .forEach(old -> now.stream()
                         .filter(step -> step.resource().equals(old.resource()))
@@ -89,6 +88,11 @@ public final class OlderPlan {
                                         old.undecided(),
                                         step.digest()))));
         return steps;
+    }
+
+    private static boolean stopsServices(String step) {
+        String name = step.substring(step.indexOf(' ') + 1);
+        return step.startsWith(Removing.TYPE + " ") && Wording.starts("PackageServices.going", name);
     }
 
     /** A handler that only removals notify has moved with them, or runs once where it ran twice. */

@@ -8,6 +8,7 @@ import dev.suil.internal.problem.StoredFormat;
 import dev.suil.internal.review.PlanDigests;
 import dev.suil.internal.review.ScriptDigests;
 import dev.suil.internal.text.Messages;
+import dev.suil.internal.text.Wording;
 import dev.suil.internal.types.base.RunAs;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
@@ -68,6 +69,7 @@ final class PlanReview {
         }
         PlannedNode now = PlannedNode.of(node.name(), node.phase(), "", null, reported);
         List<String> differences = plan.node(node.name())
+                .map(saved -> saved.differences(now).isEmpty() ? saved : new PlanWording(plan).translate(saved, now))
                 .map(reviewed -> reviewed.differences(
                         OlderPlan.is(plan)
                                 ? older(plan, planned, pending)
@@ -102,13 +104,13 @@ final class PlanReview {
     private static boolean isNew(String risk, NodePlan due) {
         return Foresight.isAboutSize(risk)
                 || Stream.of(
-                                Messages.text("UnitRemoval.risk", ""),
-                                Messages.text("FileRisks.emptied", ""),
-                                Messages.text("PackageRemoval.risk", ""),
-                                Messages.text("PackageRemoval.displaced", ""),
-                                Messages.text("PackageRemoval.lost", ""),
-                                Messages.text("PackageResource.displaces", ""))
-                        .anyMatch(risk::contains)
+                                "UnitRemoval.risk",
+                                "FileRisks.emptied",
+                                "PackageRemoval.risk",
+                                "PackageRemoval.displaced",
+                                "PackageRemoval.lost",
+                                "PackageResource.displaces")
+                        .anyMatch(key -> Wording.occurs(key, risk))
                 || due.resources().stream()
                         .filter(resource -> !(resource.declared().resource() instanceof RunAs))
                         .flatMap(resource -> resource.risks().stream())

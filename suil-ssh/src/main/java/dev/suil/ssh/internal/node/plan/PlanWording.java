@@ -1,0 +1,130 @@
+package dev.suil.ssh.internal.node.plan;
+
+import dev.suil.internal.prune.Removing;
+import dev.suil.internal.text.ReleasedText;
+import dev.suil.internal.text.Wording;
+import dev.suil.ssh.PlannedNode;
+import dev.suil.ssh.RunEvent.ShownChange;
+import dev.suil.ssh.SavedPlan;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Translates a saved plan into today's wording, so that only what it does is compared. */
+public final class PlanWording {
+    private final Wording wording;
+
+    PlanWording(SavedPlan plan) {
+        wording = plan.messages().isEmpty() ? Released.WORDING : new Wording(plan.messages());
+    }
+
+    private static final class Released {
+        static final Wording WORDING = new Wording(ReleasedText.messages());
+    }
+
+    /** The messages that a plan of these nodes stores. */
+    public static Map<String, String> messages(List<PlannedNode> nodes) {
+        Set<String> strings = new HashSet<>();
+        for (PlannedNode node : nodes) {
+            strings.addAll(node.risks());
+            for (PlannedNode.Resource step : node.resources()) {
+                if (isRemoval(step)) {
+                    strings.add(step.resource());
+                }
+                strings.addAll(step.operations());
+                step.changes().stream()
+                        .flatMap(change -> Stream.of(
+                                change.what(),
+                                Objects.toString(change.from(), ""),
+                                Objects.toString(change.to(), ""),
+                                heading(change)))
+                        .forEach(strings::add);
+            }
+        }
+        return Wording.usedIn(strings);
+    }
+
+    /** Returns {@code reviewed} with the text of {@code now} wherever both say the same. */
+    PlannedNode translate(PlannedNode reviewed, PlannedNode now) {
+        return new PlannedNode(
+                reviewed.name(),
+                reviewed.phase(),
+                reviewed.result(),
+                reviewed.message(),
+                reviewed.commands(),
+                reviewed.resources().stream()
+                        .map(old -> now.resources().stream()
+                                .filter(step -> isSameStep(old, step))
+                                .findFirst()
+                                .map(step -> translateStep(old, step))
+                                .orElse(old))
+                        .toList(),
+                reviewed.handlers(),
+                translateAll(reviewed.risks(), now.risks()),
+                reviewed.leftovers());
+    }
+
+    private PlannedNode.Resource translateStep(PlannedNode.Resource old, PlannedNode.Resource now) {
+        return new PlannedNode.Resource(
+                old.module(),
+                now.resource(),
+                old.place(),
+                old.changes().stream()
+                        .map(change -> now.changes().stream()
+                                .filter(other -> isSameChange(change, other))
+                                .findFirst()
+                                .orElse(change))
+                        .toList(),
+                translateAll(old.operations(), now.operations()),
+                old.undecided(),
+                old.digest(),
+                old.title());
+    }
+
+    private List<String> translateAll(List<String> old, List<String> now) {
+        return old.stream()
+                .map(text -> now.stream()
+                        .filter(other -> wording.isSame(text, other))
+                        .findFirst()
+                        .orElse(text))
+                .toList();
+    }
+
+    /** Only a removal can have a message in its name. */
+    private boolean isSameStep(PlannedNode.Resource old, PlannedNode.Resource now) {
+        return isRemoval(old)
+                ? wording.isSame(old.resource(), now.resource())
+                : old.resource().equals(now.resource());
+    }
+
+    private static boolean isRemoval(PlannedNode.Resource step) {
+        return step.resource().startsWith(Removing.TYPE + " ");
+    }
+
+    private boolean isSameChange(ShownChange old, ShownChange now) {
+        return old.secret() == now.secret()
+                && isSame(old.what(), now.what())
+                && isSame(old.from(), now.from())
+                && isSame(old.to(), now.to())
+                && isSame(heading(old), heading(now))
+                && Objects.equals(content(old), content(now));
+    }
+
+    private boolean isSame(@Nullable String old, @Nullable String now) {
+        return old == null || now == null ? Objects.equals(old, now) : wording.isSame(old, now);
+    }
+
+    /** The first line of a diff. The others are the content of a file, and have no messages. */
+    private static String heading(ShownChange change) {
+        return Objects.toString(change.diff(), "").lines().findFirst().orElse("");
+    }
+
+    private static @Nullable String content(ShownChange change) {
+        String diff = change.diff();
+        return diff == null ? null : diff.substring(heading(change).length());
+    }
+}
