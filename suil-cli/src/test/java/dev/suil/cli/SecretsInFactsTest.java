@@ -7,18 +7,32 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A host can answer with a secret that suil has written there. */
 final class SecretsInFactsTest extends PruningHost {
 
-    @Test
-    void savedFactsHaveNoSecretOfTheRun() throws IOException {
+    @BeforeEach
+    void encrypt() throws IOException {
         Age.NewKey key = Age.newKey();
         write(".env", "SUIL_AGE_KEY=" + key.identity() + "\nSUIL_AGE_RECIPIENT=" + key.recipient());
         String encrypted =
                 SuilCommand.in(workspace(), folder).run("encrypt", "tr0ub4dor").out();
         write("data/roles/web.yaml", "modules: [m]\nm:\n  secret: " + encrypted);
+    }
+
+    @Test
+    void aFactWithASecretIsNeverAsked() throws IOException {
+        module("m", "facts: {f: {command: 'echo {{ secret }} >HOST/asked'}}\nresources: []");
+
+        assertThat(suil(3, "apply --all --confirm")).contains("facts.f", "'stdin'", "'triggers'");
+        assertThat(suil(3, "facts --all")).contains("facts.f");
+        assertThat(host.resolve("asked")).doesNotExist();
+    }
+
+    @Test
+    void savedFactsHaveNoSecretOfTheRun() throws IOException {
         module("m", """
                 facts:
                   text: {command: cat HOST/conf}

@@ -23,7 +23,7 @@ public interface Module<C> {
 
     /**
      * The facts that must be read from the node before {@link #declare}, which gets them from
-     * {@code resources.node().facts()}. Called with digests instead of secrets. None by default, because each resource
+     * {@code resources.node().facts()}. They must not depend on a secret. None by default, because each resource
      * reads the facts that it needs itself. With probes, suil can only declare the resources after it has connected to
      * the node, which takes one extra read.
      */

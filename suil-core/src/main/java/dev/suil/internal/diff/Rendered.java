@@ -57,7 +57,12 @@ record Rendered(List<Declarations> outcomes, @Nullable String unknown, Set<Fact<
         }
         LoadedModule module = loaded.withoutHost();
         NodeContext node = saved.on(standIn);
-        Set<Fact<?, ?>> asks = module.probes(configuration, node);
+        Set<Fact<?, ?>> asks;
+        try {
+            asks = module.probes(configuration, node);
+        } catch (SuilException e) {
+            return new Rendered(List.of(), null, Set.of(), e.problems());
+        }
         boolean answered = asks.isEmpty() || saved.answers(module, configuration, node);
         boolean hostKnown = !code.readsHost() || !saved.host().isEmpty();
         LoadedModule known = asks.isEmpty() ? module : module.assuming(saved.of(module));

@@ -9,6 +9,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSupport;
+import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.plan.DeclarationChecks;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.plan.Desired;
@@ -17,7 +18,6 @@ import dev.suil.internal.secret.Secrets;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -195,15 +195,10 @@ public final class Declarer {
                 && !module.isOnlyPrepared()
                 && !Secrets.find(node.name(), config, KeyPath.ROOT).isEmpty();
         Declarations applied = secrets
-                ? module.declare(config, reveal == null ? Declarer::standIn : reveal, context, force)
+                ? module.declare(config, reveal == null ? StandInSecrets::otherDigest : reveal, context, force)
                         .withPrepared(building)
                 : shown;
         return Desired.of(module.name(), shown, applied).with(touched, force);
-    }
-
-    private static String standIn(Secret secret) {
-        return Secret.of(secret.digest().getBytes(StandardCharsets.UTF_8), secret.origin())
-                .digest();
     }
 
     private static Mapping config(Node node, String module) {

@@ -11,11 +11,13 @@ import dev.suil.internal.module.LoadedModule.Rendering;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.config.Binder;
 import dev.suil.internal.module.config.RecordBinding;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.problem.Problems;
+import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Variables;
@@ -101,9 +103,33 @@ record JavaModule(
 
     @Override
     public Set<Fact<?, ?>> probes(Mapping configuration, NodeContext node) {
+        Set<Fact<?, ?>> probes = probes(configuration, Secret::digest, node);
+        if (!probes.isEmpty()
+                && !Secrets.find(node.name(), configuration, KeyPath.ROOT).isEmpty()
+                && StandInSecrets.ALL.stream().anyMatch(other -> asksOtherThan(probes, configuration, other, node))) {
+            throw new SuilException(List.of(Problem.of(
+                            ProblemCode.MODULE_RESOURCE,
+                            Origin.file(folder.shown()),
+                            Messages.text("JavaModule.secretInProbes"))
+                    .withNode(node.name())
+                    .withHint(Messages.text("NamedFact.secretHint"))));
+        }
+        return probes;
+    }
+
+    private boolean asksOtherThan(
+            Set<Fact<?, ?>> probes, Mapping configuration, Function<Secret, String> reveal, NodeContext node) {
+        try {
+            return !probes.equals(probes(configuration, reveal, node));
+        } catch (SuilException e) {
+            return false; // the module may reject a stand-in, for example as too short
+        }
+    }
+
+    private Set<Fact<?, ?>> probes(Mapping configuration, Function<Secret, String> reveal, NodeContext node) {
         return ask(
                 configuration,
-                Secret::digest,
+                reveal,
                 node,
                 (code, bound, variables, problems) -> Set.copyOf(code.probes(bound, node)));
     }

@@ -1,10 +1,12 @@
 package dev.suil.internal.module.yaml;
 
+import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.problem.Problems;
+import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.VariableNames;
 import dev.suil.internal.template.Variables;
@@ -20,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,14 +128,30 @@ record Definitions(
     Set<Fact<?, ?>> reads(Mapping configuration, NodeContext node, Problems problems) {
         Set<Fact<?, ?>> reads = new LinkedHashSet<>();
         if (assumed == null && !facts.isEmpty()) {
-            Variables variables = forFacts(configuration, node);
+            Variables variables = forFacts(configuration, node, Secret::digest);
             facts.forEach(fact -> fact.query(variables, node, problems).ifPresent(query -> reads.add(query.fact())));
         }
         return reads;
     }
 
-    private Variables forFacts(Mapping configuration, NodeContext node) {
-        return define(beforeFacts(), scope.variables(names(configuration), configuration, node, null, Secret::digest));
+    /** A problem for each fact that changes if secrets have the values of {@code reveal} instead of their digests. */
+    List<Problem> secretsInFacts(Mapping configuration, NodeContext node, Function<Secret, String> reveal) {
+        boolean secrets = !facts.isEmpty()
+                && Stream.concat(Stream.of(configuration), vars.stream().map(ModuleVariable::value))
+                        .anyMatch(value ->
+                                !Secrets.find(node.name(), value, KeyPath.ROOT).isEmpty());
+        if (!secrets) {
+            return List.of();
+        }
+        Variables open = forFacts(configuration, node, Secret::digest);
+        Variables revealed = forFacts(configuration, node, reveal);
+        return facts.stream()
+                .flatMap(fact -> fact.secret(open, revealed, node.facts()).stream())
+                .toList();
+    }
+
+    private Variables forFacts(Mapping configuration, NodeContext node, Function<Secret, String> reveal) {
+        return define(beforeFacts(), scope.variables(names(configuration), configuration, node, null, reveal));
     }
 
     /** The fact values. A value is null if its subject does not exist or the fact was not read. */
@@ -141,7 +160,7 @@ record Definitions(
         if (assumed != null) {
             facts.forEach(fact -> values.put(fact.name(), assumed.get(fact.name())));
         } else if (!facts.isEmpty()) {
-            Variables variables = forFacts(configuration, node);
+            Variables variables = forFacts(configuration, node, Secret::digest);
             for (NamedFact fact : facts) {
                 Optional<HostQuery<?>> query = fact.query(variables, node, problems)
                         .filter(asked -> node.facts().has(asked.fact()));

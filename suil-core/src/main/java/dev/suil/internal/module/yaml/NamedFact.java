@@ -2,6 +2,7 @@ package dev.suil.internal.module.yaml;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
+import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.template.Expression;
@@ -91,6 +92,53 @@ record NamedFact(
             problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, String.valueOf(e.getMessage()))
                     .withPath(path().child(kind.key())));
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns a problem if the fact differs between the digests in {@code open} and the secrets in {@code variables}.
+     *
+     * @param host what is known of the host
+     */
+    Optional<Problem> secret(Variables open, Variables variables, Facts host) {
+        if (about == null ? !selectsBySecret(variables, host) : !holdsSecret(about, open, variables)) {
+            return Optional.empty();
+        }
+        return Optional.of(Problem.of(ProblemCode.MODULE_RESOURCE, place, Messages.text("NamedFact.secret"))
+                .withPath(path().child(kind.key()))
+                .withHint(
+                        kind == Kind.COMMAND
+                                ? Messages.text("NamedFact.secretHint")
+                                : Messages.text("Desired.plainDataHint")));
+    }
+
+    private static boolean holdsSecret(Texts texts, Variables open, Variables variables) {
+        Optional<Texts.Rendered> revealed = texts.render(variables, new Problems());
+        return revealed.isPresent() && !revealed.equals(texts.render(open, new Problems()));
+    }
+
+    private boolean selectsBySecret(Variables variables, Facts host) {
+        HostQuery<?> query = HostQuery.users();
+        String word = StandInSecrets.WORD;
+        List<?> all = host.has(query.fact()) && query.answer(host) instanceof List<?> real
+                ? real
+                : List.of(Map.of(
+                        "name", word, "uid", 1000L, "gid", 1000L, "home", word, "shell", word, "password", word));
+        Variables known = variables.knowing(HostQuery.USER_FIELDS);
+        // A condition fails if the plain text gives another result than the digest.
+        return all.stream()
+                .map(user -> known.with(fields((Map<?, ?>) user)))
+                .anyMatch(user -> failure(user).equals(Optional.of(Messages.text("PebbleText.secretDecides"))));
+    }
+
+    private Optional<String> failure(Variables user) {
+        try {
+            if (users != null) {
+                users.isTrue(user);
+            }
+            return Optional.empty();
+        } catch (TemplateException e) {
+            return Optional.of(e.problem().message());
         }
     }
 

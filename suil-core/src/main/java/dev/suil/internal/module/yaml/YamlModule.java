@@ -13,6 +13,7 @@ import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.Notifications;
 import dev.suil.internal.module.ReadKeys;
+import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.UserData;
 import dev.suil.internal.module.config.Binder;
@@ -198,10 +199,20 @@ record YamlModule(
 
     @Override
     public Set<Fact<?, ?>> probes(Mapping configuration, NodeContext node) {
-        // declare() reports the problems
         return definitions.assumed() != null || definitions.facts().isEmpty()
                 ? Set.of()
-                : last.probes(configuration, node, () -> definitions.reads(configuration, node, new Problems()));
+                : last.probes(configuration, node, () -> checkedProbes(configuration, node));
+    }
+
+    /** Refuses what must not wait for the host's answers. {@link #declare} reports the other problems. */
+    private Set<Fact<?, ?>> checkedProbes(Mapping configuration, NodeContext node) {
+        List<Problem> problems = new ArrayList<>();
+        StandInSecrets.ALL.forEach(other -> problems.addAll(definitions.secretsInFacts(configuration, node, other)));
+        if (!problems.isEmpty()) {
+            problems.addAll(check(configuration));
+            throw new SuilException(ofNode(problems, node));
+        }
+        return definitions.reads(configuration, node, new Problems());
     }
 
     @Override
@@ -293,6 +304,9 @@ record YamlModule(
             Map<String, @Nullable Object> facts,
             Problems problems) {
         Variables variables = definitions.variables(configuration, node, facts, reveal);
+        if (variables.confidential()) { // the plain text can take a branch that no stand-in takes
+            problems.addAll(definitions.secretsInFacts(configuration, node, reveal));
+        }
         List<DeclaredResource> resources = new ArrayList<>();
         YamlResources declaration = declaration(configuration, node, problems);
         Optional<UserData> data = UserData.of(folder, configuration);
