@@ -9,14 +9,18 @@ import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceSecrets;
+import dev.suil.internal.workspace.ReadyModules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class WorkspaceDiffTest {
 
@@ -280,5 +284,32 @@ class WorkspaceDiffTest {
         files.put("data/common.yaml", "edition: 2");
         assertThat(diff("data/nodes/b.yaml", "role: web\nm: {debug: 'no'}"))
                 .containsExactly("changed file /etc/m [b] [data/nodes/b.yaml:2]");
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.suil.internal.workspace.ReadyModules#names")
+    void aReadyModuleCanBeAddedAndRemoved(String module) throws IOException {
+        files.put(
+                "modules.yaml",
+                ReadyModules.names().stream()
+                        .collect(Collectors.joining(": {builtin: yes}, ", "modules: {", ": {builtin: yes}}")));
+        files.put("data/roles/web.yaml", "modules: []");
+        files.put("data/nodes/a.yaml", "role: web\ndeployment: {ssh_host: 192.0.2.1}");
+        OpenWorkspace without = open();
+        OpenWorkspace with = open(
+                "data/roles/web.yaml",
+                Files.readString(Path.of("src/main/resources/dev/suil/modules", module, "example.yaml")));
+
+        assertThat(lines(WorkspaceDiff.of(without, with))).anyMatch(line -> line.contains("added"));
+        assertThat(lines(WorkspaceDiff.of(with, without))).anyMatch(line -> line.contains("removed"));
+    }
+
+    @Test
+    void aRemovalThatAnUnsavedFactDecidesMayHappen() throws IOException {
+        assertThat(diff(
+                        "data/roles/web.yaml", "modules: [m, n]\nm: {port: 80}",
+                        "modules/n/module.yaml",
+                                "facts: {f: {path: /a}}\nresources: [{file: /b, absent: yes, when: facts.f}]"))
+                .anyMatch(line -> line.startsWith("maybe removed file /b"));
     }
 }

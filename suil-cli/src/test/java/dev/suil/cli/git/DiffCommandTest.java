@@ -143,4 +143,16 @@ class DiffCommandTest {
         assertThat(markdown.getBytes(StandardCharsets.UTF_8).length).isLessThan(65_536);
         assertThat(markdown).containsPattern("Not shown: \\d+ diffs");
     }
+
+    @Test
+    void aCopiedNodeOfTheExampleMayChange() throws IOException {
+        Repository example = Repository.in(scratch.resolve("repository"));
+        Path nodes = ExampleWorkspace.copyTo(example.folder().resolve("site")).resolve("data/nodes");
+        example.commit();
+        Files.copy(nodes.resolve("db-01.example.com.yaml"), nodes.resolve("db-02.example.com.yaml"));
+
+        SuilCommand.Result diff = suil("diff");
+
+        assertThat(diff.out()).as(diff.err()).contains("db-02.example.com", "may change");
+    }
 }

@@ -242,9 +242,16 @@ final class ModuleComparison {
         List<Difference> found = Stream.concat(first.stream(), second.stream())
                 .map(one -> certain.contains(one)
                         ? one
-                        : DifferenceCopies.doubted(DifferenceCopies.withDetails(one, List.of()), doubt))
+                        : DifferenceCopies.doubted(DifferenceCopies.withDetails(one, withoutValues(one)), doubt))
                 .distinct()
                 .toList();
         return new Outcome(found, doubt, after.problems(), before.problems());
+    }
+
+    /** A removal without details has left the data, so one that is declared as absent keeps that detail. */
+    private static List<Difference.Detail> withoutValues(Difference one) {
+        return one.kind() == Difference.Kind.REMOVED && !one.details().isEmpty()
+                ? List.of(new Difference.Detail("state", null, "absent", null))
+                : List.of();
     }
 }
