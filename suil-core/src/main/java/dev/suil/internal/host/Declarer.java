@@ -14,8 +14,13 @@ import dev.suil.internal.plan.DeclarationChecks;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.plan.Desired;
 import dev.suil.internal.prepared.PreparedResource;
+import dev.suil.internal.secret.SecretException;
 import dev.suil.internal.secret.Secrets;
+import dev.suil.internal.text.Messages;
+import dev.suil.plan.HandlerRef;
 import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
 import java.util.ArrayList;
@@ -116,6 +121,7 @@ public final class Declarer {
         for (LoadedModule module : touched(node)) {
             if (!module.isOnlyPrepared()) {
                 uses.addAll(Secrets.find(node.name(), config(node, module.name()), KeyPath.of(module.name())));
+                uses.addAll(module.ownSecrets());
             }
         }
         return uses;
@@ -146,14 +152,75 @@ public final class Declarer {
         List<Desired> desired = new ArrayList<>();
         each(node, context, module -> {
             if (context.facts().all().containsAll(probes(module, node, context))) {
-                desired.add(declare(module, node, context, reveal, force));
+                boolean touched = isTouched(module.name());
+                Function<Secret, String> how = reveal == null ? StandInSecrets::otherDigest : reveal;
+                desired.add(declare(module, node, context, touched ? how : null, force)
+                        .with(touched, force));
             }
         });
+        if (reveal != null && !isWhole()) {
+            each(
+                    node,
+                    context,
+                    module ->
+                            revealHandlers(module, desired, reveal, how -> declare(module, node, context, how, force)));
+        }
         DeclarationChecks.Checked checked = DeclarationChecks.check(desired);
         refuse.accept(checked.problems().stream()
                 .map(problem -> problem.withNode(node.name()))
                 .toList());
         return checked.modules();
+    }
+
+    /** A module that the run leaves out is decrypted only if the run notifies one of its handlers with a secret. */
+    private void revealHandlers(
+            LoadedModule module,
+            List<Desired> all,
+            Function<Secret, String> reveal,
+            Function<Function<Secret, String>, Desired> declare) {
+        int position = all.stream().map(Desired::module).toList().indexOf(module.name());
+        if (position < 0 || isTouched(module.name())) {
+            return;
+        }
+        Map<String, DeclaredResource> notifying = new LinkedHashMap<>();
+        all.stream()
+                .filter(Desired::touched)
+                .flatMap(other -> other.resources().stream().map(Desired.Item::declared))
+                .forEach(item -> item.notifies()
+                        .forEach(notify -> HandlerRef.parse(notify)
+                                .filter(handler -> handler.module().equals(module.name()))
+                                .ifPresent(handler -> notifying.putIfAbsent(handler.name(), item))));
+        if (notifying.isEmpty()) {
+            return;
+        }
+        for (Map.Entry<String, Desired.Handler> handler :
+                declare.apply(StandInSecrets::otherDigest).handlers().entrySet()) {
+            DeclaredResource item = notifying.get(handler.getKey());
+            if (item != null && handler.getValue().hasSecret()) {
+                Desired open = all.get(position);
+                try {
+                    all.set(
+                            position,
+                            new Desired(
+                                    open.module(),
+                                    open.resources(),
+                                    declare.apply(reveal).handlers(),
+                                    false,
+                                    open.force()));
+                    return;
+                } catch (SecretException e) {
+                    throw new SuilException(List.of(Problem.of(
+                                    e.code().orElse(ProblemCode.SECRET_NO_KEY),
+                                    item.place(),
+                                    Messages.text(
+                                            "Declarer.handlerHasSecret",
+                                            module.name(),
+                                            handler.getKey(),
+                                            e.getMessage()))
+                            .withHint(Messages.text("Secrets.noKeyHint"))));
+                }
+            }
+        }
     }
 
     /** Calls {@code action} for each module that has code and can run on the node's OS. */
@@ -180,6 +247,7 @@ public final class Declarer {
         return module.probes(config(node, module.name()), context);
     }
 
+    /** @param reveal null to use the public rendering as the private one too */
     private Desired declare(
             LoadedModule module,
             Node node,
@@ -190,15 +258,16 @@ public final class Declarer {
 
         Declarations shown =
                 module.declare(config, Secret::digest, context, force).withPrepared(building);
-        boolean touched = isTouched(module.name());
-        boolean secrets = touched
-                && !module.isOnlyPrepared()
-                && !Secrets.find(node.name(), config, KeyPath.ROOT).isEmpty();
-        Declarations applied = secrets
-                ? module.declare(config, reveal == null ? StandInSecrets::otherDigest : reveal, context, force)
-                        .withPrepared(building)
-                : shown;
-        return Desired.of(module.name(), shown, applied).with(touched, force);
+        if (reveal == null
+                || module.isOnlyPrepared()
+                || module.ownSecrets().isEmpty()
+                        && Secrets.find(node.name(), config, KeyPath.ROOT).isEmpty()) {
+            return Desired.open(module.name(), shown);
+        }
+        return Desired.of(
+                module.name(),
+                shown,
+                module.declare(config, reveal, context, force).withPrepared(building));
     }
 
     private static Mapping config(Node node, String module) {

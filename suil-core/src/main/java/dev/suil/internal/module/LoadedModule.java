@@ -4,6 +4,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.prepared.PreparedType;
+import dev.suil.internal.secret.Secrets;
 import dev.suil.module.Supports;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
@@ -114,6 +115,11 @@ public interface LoadedModule {
     /** Returns a copy whose {@link #facts} returns {@code facts} without querying the host. */
     default LoadedModule assuming(Map<String, @Nullable Object> facts) {
         return this;
+    }
+
+    /** The secrets that are written in the module's code, not in its data. */
+    default List<Secrets.Use> ownSecrets() {
+        return List.of();
     }
 
     /** Returns this module, or a copy that needs no host if its facts only list what it must remove again. */

@@ -5,9 +5,11 @@ import dev.suil.data.Origin;
 import dev.suil.internal.prepared.PreparedResource;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.types.packages.AptTrials;
+import dev.suil.internal.types.remark.Risk;
 import dev.suil.plan.HandlerRef;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Operation;
@@ -73,7 +75,19 @@ public record Desired(
      *
      * @param goesBack whether its failure makes suil restore the files that notified it, and run it again
      */
-    public record Handler(Operation shown, Operation applied, boolean goesBack) {}
+    public record Handler(Operation shown, Operation applied, boolean goesBack) {
+
+        public boolean hasSecret() {
+            return !shown.script().equals(applied.script())
+                    || !Objects.equals(shown.user(), applied.user())
+                    || !input(shown).equals(input(applied));
+        }
+
+        private static Optional<Bytes> input(Operation operation) {
+            return Optional.ofNullable(operation.inputBytes())
+                    .or(() -> Optional.ofNullable(operation.input()).map(Bytes::of));
+        }
+    }
 
     /** A module without secrets. */
     public static Desired open(String module, Declarations declarations) {
@@ -104,7 +118,7 @@ public record Desired(
             if (closed == null) {
                 problems.add(secret(Messages.text("Desired.pathOrName"), open));
                 break;
-            } else if (!open.resource().reads().equals(closed.resource().reads())) {
+            } else if (!asksTheSame(open.resource(), closed.resource())) {
                 problems.add(secret(Messages.text("Desired.checks"), open));
             } else if (!open.notifies().equals(closed.notifies())) {
                 problems.add(secret("notify", open));
@@ -133,6 +147,13 @@ public record Desired(
                             shown.goesBack().getOrDefault(name, BuiltInHandlers.goesBack(name))));
         });
         return new Desired(module, items, handlers, true, false);
+    }
+
+    /** The question of a risk is asked later, so it is not among its reads. */
+    private static boolean asksTheSame(Resource open, Resource closed) {
+        return open instanceof Risk one && closed instanceof Risk other
+                ? Objects.equals(one.question(), other.question())
+                : open.reads().equals(closed.reads());
     }
 
     /** The message contains only the public rendering. */

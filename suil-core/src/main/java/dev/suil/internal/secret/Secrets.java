@@ -36,13 +36,13 @@ public final class Secrets {
     public record Use(@Nullable String node, Secret secret, KeyPath path) {}
 
     /** The secrets in {@code value} of {@code node}, in order. Their paths start with {@code path}. */
-    public static List<Use> find(String node, Value value, KeyPath path) {
+    public static List<Use> find(@Nullable String node, Value value, KeyPath path) {
         List<Use> found = new ArrayList<>();
         find(node, value, new ArrayList<>(path.segments()), found);
         return List.copyOf(found);
     }
 
-    private static void find(String node, Value value, List<String> path, List<Use> found) {
+    private static void find(@Nullable String node, Value value, List<String> path, List<Use> found) {
         if (value instanceof Secret secret) {
             found.add(new Use(node, secret, new KeyPath(path)));
         } else if (value instanceof Mapping mapping) {

@@ -150,6 +150,20 @@ public final class Variables {
         return open != revealed;
     }
 
+    /** Returns variables that keep both versions of later values, which can contain {@code secret}. */
+    public Variables expecting(Secret secret) {
+        return confidential() || reveal(secret).equals(secret.digest())
+                ? this
+                : new Variables(
+                        names,
+                        Collections.unmodifiableMap(new HashMap<>(open)),
+                        revealed,
+                        reveal,
+                        broken,
+                        secrets,
+                        rules);
+    }
+
     /** Returns a copy with all secrets replaced by digests. */
     public Variables publicly() {
         return new Variables(names, open, open, Secret::digest, broken, secrets, rules);

@@ -22,18 +22,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The host facts and variables that a {@code module.yaml} defines for its items.
  *
+ * @param secrets the secrets under {@code vars} and {@code each}
  * @param assumed facts to use instead of the host's answers; null to use the answers
  */
 record Definitions(
         ModuleScope scope,
         List<NamedFact> facts,
         List<ModuleVariable> vars,
+        List<Secrets.Use> secrets,
         @Nullable Map<String, @Nullable Object> assumed) {
 
     /** In an {@code each} inside another: {@code outer.item} and {@code outer.key} of that other one. */
@@ -136,11 +137,9 @@ record Definitions(
 
     /** A problem for each fact that changes if secrets have the values of {@code reveal} instead of their digests. */
     List<Problem> secretsInFacts(Mapping configuration, NodeContext node, Function<Secret, String> reveal) {
-        boolean secrets = !facts.isEmpty()
-                && Stream.concat(Stream.of(configuration), vars.stream().map(ModuleVariable::value))
-                        .anyMatch(value ->
-                                !Secrets.find(node.name(), value, KeyPath.ROOT).isEmpty());
-        if (!secrets) {
+        if (facts.isEmpty()
+                || secrets.isEmpty()
+                        && Secrets.find(null, configuration, KeyPath.ROOT).isEmpty()) {
             return List.of();
         }
         Variables open = forFacts(configuration, node, Secret::digest);
@@ -187,8 +186,11 @@ record Definitions(
     }
 
     /** Renders the variables in order. A rendering error is reported only where the variable is used. */
-    private static Variables define(List<ModuleVariable> vars, Variables variables) {
+    private Variables define(List<ModuleVariable> vars, Variables variables) {
         Variables defined = variables;
+        for (Secrets.Use use : secrets) {
+            defined = defined.expecting(use.secret());
+        }
         for (ModuleVariable one : vars) {
             try {
                 defined = defined.with(Map.of(one.name(), one.render(defined)));

@@ -20,6 +20,7 @@ import dev.suil.internal.module.config.Binder;
 import dev.suil.internal.plan.Declarations;
 import dev.suil.internal.prepared.PreparedType;
 import dev.suil.internal.problem.Problems;
+import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Variables;
 import dev.suil.internal.text.Messages;
@@ -70,6 +71,11 @@ record YamlModule(
     @Override
     public Supports supports() {
         return yaml.supports();
+    }
+
+    @Override
+    public List<Secrets.Use> ownSecrets() {
+        return definitions.secrets();
     }
 
     @Override
@@ -249,7 +255,7 @@ record YamlModule(
                 yaml,
                 names,
                 keys,
-                new Definitions(scope, definitions.facts(), definitions.vars(), facts),
+                new Definitions(scope, definitions.facts(), definitions.vars(), definitions.secrets(), facts),
                 rules,
                 last,
                 surprises);

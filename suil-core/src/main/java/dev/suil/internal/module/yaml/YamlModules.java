@@ -7,8 +7,11 @@ import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.problem.Problems;
+import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.template.Templates;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /** Loads a module that is written in YAML. */
@@ -26,9 +29,29 @@ public record YamlModules(ModuleFolder folder, String digest, ModuleScope scope,
                 yaml,
                 new NameCheck(folder, templates, yaml),
                 new KeyCheck(templates, yaml, scope),
-                new Definitions(scope, yaml.facts(), yaml.vars(), null),
+                new Definitions(scope, yaml.facts(), yaml.vars(), secrets(yaml), null),
                 configuration,
                 new LastResults(folder),
                 new Surprises(folder, templates, yaml, scope.schema()));
+    }
+
+    private static List<Secrets.Use> secrets(ModuleYaml yaml) {
+        List<Secrets.Use> found = new ArrayList<>();
+        yaml.vars().forEach(one -> found.addAll(Secrets.find(null, one.value(), one.path())));
+        addSecrets(yaml.items(), found);
+        return List.copyOf(found);
+    }
+
+    private static void addSecrets(List<YamlItem> items, List<Secrets.Use> found) {
+        for (YamlItem item : items) {
+            YamlItem.Each each = item.common().each();
+            ModuleVariable written = each == null ? null : each.written();
+            if (written != null) {
+                found.addAll(Secrets.find(null, written.value(), ItemReader.RESOURCES.child("each")));
+            }
+            if (item instanceof YamlItem.Group group) {
+                addSecrets(group.items(), found);
+            }
+        }
     }
 }
