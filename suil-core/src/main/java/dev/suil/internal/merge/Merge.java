@@ -140,7 +140,7 @@ public final class Merge {
                             : list(concatenated(Contents.items(below), cleanItems(value)), below);
                 }
                 List<? extends Written> lower = below == null || isNull(below) ? List.of() : Contents.items(below);
-                yield list(byName(lower, Contents.items(value)), below == null ? value : below);
+                yield list(byName(lower, Contents.items(value)), below == null || isNull(below) ? value : below);
             }
         };
     }
