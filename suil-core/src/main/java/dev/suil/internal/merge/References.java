@@ -48,6 +48,12 @@ public final class References {
     /** The unresolved values that paths have continued in, by the reference that leads to them. */
     private @Nullable Map<Written, Written> targets;
 
+    /** The references that no path can continue in. One whose value is only partly broken is not among them. */
+    private @Nullable Map<Reference, Failure> deadEnds;
+
+    /** How many references at the end of {@link #open} a path is passing through, without needing their whole value. */
+    private int passing;
+
     private final List<Reference> open = new ArrayList<>();
     private final List<String> path = new ArrayList<>();
     private final List<Broken> broken = new ArrayList<>();
@@ -178,7 +184,7 @@ public final class References {
     }
 
     private Written value(Reference reference) throws Failure {
-        enter(reference);
+        enter(reference, failed, 0);
         try {
             return reference.isWhole() ? resolved(locate(reference, 0)) : text(reference);
         } catch (Failure e) {
@@ -190,13 +196,14 @@ public final class References {
         }
     }
 
+    /** @param from the first position in {@link #open} at which the same reference means a cycle */
     @SuppressWarnings("ReferenceEquality") // equal references in two places are no cycle
-    private void enter(Reference reference) throws Failure {
-        Failure before = limit != null ? limit : failed == null ? null : failed.get(reference);
+    private void enter(Reference reference, @Nullable Map<Reference, Failure> failures, int from) throws Failure {
+        Failure before = limit != null ? limit : failures == null ? null : failures.get(reference);
         if (before != null) {
             throw before;
         }
-        for (int i = 0; i < open.size(); i++) {
+        for (int i = from; i < open.size(); i++) {
             if (open.get(i) == reference) {
                 throw new Failure(ReferenceProblems.cycle(open.subList(i, open.size())), null);
             }
@@ -314,10 +321,16 @@ public final class References {
         targets = results;
         Written target = results.get(reference);
         if (target == null) {
-            enter(reference);
+            enter(reference, deadEnds, open.size() - passing);
+            passing++;
             try {
                 target = followed(locate(reference, 0));
+            } catch (Failure e) {
+                deadEnds = deadEnds == null ? new IdentityHashMap<>() : deadEnds;
+                deadEnds.put(reference, e);
+                throw e;
             } finally {
+                passing--;
                 open.remove(open.size() - 1);
             }
             results.put(reference, target);

@@ -99,6 +99,26 @@ class ReferenceLawsTest {
         }
     }
 
+    @Test
+    void pathMayPassThroughAReferenceToItsOwnMapping() {
+        References references =
+                references(List.of("alias: !REF '{app}'", "app:", "  user: www", "  group: !REF '{alias.user}'"));
+        references.resolve();
+
+        assertThat(references.broken()).isEmpty();
+    }
+
+    @Test
+    void pathThroughAReferenceIgnoresABrokenValueBesideIt() {
+        References references = references(List.of(
+                "alias: !REF '{app}'", "owner: !REF '{alias.user}'", "app:", "  user: www", "  home: !REF '{none}'"));
+        references.resolve();
+
+        assertThat(references.broken())
+                .extracting(broken -> String.valueOf(broken.problem().path()))
+                .containsExactly("app.home", "alias");
+    }
+
     private static References references(List<String> lines) {
         return new References(read(lines), "n", "r", Map.of());
     }
