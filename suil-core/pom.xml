@@ -130,6 +130,57 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- mvn -pl suil-core -Pmutation,-checks test-compile: counts the faults in merging, lookups and phases that the
+           properties catch. The report is in target/pit-reports. -->
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <targetClasses>
+                <param>dev.suil.internal.merge.*</param>
+                <param>dev.suil.internal.lookup.*</param>
+                <param>dev.suil.internal.phase.*</param>
+              </targetClasses>
+              <targetTests>
+                <param>dev.suil.internal.resolve.model.*Test</param>
+              </targetTests>
+              <mutationThreshold>90</mutationThreshold>
+              <threads>1</threads>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <outputFormats>HTML,CSV</outputFormats>
+              <jvmArgs>
+                <arg>-XX:TieredStopAtLevel=1</arg>
+                <arg>-XX:+UseSerialGC</arg>
+                <arg>-Xmx512m</arg>
+                <arg>-Djqwik.shrinking.default=OFF</arg>
+                <!-- No record of failures, so that every mutant gets the same cases. -->
+                <arg>-Djqwik.database=</arg>
+              </jvmArgs>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 
 </project>
