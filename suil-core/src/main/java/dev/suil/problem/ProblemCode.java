@@ -290,7 +290,11 @@ public enum ProblemCode {
      * A file that is needed has changed since the workspace was opened. Wait until Git or your editor has finished, and
      * start again.
      */
-    WORKSPACE_CHANGED;
+    WORKSPACE_CHANGED,
+    /**
+     * A needed file is only a Git LFS pointer, or is in a submodule that is not checked out. Fetch it as the hint says.
+     */
+    WORKSPACE_INCOMPLETE;
 
     /** The code as it appears in messages and JSON, such as {@code merge.type-mismatch}. */
     public String id() {

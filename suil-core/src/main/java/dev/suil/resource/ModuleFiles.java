@@ -24,7 +24,7 @@ public interface ModuleFiles {
     /** The target of {@code files/<name>} as written, if that is a link; otherwise empty. */
     Optional<String> linkTarget(String name);
 
-    /** The sorted, relative paths of all files under {@code files/<folder>}. Never empty. */
+    /** The sorted, relative paths of all files under {@code files/<folder>}, except {@code .git}. Never empty. */
     List<String> moduleFiles(String folder);
 
     /** The sorted, relative paths of all folders under {@code files/<folder>}, including empty ones. */

@@ -259,12 +259,15 @@ public final class ModuleChecks {
     /** The problems that do not depend on the OS: those that two very different systems have in common. */
     private List<Problem> onAnyOs(LoadedModule module, Mapping configuration, Node node) {
         List<Problem> certain = module.check(configuration);
-        if (!certain.isEmpty() || workspace.dependsOnOs(module.name())) {
+        boolean dependsOnOs = certain.isEmpty() && workspace.dependsOnOs(module.name());
+        if (!certain.isEmpty() || dependsOnOs && !module.isIncomplete()) {
             return certain;
         }
         Function<OsFacts, List<Problem>> on = os ->
                 problems(module, configuration, context(node, os), SavedFacts.NONE, new ArrayList<>(), new HashSet<>());
-        List<Problem> all = on.apply(STAND_INS.get(0));
+        List<Problem> all = on.apply(STAND_INS.get(0)).stream()
+                .filter(problem -> !dependsOnOs || problem.code() == ProblemCode.WORKSPACE_INCOMPLETE)
+                .toList();
         return all.isEmpty()
                 ? all
                 : all.stream().filter(on.apply(STAND_INS.get(1))::contains).toList();

@@ -117,6 +117,11 @@ public interface LoadedModule {
         return this;
     }
 
+    /** Whether Git has not fetched some of the module's files or templates. They may be unused. */
+    default boolean isIncomplete() {
+        return false;
+    }
+
     /** The secrets that are written in the module's code, not in its data. */
     default List<Secrets.Use> ownSecrets() {
         return List.of();

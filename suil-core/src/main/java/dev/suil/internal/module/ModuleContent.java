@@ -4,6 +4,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.template.JoinedLines;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Templates;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The templates and files of a module, for one declaration. If a file is missing, {@link BadResource} is thrown. */
@@ -131,10 +133,15 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
             throw new BadResource(Messages.text("ModuleContent.invalidFolderName", shown(name)));
         }
         try {
-            List<String> files = folder.names("files").stream()
-                    .filter(file -> file.startsWith(name + "/"))
-                    .map(file -> file.substring(name.length() + 1))
-                    .toList();
+            requireFetched(Stream.concat(Stream.of(""), moduleFolders(name).stream())
+                    .map(below -> FileTree.join("files/" + name, below)));
+            // Listings leave out .git, unless they start inside it.
+            List<String> files = ("/" + name + "/").contains("/.git/")
+                    ? folder.names("files/" + name)
+                    : folder.names("files").stream()
+                            .filter(file -> file.startsWith(name + "/"))
+                            .map(file -> file.substring(name.length() + 1))
+                            .toList();
             if (files.isEmpty()) {
                 throw new BadResource(Messages.text("ModuleContent.noSuchFolder", shown(name)));
             }
@@ -162,6 +169,7 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
 
     @Override
     public Path location(String name) {
+        requireFetched(Stream.of(name).filter(Names::isFilePath));
         try {
             if (!name.isEmpty() && folder.content(".", name).isEmpty()) {
                 Problem missing = Problem.of(
@@ -177,6 +185,14 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
                     .toAbsolutePath();
         } catch (IOException e) {
             throw new BadResource(Messages.text("ModuleContent.cannotRead", folder.shown(), name));
+        }
+    }
+
+    private void requireFetched(Stream<String> paths) {
+        List<Problem> problems =
+                paths.flatMap(path -> folder.notFetched(path).stream()).toList();
+        if (!problems.isEmpty()) {
+            throw new BadResource(problems.get(0).message(), problems);
         }
     }
 
@@ -200,6 +216,7 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
         }
         try {
             Optional<Bytes> bytes = folder.content(kind, name);
+            requireFetched(Stream.of(kind + "/" + name));
             if (bytes.isPresent()) {
                 return bytes.get();
             }
@@ -215,7 +232,10 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
      * name, which is reported when the file is read.
      */
     public static Optional<Problem> missing(ModuleFolder folder, String kind, String name) throws IOException {
-        if (Names.isFilePath(name) && folder.content(kind, name).isEmpty()) {
+        Optional<Problem> notFetched = Names.isFilePath(name) ? folder.notFetched(kind + "/" + name) : Optional.empty();
+        if (notFetched.isPresent()) {
+            return notFetched;
+        } else if (Names.isFilePath(name) && folder.content(kind, name).isEmpty()) {
             return Optional.of(missing(folder, kind, name, "'" + name + "'"));
         }
         return kind.equals("templates") ? unusableTemplate(folder, name) : Optional.empty();

@@ -2,10 +2,13 @@ package dev.suil.internal.module;
 
 import dev.suil.data.Origin;
 import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.revision.LfsPointer;
+import dev.suil.internal.revision.MissingSubmodules;
 import dev.suil.internal.revision.Revision;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
+import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A module's folder. Nothing outside it is read, even through {@code ..} or a link. Thread-safe. */
@@ -38,11 +42,14 @@ public final class ModuleFolder {
     private final FileTree files;
     private final Map<String, List<String>> names = new ConcurrentHashMap<>();
     private volatile @Nullable List<String> code;
+    private final MissingSubmodules submodules;
+    private volatile @Nullable Boolean incomplete;
     private volatile long limit = -1;
 
     private ModuleFolder(ModuleHomes.Home home) {
         this.home = home;
         this.files = home.files();
+        this.submodules = new MissingSubmodules(files, home.shown());
     }
 
     public static ModuleFolder of(ModuleHomes.Home home) {
@@ -99,6 +106,36 @@ public final class ModuleFolder {
         return files.isFile(path)
                 ? files.content(path, path.startsWith(FILES + "/") ? limit() : Revision.LARGE)
                 : Optional.empty();
+    }
+
+    /** Returns a problem if {@code path} is a Git LFS pointer, or belongs to a submodule that is not checked out. */
+    public Optional<Problem> notFetched(String path) {
+        if (ready()) {
+            return Optional.empty();
+        } else if (!files.isFile(path)) {
+            return submodules.at(path);
+        }
+        return LfsPointer.isAt(files, path) ? Optional.of(LfsPointer.problem(place(path))) : Optional.empty();
+    }
+
+    /** Whether any of the module's files or templates is {@link #notFetched}, even an unused one. */
+    public boolean isIncomplete() {
+        Boolean known = incomplete;
+        if (known == null) {
+            known = !ready() && (isIncomplete(FILES) || isIncomplete("templates"));
+            incomplete = known;
+        }
+        return known;
+    }
+
+    private boolean isIncomplete(String folder) {
+        try {
+            return Stream.of(List.of(""), names(folder), folders(folder))
+                    .flatMap(List::stream)
+                    .anyMatch(name -> notFetched(FileTree.join(folder, name)).isPresent());
+        } catch (IOException e) {
+            return false; // loading the module reports it
+        }
     }
 
     /** The size up to which the module's {@code files} fit into memory together, smallest first. */
@@ -173,7 +210,7 @@ public final class ModuleFolder {
         return !path.toLowerCase(Locale.ROOT).endsWith(".md");
     }
 
-    /** Lists either the folders or all the rest. A link to a folder counts as a file. */
+    /** Lists either the folders or all the rest, without {@code .git}. A link to a folder counts as a file. */
     private static List<String> list(FileTree tree, Predicate<String> filter, boolean folders) throws IOException {
         List<String> paths = new ArrayList<>();
         Deque<String> ahead = new ArrayDeque<>(List.of(""));
@@ -181,7 +218,7 @@ public final class ModuleFolder {
             String folder = ahead.remove();
             for (String name : tree.names(folder)) {
                 String path = FileTree.join(folder, name);
-                if (filter.test(path)) {
+                if (!name.equals(".git") && filter.test(path)) {
                     boolean isFolder = tree.isFolder(path) && tree.entry(path).link() == null;
                     if (isFolder) {
                         ahead.add(path);

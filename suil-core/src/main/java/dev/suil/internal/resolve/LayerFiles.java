@@ -144,6 +144,9 @@ public final class LayerFiles {
                     paths.add(folder + "/" + name);
                 }
             }
+            if (paths.isEmpty() && files.missingSubmodule(folder).isPresent()) {
+                paths.add(folder + "/main.yaml"); // reading it reports the problem, for the nodes with this module
+            }
             return List.copyOf(paths);
         });
     }

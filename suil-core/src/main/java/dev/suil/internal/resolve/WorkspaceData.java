@@ -12,6 +12,7 @@ import dev.suil.internal.data.Contents;
 import dev.suil.internal.merge.References;
 import dev.suil.internal.problem.Problems;
 import dev.suil.internal.problem.Suggest;
+import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.revision.Revision;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.YamlFiles;
@@ -64,6 +65,7 @@ public final class WorkspaceData {
         if (read == null || !problems.isEmpty()) {
             throw new SuilException(problems.list());
         }
+        layers.files().requireCheckedOut("modules");
         common = read;
         nodeLayers = new NodeLayers(layers, common);
         modules = new ModuleSet(layers, homes);
@@ -288,7 +290,9 @@ public final class WorkspaceData {
                 return;
             }
             Pattern regex = regex(segment);
-            for (String entry : files.layerNames(folder)) {
+            List<String> entries = files.layerNames(folder);
+            files.requireCheckedOut(folder);
+            for (String entry : entries) {
                 Matcher matcher = regex.matcher(entry);
                 if (matcher.matches()) {
                     step(folder + "/" + entry, depth, last, matcher.group(1));
@@ -300,12 +304,12 @@ public final class WorkspaceData {
             if (Thread.currentThread().isInterrupted()) {
                 throw new CancelledException();
             }
-            if (last) {
-                if (name != null && files.isLayer(path)) {
-                    found.add(name);
-                }
-            } else if (files.isLayerFolder(path)) {
+            if (last && name != null && files.isLayer(path)) {
+                found.add(name);
+            } else if (!last && files.isLayerFolder(path)) {
                 descend(path, depth + 1, name);
+            } else {
+                files.requireCheckedOut(FileTree.parent(path));
             }
         }
 

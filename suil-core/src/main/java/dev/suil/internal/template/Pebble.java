@@ -1,5 +1,6 @@
 package dev.suil.internal.template;
 
+import dev.suil.internal.revision.LfsPointer;
 import dev.suil.internal.text.Messages;
 import io.pebbletemplates.pebble.PebbleEngine;
 import io.pebbletemplates.pebble.cache.PebbleCache;
@@ -64,6 +65,10 @@ final class Pebble implements PebbleCache<Object, PebbleTemplate> {
         if (known == null) {
             String source = files.apply(name)
                     .orElseThrow(() -> new LoaderException(null, Messages.text("Pebble.unknownTemplate", name)));
+            if (LfsPointer.matches(source)) {
+                throw new MistakeException(
+                        Messages.text("LfsPointer.found"), Messages.text("LfsPointer.hint"), 1, name);
+            }
             JinjaSettings settings = jinja == null ? null : jinja.of(source, name);
             known = settings == null || settings.equals(jinja)
                     ? compile(source, name, false)

@@ -134,8 +134,10 @@ record TemplateErrors(String folder, Function<String, Optional<String>> sources)
 
     /** Creates an error located at {@code place}. */
     TemplateException problem(Origin place, String message, @Nullable String hint) {
-        return new TemplateException(
-                Problem.of(ProblemCode.MODULE_TEMPLATE, place, message).withHint(hint));
+        ProblemCode code = message.equals(Messages.text("LfsPointer.found"))
+                ? ProblemCode.WORKSPACE_INCOMPLETE
+                : ProblemCode.MODULE_TEMPLATE;
+        return new TemplateException(Problem.of(code, place, message).withHint(hint));
     }
 
     /** The location of an error at the end of a template. Pebble reports the line after the last one. */

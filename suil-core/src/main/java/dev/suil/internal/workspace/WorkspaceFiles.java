@@ -2,9 +2,12 @@ package dev.suil.internal.workspace;
 
 import dev.suil.CancelledException;
 import dev.suil.LayerSource;
+import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.revision.DiskFolder;
 import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.revision.LfsPointer;
+import dev.suil.internal.revision.MissingSubmodules;
 import dev.suil.internal.revision.Revision;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.text.YamlFiles;
@@ -49,6 +52,7 @@ public final class WorkspaceFiles {
 
     private final Revision revision;
     private final DiskFolder disk;
+    private final MissingSubmodules submodules;
     private final Path state;
     /** The folders that replace {@code modules/<name>}, by that name. */
     private final Map<String, ModuleHomes.Home> elsewhere;
@@ -70,6 +74,7 @@ public final class WorkspaceFiles {
     public WorkspaceFiles(ModuleHomes modules, List<LayerSource> sources) {
         this.revision = modules.revision();
         this.disk = new DiskFolder(revision.root());
+        this.submodules = new MissingSubmodules(disk, "");
         this.state = modules.surroundings().state();
         this.elsewhere = Map.copyOf(modules.elsewhere());
         List<LayerSource> all = new ArrayList<>();
@@ -259,7 +264,15 @@ public final class WorkspaceFiles {
     private @Nullable ReadFile read(String path, BiFunction<byte[], String, ReadFile> reader) {
         try {
             byte[] bytes = content(path);
-            return bytes == null ? null : read(bytes, shown(path), reader);
+            if (bytes != null) {
+                return read(bytes, shown(path), reader);
+            }
+            // 'requires.yaml' is also read for modules that no node has.
+            return path.startsWith("data/") || path.startsWith(MODULES) && path.contains("/data/")
+                    ? missingSubmodule(FileTree.parent(path))
+                            .map(problem -> new ReadFile(null, List.of(problem)))
+                            .orElse(null)
+                    : null;
         } catch (IOException e) {
             endIfInterrupted(e);
             return failed(
@@ -271,6 +284,16 @@ public final class WorkspaceFiles {
         }
     }
 
+    /** Returns a problem if {@code folder} belongs to a Git submodule that is not checked out. */
+    public Optional<Problem> missingSubmodule(String folder) {
+        return home(folder) == null ? submodules.at(folder) : Optional.empty();
+    }
+
+    /** @throws SuilException if there is a {@link #missingSubmodule} */
+    public void requireCheckedOut(String folder) {
+        SuilException.throwIfAny(missingSubmodule(folder).stream().toList());
+    }
+
     private ReadFile asLayer(byte[] bytes, String name) {
         return YamlReader.readLayer(bytes, name, texts);
     }
@@ -280,6 +303,9 @@ public final class WorkspaceFiles {
     }
 
     private static ReadFile read(byte[] bytes, String name, BiFunction<byte[], String, ReadFile> reader) {
+        if (LfsPointer.matches(bytes)) {
+            return new ReadFile(null, List.of(LfsPointer.problem(Origin.file(name))));
+        }
         return bytes.length > LIMIT
                 ? failed(ProblemCode.YAML_LIMIT, name, Messages.text("SourceText.fileTooLarge"))
                 : reader.apply(bytes, name);

@@ -62,6 +62,11 @@ record JavaModule(
     }
 
     @Override
+    public boolean isIncomplete() {
+        return folder.isIncomplete();
+    }
+
+    @Override
     public Supports supports() {
         Module<?> code;
         try {

@@ -245,7 +245,7 @@ public final class ModuleLoader {
         try {
             List<String> jars =
                     folder.code().stream().filter(ModuleLoader::isJar).toList();
-            if (jars.isEmpty() || !check(folder, jars, new Problems())) {
+            if (jars.isEmpty() || !pointers(folder, jars).isEmpty() || !check(folder, jars, new Problems())) {
                 return;
             }
             for (TypeRecord type : JavaModules.types(homes.surroundings(), folder, jars, problems)) {
@@ -265,6 +265,15 @@ public final class ModuleLoader {
         }
     }
 
+    /** The Git LFS pointers among the files that loading needs. */
+    private static List<Problem> pointers(ModuleFolder folder, List<String> code) {
+        List<String> yaml = List.of(folder.stored(ModuleFolder.YAML), folder.stored(ConfigSchema.FILE));
+        return code.stream()
+                .filter(path -> isJar(path) || path.endsWith(".java") || yaml.contains(path))
+                .flatMap(path -> folder.notFetched(path).stream())
+                .toList();
+    }
+
     private static boolean isJar(String path) {
         return path.endsWith(".jar") && !path.contains("/");
     }
@@ -273,7 +282,8 @@ public final class ModuleLoader {
         Problems problems = loading.problems();
         try {
             List<String> code = folder.code();
-            List<Problem> out = leadingOut(folder, code);
+            List<Problem> out = new ArrayList<>(leadingOut(folder, code));
+            out.addAll(pointers(folder, code));
             if (!out.isEmpty()) {
                 problems.addAll(out);
                 return Optional.empty();

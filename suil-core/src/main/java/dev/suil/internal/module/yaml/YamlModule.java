@@ -69,6 +69,11 @@ record YamlModule(
     }
 
     @Override
+    public boolean isIncomplete() {
+        return folder.isIncomplete();
+    }
+
+    @Override
     public Supports supports() {
         return yaml.supports();
     }
@@ -214,11 +219,27 @@ record YamlModule(
     private Set<Fact<?, ?>> checkedProbes(Mapping configuration, NodeContext node) {
         List<Problem> problems = new ArrayList<>();
         StandInSecrets.ALL.forEach(other -> problems.addAll(definitions.secretsInFacts(configuration, node, other)));
+        if (isIncomplete()) {
+            problems.addAll(notFetched(configuration, node, standIns(false)));
+            problems.addAll(notFetched(configuration, node, standIns(true)));
+        }
         if (!problems.isEmpty()) {
             problems.addAll(check(configuration));
             throw new SuilException(ofNode(problems, node));
         }
         return definitions.reads(configuration, node, new Problems());
+    }
+
+    /** The files that a host with these facts needs, and that Git has not fetched. */
+    private List<Problem> notFetched(Mapping configuration, NodeContext node, Map<String, @Nullable Object> facts) {
+        try {
+            declare(configuration, Secret::digest, node, facts, new Problems());
+            return List.of();
+        } catch (SuilException e) {
+            return e.problems().stream()
+                    .filter(problem -> problem.code() == ProblemCode.WORKSPACE_INCOMPLETE)
+                    .toList();
+        }
     }
 
     @Override
