@@ -10,8 +10,12 @@ import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -59,6 +63,34 @@ record Checkout(GitProgram git, Path cache, ModuleSource.Git source) {
             Files.writeString(made.resolve(MARK), commit + "\n");
             CacheFolder.putInPlace(made, source.checkout(cache));
             return commit;
+        } finally {
+            FileTrees.delete(made);
+        }
+    }
+
+    /**
+     * Replaces Git LFS pointers in the installed checkout with their files, each atomically. The cache keeps no
+     * repository, so this clones {@code commit} again.
+     *
+     * @param pointers real paths
+     */
+    void replacePointers(String commit, Set<Path> pointers) throws IOException, GitException, Refused {
+        Path installed = source.checkout(cache).toRealPath();
+        Path made = Files.createTempDirectory(CacheFolder.make(cache, "git"), ".new-");
+        try {
+            new Checkout(git, cache, new ModuleSource.Git(source.url(), commit, null, null, source.place())).fill(made);
+            Set<Path> fetched = new HashSet<>();
+            for (Path pointer : pointers) {
+                Path file = made.resolve(installed.relativize(pointer));
+                Path repository = file;
+                while (!Files.exists(repository.resolve(MARK))) { // a submodule has its own LFS server
+                    repository = Objects.requireNonNull(repository.getParent());
+                }
+                if (fetched.add(repository)) {
+                    git.fetchLfsFiles(repository);
+                }
+                Files.move(file, pointer, StandardCopyOption.ATOMIC_MOVE);
+            }
         } finally {
             FileTrees.delete(made);
         }

@@ -73,6 +73,13 @@ record GitProgram(Map<String, String> environment) {
         runOver(PROTOCOLS, folder, "", "submodule", "--quiet", "update", "--init", "--recursive");
     }
 
+    /** Replaces the Git LFS pointers in a checkout, also if the user has not run {@code git lfs install}. */
+    void fetchLfsFiles(Path folder) throws GitException {
+        run(folder, "config", "filter.lfs.clean", "git-lfs clean -- %f");
+        run(folder, "config", "filter.lfs.process", "git-lfs filter-process");
+        run(folder, "lfs", "pull", "--include=", "--exclude=");
+    }
+
     /** Like {@link #ask}, with an index of its own, so that the checkout stays as it is. */
     String withIndex(Path index, Path folder, String input, String... arguments) throws GitException {
         Map<String, String> variables = Map.of(

@@ -1,8 +1,12 @@
 package dev.suil.ssh.internal.git;
 
 import dev.suil.SuilException;
+import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.problem.Problems;
+import dev.suil.internal.revision.DiskFolder;
+import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.revision.LfsPointer;
 import dev.suil.internal.revision.Revision;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.Edition;
@@ -21,13 +25,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Installs the Git modules listed in {@code modules.yaml}. */
 public final class Installation {
+
+    /** The files of a module that a run can need, unlike the pictures of its manual. */
+    private static final Pattern READ_BY_SUIL =
+            Pattern.compile("(files|templates|data)/.*|.*\\.java|[^/]*\\.(jar|ya?ml)");
 
     private Installation() {}
 
@@ -122,6 +133,9 @@ public final class Installation {
                 Optional<ModuleHomes.Home> home = homes.find(name, problems);
                 if (home.isPresent()) {
                     problems.addAll(ModuleLoader.leadingOut(home.get()));
+                    if (problems.list().size() == before) {
+                        fetchLfsFiles(home.get(), checkout, commit.get());
+                    }
                 }
                 return problems.list().size() > before
                         ? Optional.empty()
@@ -134,6 +148,38 @@ public final class Installation {
             } catch (IOException e) {
                 problems.add(unreachable(source, Messages.text("Installation.unusableCache", e.getMessage()), null));
                 return Optional.empty();
+            }
+        }
+
+        /** Also repairs a module that is in the cache with pointers. */
+        private void fetchLfsFiles(ModuleHomes.Home home, Checkout checkout, String commit) throws IOException {
+            FileTree files = new DiskFolder(checkout.source().folder(homes.cache()));
+            List<String> all = ModuleFolder.of(home).names("");
+            boolean nix = all.stream().anyMatch(path -> path.endsWith(".nix")); // Nix can read any file
+            List<String> pointers = all.stream()
+                    .filter(path -> (nix || READ_BY_SUIL.matcher(path).matches()) && LfsPointer.isAt(files, path))
+                    .toList();
+            if (pointers.isEmpty()) {
+                return;
+            }
+            Set<Path> targets = new LinkedHashSet<>();
+            for (String path : pointers) {
+                targets.add(files.target(path));
+            }
+            String reason = Messages.text("Installation.stillPointer");
+            try {
+                checkout.replacePointers(commit, targets);
+            } catch (GitException | Checkout.Refused e) {
+                reason = String.valueOf(e.getMessage());
+            }
+            Optional<String> left = pointers.stream()
+                    .filter(path -> LfsPointer.isAt(files, path))
+                    .findFirst();
+            if (left.isPresent()) {
+                problems.add(unreachable(
+                        checkout.source(),
+                        Messages.text("Installation.lfsFailed", left.get(), home.name(), reason),
+                        Messages.text("Installation.lfsHint")));
             }
         }
 

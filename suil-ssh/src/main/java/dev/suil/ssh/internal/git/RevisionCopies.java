@@ -5,9 +5,11 @@ import dev.suil.internal.problem.Rejections;
 import dev.suil.internal.text.Messages;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +112,11 @@ public final class RevisionCopies implements AutoCloseable {
             } else if (Files.exists(top.resolve(path).resolve(".git"))) {
                 write(top.resolve(path), entry.split(" ", 3)[1], List.of(), target.resolve(path));
             } else if (paths.stream().anyMatch(wanted -> (path + "/").startsWith(wanted + "/"))) {
-                throw new GitException(Messages.text("RevisionCopies.submodule", path));
+                if (!git.run(top, "--literal-pathspecs", "ls-files", "--stage", "-z", "--", path)
+                        .equals(entry + '\0')) {
+                    throw new GitException(Messages.text("RevisionCopies.submodule", path));
+                }
+                leaveEmpty(target.resolve(path));
             }
         }
         // With the checkout as its work tree, Git would use the checkout's .gitattributes.
@@ -122,6 +128,17 @@ public final class RevisionCopies implements AutoCloseable {
                 "checkout-index",
                 "-z",
                 "--stdin");
+    }
+
+    /** A submodule that is at the checkout's commit hides no change. It is an error only if a node needs it. */
+    private void leaveEmpty(Path submodule) throws IOException {
+        Files.createDirectories(submodule);
+        String path = scratch.relativize(submodule).toString().replace(File.separatorChar, '/');
+        Files.writeString(
+                scratch.resolve(".gitmodules"),
+                "path = " + path + "\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
     }
 
     private List<String> entries(Path index, Path top, List<String> paths) throws GitException {
